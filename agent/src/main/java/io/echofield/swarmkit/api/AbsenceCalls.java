@@ -8,7 +8,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -25,9 +24,6 @@ final class AbsenceCalls {
     this.info = info;
     this.book = book;
   }
-
-  /** What the node knows about a machine that somebody named. */
-  private record Named(Author machine, String name, boolean isSelf, boolean wasAway) {}
 
   /** Returns the calls by name. */
   SortedMap<String, Function<Arguments, ApiAnswer>> verbs() {
@@ -53,28 +49,19 @@ final class AbsenceCalls {
 
   private ApiAnswer declare(String typed, State state, long untilMillis) {
     asking.untilTrue(book::follow);
-    Named named = asking.ask(node -> named(node, typed));
-    Optional<ApiAnswer> refusal =
-        asking.ask(node -> refusal(node, named.machine(), "when %s is away"));
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
+    Author machine = asking.ask(node -> new Lookup(node).node(typed, info.node()));
+    asking.run(node -> requireRight(node, machine, "when %s is away"));
     String verb = state == State.AWAY ? "node.away" : "node.back";
-    boolean changes = state == State.AWAY || named.wasAway();
+    boolean changes = state == State.AWAY || asking.ask(node -> book.away(machine).isPresent());
+    long session = asking.ask(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
-            ? asking.command(
-                AlarmTasks.presence(
-                    named.machine(),
-                    state,
-                    untilMillis,
-                    named.isSelf() ? asking.ask(SwarmNode::session) : 0),
-                verb)
-            : new ApiAnswer(Exit.OK, Documents.of(verb));
+            ? asking.command(AlarmTasks.presence(machine, state, untilMillis, session), verb)
+            : Documents.of(verb).ok();
     if (!answer.isError()) {
       Map<String, Object> document = answer.document();
-      document.put("node", named.name());
-      document.put("key", named.machine().toString());
+      document.put("node", asking.ask(node -> node.nameOf(machine)));
+      document.put("key", machine.toString());
       if (state == State.AWAY) {
         document.put("until", Documents.time(untilMillis));
       }
@@ -83,33 +70,25 @@ final class AbsenceCalls {
     return answer;
   }
 
-  private Named named(SwarmNode node, String typed) {
-    Author machine = new Lookup(node).node(typed, info.node());
-    return new Named(
-        machine, node.nameOf(machine), machine.equals(node.self()), book.away(machine).isPresent());
-  }
-
   /**
    * The other nodes would ignore what a plain member declares about another machine.
    *
    * @param what it would say, with {@code %s} for the machine
    */
-  static Optional<ApiAnswer> refusal(SwarmNode node, Author machine, String what) {
+  static void requireRight(SwarmNode node, Author machine, String what) {
     String named = node.nameOf(machine);
     if (node.roster().open()
         || machine.equals(node.self())
         || node.ledger().operator(node.self())) {
-      return Optional.empty();
+      return;
     }
     List<String> operators =
         NodeNames.operators(node).filter(name -> !name.equals(named)).sorted().toList();
     List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
-    return Optional.of(
-        ApiAnswer.error(
-            Exit.DENIED,
-            node.nameOf(node.self())
-                + " is not an operator, so it cannot say "
-                + what.replace("%s", named),
-            "type the same on " + String.join(" or ", able)));
+    String fault = " is not an operator, so it cannot say " + what.replace("%s", named);
+    throw new Refusal(
+        Exit.DENIED,
+        node.nameOf(node.self()) + fault,
+        "type the same on " + String.join(" or ", able));
   }
 }

@@ -29,9 +29,6 @@ import java.util.function.Supplier;
  * node's thread.
  */
 public final class AgentApi implements AgentCalls {
-  /** Tasks that are read in one step: a few milliseconds of the node's thread. */
-  private static final int SLICE_TASKS = 50;
-
   private final NodeDriver driver;
 
   private final Asking asking;
@@ -64,8 +61,8 @@ public final class AgentApi implements AgentCalls {
     verbs.put("metrics", a -> metrics());
     verbs.put("health.show", this::healthShow);
     verbs.put("health.run", a -> asking.command(new Command.CheckNow(), "health.run"));
-    verbs.put("ledger.hash", a -> folded(this::ledgerHash));
-    verbs.put("ledger.heads", a -> ledgerHeads());
+    verbs.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
+    verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     verbs.put("ledger.compact", a -> ledgerCompact());
     verbs.putAll(new TaskCalls(asking, info, actions).verbs());
     verbs.putAll(new AbsenceCalls(asking, info, memory.book()).verbs());
@@ -83,6 +80,8 @@ public final class AgentApi implements AgentCalls {
     }
     try {
       return answer.apply(new Arguments(arguments));
+    } catch (Refusal e) {
+      return e.answer();
     } catch (IllegalArgumentException e) {
       return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
     } catch (StoreRefusedException e) {
@@ -149,11 +148,7 @@ public final class AgentApi implements AgentCalls {
 
   /** Continues with what an earlier process knew about the causes of problems. */
   public void recall(FleetMemory.Kept kept) {
-    ask(
-        node -> {
-          memory.recall(kept);
-          return true;
-        });
+    asking.run(node -> memory.recall(kept));
   }
 
   /**
@@ -183,9 +178,7 @@ public final class AgentApi implements AgentCalls {
     } catch (StoreRefusedException e) {
       text = Metrics.withoutStore(info, statuses(), faults);
     }
-    Map<String, Object> document = Documents.of("metrics");
-    document.put("text", text);
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("metrics").with("text", text).ok();
   }
 
   /**
@@ -196,7 +189,7 @@ public final class AgentApi implements AgentCalls {
     if (!arguments.flag("quick")) {
       readTasks();
     }
-    return problemsNow((sight, all) -> new ApiAnswer(Exit.OK, OverviewDocument.of(sight, all)));
+    return problemsNow((sight, all) -> OverviewDocument.of(sight, all).ok());
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
@@ -214,18 +207,12 @@ public final class AgentApi implements AgentCalls {
     List<TaskPlace> newest =
         ask(node -> node.ledger().page(TaskFilter.ALL, Optional.empty(), CuresElsewhere.TASKS_MAX));
     CuresElsewhere elsewhere = new CuresElsewhere();
-    for (int from = 0; from < newest.size(); from += SLICE_TASKS) {
-      List<TaskPlace> slice = newest.subList(from, Math.min(from + SLICE_TASKS, newest.size()));
-      ask(
-          node -> {
-            slice.forEach(
-                place ->
-                    node.ledger()
-                        .task(place.task())
-                        .ifPresent(task -> elsewhere.add(task, node.self())));
-            return true;
-          });
-    }
+    asking.inSlices(
+        newest,
+        (node, slice) ->
+            slice.stream()
+                .flatMap(place -> node.ledger().task(place.task()).stream())
+                .forEach(task -> elsewhere.add(task, node.self())));
     return ask(node -> documents(node).why(elsewhere));
   }
 
@@ -249,37 +236,31 @@ public final class AgentApi implements AgentCalls {
     return done;
   }
 
-  private ApiAnswer ledgerHash() {
-    return ask(
-        node -> {
-          Map<String, Object> document = Documents.of("ledger.hash");
-          document.put("ledger", node.ledger().hash().hex());
-          document.put("tasks", node.ledger().taskCount());
-          return new ApiAnswer(Exit.OK, document);
-        });
+  private static ApiAnswer ledgerHash(SwarmNode node) {
+    return Documents.of("ledger.hash")
+        .with("ledger", node.ledger().hash().hex())
+        .with("tasks", node.ledger().taskCount())
+        .ok();
   }
 
   /**
    * Cheap for a ledger of any size, so that programs can poll it until two nodes have converged.
    */
-  private ApiAnswer ledgerHeads() {
-    return ask(
-        node -> {
-          Map<String, Object> document = Documents.of("ledger.heads");
-          document.put("heads", node.headsHash().hex());
-          document.put("logs", node.ledger().logs().size());
-          document.put("entries", node.ledger().arrivals());
-          return new ApiAnswer(Exit.OK, document);
-        });
+  private static ApiAnswer ledgerHeads(SwarmNode node) {
+    return Documents.of("ledger.heads")
+        .with("heads", node.headsHash().hex())
+        .with("logs", node.ledger().logs().size())
+        .with("entries", node.ledger().arrivals())
+        .ok();
   }
 
   private ApiAnswer ledgerCompact() {
     try {
       NodeStore.Compacted compacted = driver.compact();
-      Map<String, Object> document = Documents.of("ledger.compact");
-      document.put("bytes_before", compacted.bytesBefore());
-      document.put("bytes_after", compacted.bytesAfter());
-      return new ApiAnswer(Exit.OK, document);
+      return Documents.of("ledger.compact")
+          .with("bytes_before", compacted.bytesBefore())
+          .with("bytes_after", compacted.bytesAfter())
+          .ok();
     } catch (StoreException e) {
       boolean full = e.reason() == StoreException.Reason.NO_SPACE;
       return full
@@ -290,10 +271,10 @@ public final class AgentApi implements AgentCalls {
 
   private ApiAnswer stopping() {
     stop.run();
-    Map<String, Object> document = Documents.of("agent.stop");
-    document.put("stopping", true);
-    document.put("pid", ProcessHandle.current().pid());
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("agent.stop")
+        .with("stopping", true)
+        .with("pid", ProcessHandle.current().pid())
+        .ok();
   }
 
   private <T> T ask(Function<SwarmNode, T> question) {

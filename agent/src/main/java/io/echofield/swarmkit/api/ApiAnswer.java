@@ -19,13 +19,8 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
   private static final String UNANSWERED = "unanswered";
 
   public static ApiAnswer error(int exit, String error, String next) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("schema", ERROR_SCHEMA);
-    document.put("error", error);
-    if (!next.isEmpty()) {
-      document.put("next", next);
-    }
-    return new ApiAnswer(exit, document);
+    return new ApiAnswer(
+        exit, new Row().with("schema", ERROR_SCHEMA).with("error", error).withSaid("next", next));
   }
 
   /**

@@ -6,8 +6,10 @@ import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.StoreRefusedException;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -18,6 +20,9 @@ final class Asking {
   static final String MAKE_SPACE = "free disk space, then try again";
   private static final String TRY_AGAIN =
       "check whether it was done, then try again: the node reopens its store automatically";
+
+  /** Tasks that are read in one step: a few milliseconds of the node's thread. */
+  private static final int SLICE_TASKS = 50;
 
   private final NodeDriver driver;
 
@@ -37,6 +42,22 @@ final class Asking {
     }
   }
 
+  /** Reads tasks a few at a time. The node does other work between the steps. */
+  <T> void inSlices(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
+    for (int from = 0; from < tasks.size(); from += SLICE_TASKS) {
+      List<T> slice = tasks.subList(from, Math.min(from + SLICE_TASKS, tasks.size()));
+      run(node -> read.accept(node, slice));
+    }
+  }
+
+  void run(Consumer<SwarmNode> step) {
+    ask(
+        node -> {
+          step.accept(node);
+          return true;
+        });
+  }
+
   /** Returns the answer to a command, with the ID of its task. */
   ApiAnswer command(Command command, String verb) {
     Reply.Result result = NodeAnswers.await(driver.command(command));
@@ -47,9 +68,7 @@ final class Asking {
   }
 
   static ApiAnswer accepted(String verb, Optional<TaskId> task) {
-    Map<String, Object> document = Documents.of(verb);
-    task.ifPresent(id -> document.put("id", id.toString()));
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of(verb).with("id", task.map(TaskId::toString)).ok();
   }
 
   private static int exit(Reply.Refused.Kind kind) {

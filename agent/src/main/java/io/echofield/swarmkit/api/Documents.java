@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.time.WallTime;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Builds the parts that all JSON documents of the API have in common. */
@@ -11,10 +10,8 @@ public final class Documents {
   private Documents() {}
 
   /** Returns a new document whose first field is its schema: {@code echofield.VERB/1}. */
-  public static Map<String, Object> of(String verb) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("schema", "echofield." + verb + "/1");
-    return document;
+  public static Row of(String verb) {
+    return new Row().with("schema", "echofield." + verb + "/1");
   }
 
   /** Adds the state, reason and next step of a link of a node that is not running. */

@@ -1,16 +1,13 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Entries of the ledger as JSON documents. Called on the node's thread. */
 final class EntryDocuments {
@@ -23,36 +20,33 @@ final class EntryDocuments {
   }
 
   /** Answers {@code task.history}: up to {@code limit} entries of a task after an arrival. */
-  Map<String, Object> history(TaskKey key, long after, int limit) {
-    List<Object> entries = new ArrayList<>();
+  Row history(TaskKey key, long after, int limit) {
     List<StoredEntry> page = node.ledger().reader().history(key, after, limit);
     TaskSentences sentences = new TaskSentences(names);
-    for (StoredEntry stored : page) {
-      Map<String, Object> entry = entry(stored);
-      entry.put("sentence", sentences.next(stored.entry()));
-      entries.add(entry);
-    }
-    Map<String, Object> document = Documents.of("task.history");
-    document.put("id", key.toString());
-    document.put("entries", entries);
-    if (page.size() == limit) {
-      document.put("next", page.get(page.size() - 1).arrival());
-    }
-    return document;
+    List<Row> entries = new ArrayList<>();
+    page.forEach(
+        stored -> entries.add(entry(stored).with("sentence", sentences.next(stored.entry()))));
+    Row document = Documents.of("task.history").with("id", key.toString()).with("entries", entries);
+    return page.size() < limit ? document : document.with("next", page.get(limit - 1).arrival());
   }
 
-  /** Returns the row of an entry. */
-  Map<String, Object> entry(StoredEntry stored) {
+  /** Returns the row of an entry in a history or an outbox. */
+  Row entry(StoredEntry stored) {
     Entry entry = stored.entry();
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("seq", entry.seq());
-    document.put("author", names.field(entry.author()));
-    document.put("time", Documents.time(entry.hlc().wallMillis()));
-    document.put("kind", kind(entry.body()));
-    document.put("text", text(entry.body()));
-    document.put("entry", brief(entry.id()));
-    document.put("proven", proven(stored));
-    return document;
+    return remark(entry)
+        .with("seq", entry.seq())
+        .with("entry", entry.id().toString().substring(0, 16))
+        .with("proven", proven(stored));
+  }
+
+  /** Returns when who wrote an entry, its kind, and what it says in a few words. */
+  Row remark(Entry entry) {
+    Said said = entry.body().accept(new Wording());
+    return new Row()
+        .with("time", Documents.time(entry.hlc().wallMillis()))
+        .with("author", names.field(entry.author()))
+        .with("kind", said.kind())
+        .with("text", said.text());
   }
 
   private boolean proven(StoredEntry stored) {
@@ -62,126 +56,60 @@ final class EntryDocuments {
         : node.ledger().log(entry.log()).provenSeq() >= entry.seq();
   }
 
-  private static String brief(EntryId id) {
-    return id.toString().substring(0, 16);
-  }
+  private record Said(String kind, String text) {}
 
-  /** Returns the word for the kind of an entry. */
-  static String kind(Body body) {
-    return body.accept(Kinds.INSTANCE);
-  }
-
-  /** Returns what an entry says, in a few words. */
-  String text(Body body) {
-    return body.accept(new BodyTexts());
-  }
-
-  /** Names the kinds of entries. */
-  private enum Kinds implements Body.Visitor<String> {
-    INSTANCE;
-
+  private final class Wording implements Body.Visitor<Said> {
     @Override
-    public String create(Body.Create create) {
-      return "create";
+    public Said create(Body.Create create) {
+      return new Said(
+          "create", create.action() + " on " + create.target().map(names::field).orElse("any"));
     }
 
     @Override
-    public String edit(Body.Edit edit) {
-      return "edit";
+    public Said edit(Body.Edit edit) {
+      return new Said("edit", "version " + edit.spec().version());
     }
 
     @Override
-    public String life(Body.Life life) {
-      return life.phase().name().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    public String cancel(Body.Cancel cancel) {
-      return "cancel";
-    }
-
-    @Override
-    public String reopen(Body.Reopen reopen) {
-      return "reopen";
-    }
-
-    @Override
-    public String approve(Body.Approve approve) {
-      return "approve";
-    }
-
-    @Override
-    public String note(Body.Note note) {
-      return "note";
-    }
-
-    @Override
-    public String result(Body.Result result) {
-      return "result";
-    }
-
-    @Override
-    public String epochStart(Body.EpochStart epochStart) {
-      return "epoch-start";
-    }
-
-    @Override
-    public String roster(Body.RosterItem roster) {
-      return "roster";
-    }
-  }
-
-  /** Describes entries in a few words. */
-  private final class BodyTexts implements Body.Visitor<String> {
-    @Override
-    public String create(Body.Create create) {
-      return create.action() + " on " + create.target().map(names::field).orElse("any");
-    }
-
-    @Override
-    public String edit(Body.Edit edit) {
-      return "version " + edit.spec().version();
-    }
-
-    @Override
-    public String life(Body.Life life) {
+    public Said life(Body.Life life) {
       String place = "gen " + life.gen() + " term " + life.term();
-      return life.reason().isEmpty() ? place : place + ": " + life.reason();
+      String kind = life.phase().name().toLowerCase(Locale.ROOT);
+      return new Said(kind, life.reason().isEmpty() ? place : place + ": " + life.reason());
     }
 
     @Override
-    public String cancel(Body.Cancel cancel) {
-      return cancel.reason();
+    public Said cancel(Body.Cancel cancel) {
+      return new Said("cancel", cancel.reason());
     }
 
     @Override
-    public String reopen(Body.Reopen reopen) {
-      return "gen " + reopen.gen();
+    public Said reopen(Body.Reopen reopen) {
+      return new Said("reopen", "gen " + reopen.gen());
     }
 
     @Override
-    public String approve(Body.Approve approve) {
-      return "gen " + approve.gen();
+    public Said approve(Body.Approve approve) {
+      return new Said("approve", "gen " + approve.gen());
     }
 
     @Override
-    public String note(Body.Note note) {
-      return note.text();
+    public Said note(Body.Note note) {
+      return new Said("note", note.text());
     }
 
     @Override
-    public String result(Body.Result result) {
-      return result.text();
+    public Said result(Body.Result result) {
+      return new Said("result", result.text());
     }
 
     @Override
-    public String epochStart(Body.EpochStart epochStart) {
-      return epochStart.cause().name().toLowerCase(Locale.ROOT);
+    public Said epochStart(Body.EpochStart epochStart) {
+      return new Said("epoch-start", epochStart.cause().name().toLowerCase(Locale.ROOT));
     }
 
     @Override
-    public String roster(Body.RosterItem roster) {
-      return "version " + roster.version();
+    public Said roster(Body.RosterItem roster) {
+      return new Said("roster", "version " + roster.version());
     }
   }
 }

@@ -9,8 +9,6 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,9 +42,7 @@ final class HealthReasons {
 
   /** Adds the problems, faults and repairs to a document. */
   void put(Map<String, Object> document) {
-    List<Object> rows = new ArrayList<>();
-    troubles().values().forEach(reading -> rows.add(row(reading)));
-    document.put("troubles", rows);
+    document.put("troubles", troubles().values().stream().map(this::row).toList());
     document.put("faults", node.faults());
     document.put("week", Words.of(progress.week()));
   }
@@ -80,30 +76,26 @@ final class HealthReasons {
         .toList();
   }
 
-  private Map<String, Object> row(Reading reading) {
-    Map<String, Object> row = ReadingDocuments.row(reading, node.found());
-    String ofRepairs = OF_REPAIRS.get(reading.name());
-    if (ofRepairs != null) {
-      row.put("reason", ofRepairs);
-      return row;
-    }
-    List<Object> rules = new ArrayList<>();
-    for (Episode episode : watchers(reading)) {
-      Map<String, Object> rule = new LinkedHashMap<>();
-      Reason reason = progress.of(episode);
-      rule.put("rule", episode.rule().text());
-      rule.put("phase", episode.phase().name().toLowerCase(Locale.ROOT));
-      episode.task().ifPresent(task -> rule.put("task", task.toString()));
-      rule.put("text", ReasonParts.brief(reason));
-      ReasonParts.put(rule, reason);
-      rule.put("tried", progress.tried(episode).stream().map(Words::of).toList());
-      progress.often(episode).ifPresent(often -> rule.put("often", ReasonParts.brief(often)));
-      rule.put("next", Words.of(reason, Words.COMMAND));
-      ReasonParts.put(rule, "next", reason);
-      rules.add(rule);
-    }
-    row.put("rules", rules);
-    row.put("elsewhere", elsewhere.lines(reading.name(), node, nowMillis));
-    return row;
+  private Row row(Reading reading) {
+    Row row = ReadingDocuments.row(reading, node.found());
+    return OF_REPAIRS.containsKey(reading.name())
+        ? row.with("reason", OF_REPAIRS.get(reading.name()))
+        : row.with("rules", watchers(reading).stream().map(this::rule).toList())
+            .with("elsewhere", elsewhere.lines(reading.name(), node, nowMillis));
+  }
+
+  private Row rule(Episode episode) {
+    Reason reason = progress.of(episode);
+    Row rule =
+        new Row()
+            .with("rule", episode.rule().text())
+            .with("phase", episode.phase().name().toLowerCase(Locale.ROOT))
+            .with("task", episode.task().map(Object::toString))
+            .with("text", ReasonParts.brief(reason));
+    ReasonParts.put(rule, reason);
+    return rule.with("tried", progress.tried(episode).stream().map(Words::of).toList())
+        .with("often", progress.often(episode).map(ReasonParts::brief))
+        .with("next", Words.of(reason, Words.COMMAND))
+        .withSaid("next", Words.of(reason, "next"));
   }
 }

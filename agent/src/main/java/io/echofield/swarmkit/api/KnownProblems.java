@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -117,11 +116,7 @@ final class KnownProblems {
           continue;
         }
         Author id = mark.machine().id();
-        Optional<ApiAnswer> refusal =
-            AbsenceCalls.refusal(sight.node(), id, "that a problem of %s is known");
-        if (refusal.isPresent()) {
-          return new Plan(List.of(), refusal.get());
-        }
+        AbsenceCalls.requireRight(sight.node(), id, "that a problem of %s is known");
         HealthState level = mark.part().marks.get(mark.about());
         records.add(AlarmTasks.known(id, mark.about(), level, untilMillis, note));
         chosen.add(problem);
@@ -130,8 +125,7 @@ final class KnownProblems {
     if (records.isEmpty()) {
       return new Plan(records, nothing(sight, machine, about, List.copyOf(left), untilMillis));
     }
-    Map<String, Object> document = Documents.of("ack");
-    document.put("node", machine.name());
+    Row document = Documents.of("ack").with("node", machine.name());
     if (untilMillis > 0) {
       document.put("until", Documents.time(untilMillis));
       String named = about.map(" "::concat).orElse("");
@@ -139,7 +133,7 @@ final class KnownProblems {
     }
     document.put("left_out", List.copyOf(left));
     document.put("problems", Problems.rows(chosen.stream().distinct().toList(), sight.nowMillis()));
-    return new Plan(records, new ApiAnswer(Exit.OK, document));
+    return new Plan(records, document.ok());
   }
 
   /** Returns the marks that are known; with {@code orOpen} also those that need a person. */

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.api;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.PendingEntries;
 import io.echofield.swarmkit.link.Airtime;
 import io.echofield.swarmkit.link.Link;
@@ -36,15 +35,14 @@ final class LinkDocuments {
   /** Answers {@code link.show}: a link with its limits and the frames that it refused for good. */
   ApiAnswer show(Optional<String> name) {
     Link link = link(name);
-    Map<String, Object> document = Documents.of("link.show");
-    document.put("link", rows.row(link.name()));
-    LinkLimits limits = link.limits();
-    document.put("frame_bytes_max", limits.frameBytesMax());
-    document.put("retained", limits.retained());
-    document.put("limits_known", wasUp(link.status()));
-    link.airtime().ifPresent(used -> document.put("airtime", airtime(used)));
-    document.put("set_aside", setAside(link));
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("link.show")
+        .with("link", rows.row(link.name()))
+        .with("frame_bytes_max", link.limits().frameBytesMax())
+        .with("retained", link.limits().retained())
+        .with("limits_known", wasUp(link.status()))
+        .with("airtime", link.airtime().map(LinkDocuments::airtime))
+        .with("set_aside", setAside(link))
+        .ok();
   }
 
   /**
@@ -76,37 +74,28 @@ final class LinkDocuments {
   ApiAnswer outbox(Optional<String> name) {
     Link link = link(name);
     PendingEntries pending = node.pending(link.name(), ENTRIES_MAX);
-    Map<String, Object> document = Documents.of("outbox.show");
-    document.put("link", link.name().text());
-    document.put("pending", pending.count());
-    document.put("bytes", pending.bytes());
-    document.put("complete", pending.complete());
-    if (pending.count() > 0) {
-      document.put("reason", reason(link, pending));
-    }
-    List<Object> peers = new ArrayList<>();
+    List<Row> peers = new ArrayList<>();
     pending
         .lacking()
         .forEach(
-            (author, count) -> {
-              Map<String, Object> peer = new LinkedHashMap<>();
-              peer.put("node", node.nameOf(author));
-              peer.put("not_shown", count);
-              peers.add(peer);
-            });
-    document.put("peers", peers);
-    List<Object> entries = new ArrayList<>();
+            (peer, count) ->
+                peers.add(new Row().with("node", node.nameOf(peer)).with("not_shown", count)));
     EntryDocuments documents = new EntryDocuments(node, new NodeNames(node));
+    List<Row> entries = new ArrayList<>();
     for (StoredEntry stored : pending.oldest()) {
-      Map<String, Object> entry = new LinkedHashMap<>();
-      stored.entry().key().ifPresent(key -> entry.put("task", key.toString()));
-      entry.put("bytes", stored.entry().canonical().size());
-      entry.putAll(documents.entry(stored));
-      entries.add(entry);
+      Row entry = documents.entry(stored).with("bytes", stored.entry().canonical().size());
+      entries.add(entry.with("task", stored.entry().key().map(Object::toString)));
     }
-    document.put("entries", entries);
-    document.put("set_aside", setAside(link));
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("outbox.show")
+        .with("link", link.name().text())
+        .with("pending", pending.count())
+        .with("bytes", pending.bytes())
+        .with("complete", pending.complete())
+        .withSaid("reason", pending.count() > 0 ? reason(link, pending) : "")
+        .with("peers", peers)
+        .with("entries", entries)
+        .with("set_aside", setAside(link))
+        .ok();
   }
 
   private static String reason(Link link, PendingEntries pending) {

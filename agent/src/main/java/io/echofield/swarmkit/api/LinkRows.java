@@ -20,28 +20,21 @@ final class LinkRows {
   private final List<LinkStatus> statuses;
   private final long nowMillis;
 
-  /**
-   * Reads the links of a node.
-   *
-   * @param statuses of the links that run
-   */
-  LinkRows(SwarmNode node, AgentInfo info, List<LinkStatus> statuses, long nowMillis) {
-    this.node = node;
-    this.info = info;
-    this.statuses = statuses;
-    this.nowMillis = nowMillis;
+  LinkRows(Sight sight) {
+    this.node = sight.node();
+    this.info = sight.info();
+    this.statuses = sight.links();
+    this.nowMillis = sight.nowMillis();
   }
 
   /** Answers {@code link.list}. */
   ApiAnswer list() {
-    Map<String, Object> document = Documents.of("link.list");
-    document.put("links", rows());
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("link.list").with("links", rows()).ok();
   }
 
   /** Answers {@code outbox.list}: how many entries are pending on each link. */
   ApiAnswer outboxes() {
-    Map<String, Object> document = Documents.of("outbox.list");
+
     List<Object> rows = new ArrayList<>();
     for (LinkView view : links()) {
       Map<String, Object> row = new LinkedHashMap<>();
@@ -59,8 +52,7 @@ final class LinkRows {
       }
       rows.add(row);
     }
-    document.put("links", rows);
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("outbox.list").with("links", rows).ok();
   }
 
   List<Object> rows() {

@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds nodes by name or key, and tasks by the first digits of their ID. Called on the node's
@@ -35,15 +36,12 @@ public final class Lookup {
     this.node = node;
   }
 
-  /** The task that was found, or the error answer. */
-  record Found(Optional<TaskView> task, Optional<ApiAnswer> error) {}
-
   /**
    * Finds the task whose ID begins with these digits.
    *
-   * @throws IllegalArgumentException if they cannot begin an ID
+   * @throws Refusal if there is none, or more than one
    */
-  Found task(String typed) {
+  TaskView task(String typed) {
     String prefix = typed.toLowerCase(Locale.ROOT);
     if (!TASK_PREFIX.matcher(prefix).matches()) {
       throw new IllegalArgumentException(
@@ -58,27 +56,27 @@ public final class Lookup {
           .ifPresent(found::add);
     }
     if (found.isEmpty()) {
-      return error(Exit.FAILED, "no task " + prefix + " in this ledger", "echofield task list");
+      throw new Refusal(
+          Exit.FAILED, "no task " + prefix + " in this ledger", "echofield task list");
     } else if (found.size() > 1) {
-      return error(Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
+      throw new Refusal(
+          Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
     }
-    return new Found(Optional.of(found.get(0)), Optional.empty());
+    return found.get(0);
   }
 
-  private static Found error(int exit, String what, String next) {
-    return new Found(Optional.empty(), Optional.of(ApiAnswer.error(exit, what, next)));
-  }
-
-  /**
-   * Returns the key IDs of all nodes that have this name or key, including removed nodes. Capitals
-   * do not matter.
-   */
-  Set<String> keys(String name) {
+  /** Returns all nodes that this one knows, including itself and removed ones. */
+  Stream<Author> all() {
     SortedSet<Author> all = new TreeSet<>(node.roster().revoked().keySet());
     node.roster().members().forEach(member -> all.add(member.author()));
     node.board().peers().forEach(peer -> all.add(peer.author()));
     all.add(node.self());
-    return all.stream()
+    return all.stream();
+  }
+
+  /** Returns the key IDs of all nodes that have this name or key. Capitals do not matter. */
+  Set<String> keys(String name) {
+    return all()
         .filter(author -> node.nameOf(author).equalsIgnoreCase(name) || isKey(author, name))
         .map(Author::toString)
         .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
@@ -38,7 +39,7 @@ final class NodeDocuments {
   }
 
   LinkRows links() {
-    return new LinkRows(node, info, sight.links(), nowMillis);
+    return new LinkRows(sight);
   }
 
   /**
@@ -47,7 +48,7 @@ final class NodeDocuments {
    * @param withRemoved whether to list removed links on which entries are pending
    */
   ApiAnswer status(boolean withRemoved, List<Problem> problems) {
-    Map<String, Object> document = Documents.of("status");
+    Row document = Documents.of("status");
     document.put("node", info.node().text());
     document.put("key", node.self().toString());
     document.put("running", info.live());
@@ -57,9 +58,7 @@ final class NodeDocuments {
     document.put("session", node.session());
     document.put("continuity", continuity(node.continuity(nowMillis)));
     document.put("data_dir", info.dataDir().toString());
-    if (!info.broker().get().isEmpty()) {
-      document.put("broker", info.broker().get());
-    }
+    document.withSaid("broker", info.broker().get());
     document.put("uptime_s", node.uptimeSeconds());
     document.put("ledger", node.ledger().hash().hex().substring(0, 8));
     document.put("tasks_open", node.ledger().openTasks());
@@ -96,19 +95,17 @@ final class NodeDocuments {
     return rows;
   }
 
-  private static Map<String, Object> continuity(ContinuityView view) {
-    Map<String, Object> state = new LinkedHashMap<>();
-    state.put("state", view.shown().map(shown -> shown.kind().word()).orElse("whole"));
-    view.shown().ifPresent(shown -> state.put("since", Documents.time(shown.sinceWallMillis())));
-    state.put("epoch", Texts.format("%08x", view.epoch()));
-    view.shown().ifPresent(shown -> state.put("detail", shown.detail()));
-    return state;
+  private static Row continuity(ContinuityView view) {
+    return new Row()
+        .with("state", view.shown().map(shown -> shown.kind().word()).orElse("whole"))
+        .with("since", view.shown().map(shown -> Documents.time(shown.sinceWallMillis())))
+        .with("epoch", Texts.format("%08x", view.epoch()))
+        .with("detail", view.shown().map(shown -> shown.detail()));
   }
 
   /** Returns this node, then its peers. */
   List<Object> nodeRows() {
-    List<Object> rows = new ArrayList<>();
-    rows.add(self());
+    List<Object> rows = new ArrayList<>(List.of(self()));
     rows.addAll(peerRows());
     return rows;
   }
@@ -140,11 +137,10 @@ final class NodeDocuments {
 
   /** Answers {@code why.health}: why this node is unwell. */
   ApiAnswer why(CuresElsewhere elsewhere) {
-    Map<String, Object> document = Documents.of("why.health");
-    document.put("node", info.node().text());
-    document.put("state", state());
+    Row document =
+        Documents.of("why.health").with("node", info.node().text()).with("state", state());
     new HealthReasons(node, nowMillis, elsewhere).put(document);
-    return new ApiAnswer(Exit.OK, document);
+    return document.ok();
   }
 
   private void putReport(Map<String, Object> document, HealthReport report, boolean own) {
@@ -204,8 +200,8 @@ final class NodeDocuments {
     return swarm;
   }
 
-  private Map<String, Object> self() {
-    Map<String, Object> row = new LinkedHashMap<>();
+  private Row self() {
+    Row row = new Row();
     row.put("node", info.node().text());
     row.put("key", node.self().toString());
     row.put("state", state());
@@ -220,19 +216,18 @@ final class NodeDocuments {
     row.put("tasks_open", node.ledger().openTasks());
     row.put("uptime_s", node.uptimeSeconds());
     row.put("age_s", 0L);
-    putVersion(row, node.version());
-    NodeCard.put(row, node, node.self());
+    row.withSaid("version", node.version());
+    node.card(node.self()).ifPresent(card -> putCard(row, card));
     new Presence(sight.book(), nowMillis).put(row, node.self());
-    row.put("self", true);
-    return row;
+    return row.with("self", true);
   }
 
   private List<Object> peerRows() {
     return sight.peers().stream().<Object>map(this::row).toList();
   }
 
-  private Map<String, Object> row(PeerView view) {
-    Map<String, Object> row = new LinkedHashMap<>();
+  private Row row(PeerView view) {
+    Row row = new Row();
     row.put("node", sight.label(view));
     row.put("key", view.author().map(Author::toString).orElse(""));
     row.put("state", view.state().word());
@@ -241,10 +236,9 @@ final class NodeDocuments {
     view.peer().ifPresent(peer -> putPeer(row, peer));
     view.via().ifPresent(reporter -> row.put("via", node.nameOf(reporter)));
     sight.memory().links().of(view).ifPresent(link -> row.put("link", link.text()));
-    view.peer().ifPresent(peer -> NodeCard.put(row, node, peer.author()));
+    view.peer().map(Peer::author).flatMap(node::card).ifPresent(card -> putCard(row, card));
     new Presence(sight.book(), nowMillis).put(row, view);
-    row.put("self", false);
-    return row;
+    return row.with("self", false);
   }
 
   /** A node that does not run receives nothing, so the silence of others says nothing. */
@@ -253,7 +247,7 @@ final class NodeDocuments {
     return unknown ? Words.of(Phrase.NO_NEWS.reason()) : view.reason();
   }
 
-  private void putPeer(Map<String, Object> row, Peer peer) {
+  private void putPeer(Row row, Peer peer) {
     peer.report()
         .ifPresent(
             report -> {
@@ -263,13 +257,14 @@ final class NodeDocuments {
               row.put("uptime_s", report.uptimeSeconds());
             });
     Documents.putAge(row, "age_s", peer.heardWallMillis(), nowMillis);
-    putVersion(row, peer.version());
+    row.withSaid("version", peer.version());
   }
 
-  private static void putVersion(Map<String, Object> row, String version) {
-    if (!version.isEmpty()) {
-      row.put("version", version);
-    }
+  /** Adds what a node reports in its card, which rarely changes. */
+  private static void putCard(Row row, Card card) {
+    row.with("labels", Optional.of(card.labels()).filter(labels -> !labels.isEmpty()))
+        .withSaid("page", card.page())
+        .withSaid("remediation", card.remediation());
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */
@@ -277,11 +272,8 @@ final class NodeDocuments {
     List<Object> forks = new ArrayList<>();
     for (LogState log : node.ledger().logs().values()) {
       if (log.forked() && forks.size() < FORKS_MAX) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("node", node.nameOf(log.log().author()));
-        row.put("log", log.log().toString());
-        row.put("entries", log.branched());
-        forks.add(row);
+        Row row = new Row().with("node", node.nameOf(log.log().author()));
+        forks.add(row.with("log", log.log().toString()).with("entries", log.branched()));
       }
     }
     return forks;

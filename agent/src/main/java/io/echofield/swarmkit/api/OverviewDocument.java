@@ -16,7 +16,7 @@ import java.util.Map;
 final class OverviewDocument {
   private OverviewDocument() {}
 
-  static Map<String, Object> of(Sight sight, List<Problem> problems) {
+  static Row of(Sight sight, List<Problem> problems) {
     SwarmNode node = sight.node();
     AgentInfo info = sight.info();
     long nowMillis = sight.nowMillis();
@@ -24,7 +24,7 @@ final class OverviewDocument {
     Map<String, Long> counts = counts(documents.state(), sight.peers());
     Presence presence = new Presence(sight.book(), nowMillis);
     List<PeerView> away = sight.peers().stream().filter(presence::isAway).toList();
-    Map<String, Object> document = Documents.of("overview");
+    Row document = Documents.of("overview");
     document.put("node", info.node().text());
     document.put("key", node.self().toString());
     document.put("swarm", info.swarm());

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -88,9 +87,8 @@ record Presence(AlarmBook book, long nowMillis) {
               .with("count", others.size())
               .withSpan("span", nowMillis - newest));
     }
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("nodes", away.stream().map(PeerView::label).toList());
-    row.put("text", said.stream().map(Words::of).collect(Collectors.joining(" ")));
-    return row;
+    return new Row()
+        .with("nodes", away.stream().map(PeerView::label).toList())
+        .with("text", said.stream().map(Words::of).collect(Collectors.joining(" ")));
   }
 }

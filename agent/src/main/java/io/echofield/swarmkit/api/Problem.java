@@ -171,8 +171,8 @@ final class Problem {
   }
 
   /** Returns its row in {@code problems}. */
-  Map<String, Object> row(long nowMillis) {
-    Map<String, Object> row = new LinkedHashMap<>();
+  Row row(long nowMillis) {
+    Row row = new Row();
     row.put("id", reason.code().word() + "/" + machines.get(0).typed() + "/" + about());
     row.put("code", reason.code().word());
     row.put("about", about());
@@ -189,26 +189,20 @@ final class Problem {
     String why =
         Stream.concat(Stream.of(Words.of(reason, "why")), details.stream().map(Words::of))
             .collect(Collectors.joining(" "));
-    putIfSaid(row, "why", why.strip());
+    row.withSaid("why", why.strip());
     boolean heals = who == Who.NOBODY && ((ProblemCode) reason.code()).who != Who.NOBODY;
     if (!heals) {
       ReasonParts.put(row, "next", advice);
       ReasonParts.put(row, Words.COMMAND, advice);
-      putIfSaid(row, "type_on", advice.text("type_on"));
+      row.withSaid("type_on", advice.text("type_on"));
     }
     row.put("by_itself", !needsPerson());
-    putIfSaid(row, "stuck", stuck);
+    row.withSaid("stuck", stuck);
     if (needsPerson()) {
       row.put("ack", "echofield ack " + machines.get(0).typed() + " " + about());
     }
     known.ifPresent(said -> row.put("known_until", Words.fields(said).get("until")));
     known.ifPresent(said -> row.put("known", Words.of(said)));
     return row;
-  }
-
-  private static void putIfSaid(Map<String, Object> row, String name, String text) {
-    if (!text.isEmpty()) {
-      row.put(name, text);
-    }
   }
 }

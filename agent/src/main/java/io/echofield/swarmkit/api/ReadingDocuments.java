@@ -3,11 +3,10 @@ package io.echofield.swarmkit.api;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Readings with their reasons as JSON documents. */
 public final class ReadingDocuments {
@@ -26,21 +25,15 @@ public final class ReadingDocuments {
     document.put("readings", rows(readings, Findings.of(List.of())));
   }
 
-  private static List<Object> rows(List<Reading> readings, Findings found) {
-    List<Object> rows = new ArrayList<>();
-    readings.forEach(reading -> rows.add(row(reading, found)));
-    return rows;
+  private static List<Row> rows(List<Reading> readings, Findings found) {
+    return readings.stream().map(reading -> row(reading, found)).toList();
   }
 
-  static Map<String, Object> row(Reading reading, Findings found) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("name", reading.name());
-    row.put("value", new BigDecimal(Reading.decimal(reading.milli())));
-    row.put("state", reading.state().word());
-    String reason = found.reasons().get(reading.name());
-    if (reason != null) {
-      row.put("reason", reason);
-    }
-    return row;
+  static Row row(Reading reading, Findings found) {
+    return new Row()
+        .with("name", reading.name())
+        .with("value", new BigDecimal(Reading.decimal(reading.milli())))
+        .with("state", reading.state().word())
+        .with("reason", Optional.ofNullable(found.reasons().get(reading.name())));
   }
 }

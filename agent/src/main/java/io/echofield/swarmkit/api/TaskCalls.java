@@ -16,19 +16,16 @@ import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.remedy.KnownActions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Answers calls about tasks. Any thread but the node's own. */
 final class TaskCalls {
-  /** Tasks that are read in one step: a few milliseconds of the node's thread. */
-  private static final int SLICE_TASKS = 50;
-
   private final Asking asking;
   private final AgentInfo info;
   private final KnownActions actions;
@@ -55,26 +52,19 @@ final class TaskCalls {
         a -> addOrCheck(a, add -> asking.command(new Command.CheckTask(add), "task.check")));
     verbs.put("task.actions", this::taskActions);
     verbs.put("task.list", this::taskList);
-    verbs.put("task.show", a -> task(a, (docs, view) -> docs.show(view)));
+    verbs.put("task.show", a -> task(a, TaskDocuments::show));
     verbs.put("task.history", this::taskHistory);
     verbs.put("task.cancel", this::taskCancel);
     verbs.put("task.retry", a -> ofTask(a, "task.retry", Command.RetryTask::new));
     verbs.put("task.reopen", a -> ofTask(a, "task.reopen", Command.ReopenTask::new));
     verbs.put("task.approve", a -> ofTask(a, "task.approve", Command.ApproveTask::new));
-    verbs.put("why.task", a -> task(a, (docs, view) -> docs.why(view)));
+    verbs.put("why.task", a -> task(a, TaskDocuments::why));
     return verbs;
   }
 
   /** Runs {@code command}, unless a requested check finds a fault. */
   private ApiAnswer addOrCheck(Arguments arguments, Function<Command.AddTask, ApiAnswer> command) {
-    Optional<Lookup.Found> after =
-        arguments.optionalText("after").map(id -> asking.ask(node -> new Lookup(node).task(id)));
-    if (after.isPresent() && after.get().error().isPresent()) {
-      return after.get().error().get();
-    }
-    Command.AddTask add =
-        asking.ask(
-            node -> addTask(arguments, node, after.flatMap(Lookup.Found::task).map(TaskView::id)));
+    Command.AddTask add = asking.ask(node -> addTask(arguments, node));
     TaskCheck.Found found =
         arguments.flag("check")
             ? asking.ask(node -> new TaskCheck(node, actions).check(add))
@@ -113,7 +103,9 @@ final class TaskCalls {
                         .orElse(node.self())));
   }
 
-  private Command.AddTask addTask(Arguments arguments, SwarmNode node, Optional<TaskId> after) {
+  private Command.AddTask addTask(Arguments arguments, SwarmNode node) {
+    Optional<TaskId> after =
+        arguments.optionalText("after").map(id -> new Lookup(node).task(id).id());
     String text = arguments.text("action");
     if (!ActionName.isLegal(text)) {
       throw new IllegalArgumentException(
@@ -179,16 +171,13 @@ final class TaskCalls {
             .map(text -> search.find(text, filter, after, limit))
             .orElseGet(() -> page(filter, after, limit));
     List<Object> tasks = new ArrayList<>();
-    for (int from = 0; from < found.places().size(); from += SLICE_TASKS) {
-      List<TaskPlace> slice =
-          found.places().subList(from, Math.min(from + SLICE_TASKS, found.places().size()));
-      tasks.addAll(asking.ask(node -> documentsOf(node).rows(slice, filter)));
-    }
-    Map<String, Object> document = Documents.of("task.list");
-    document.put("counts", asking.ask(node -> TaskCounts.of(node, System.currentTimeMillis())));
-    document.put("tasks", tasks);
-    found.next().ifPresent(next -> document.put("next", next.toString()));
-    return new ApiAnswer(Exit.OK, document);
+    asking.inSlices(
+        found.places(), (node, slice) -> tasks.addAll(documentsOf(node).rows(slice, filter)));
+    return Documents.of("task.list")
+        .with("counts", asking.ask(node -> TaskCounts.of(node, System.currentTimeMillis())))
+        .with("tasks", tasks)
+        .with("next", found.next().map(TaskPlace::toString))
+        .ok();
   }
 
   private TaskSearch.Found page(TaskFilter filter, Optional<TaskPlace> after, int limit) {
@@ -219,9 +208,7 @@ final class TaskCalls {
   /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
   private static TaskPlace place(String text, SwarmNode node) {
     return TaskPlace.parse(text)
-        .or(
-            () ->
-                new Lookup(node).task(text).task().flatMap(t -> node.ledger().place(t.id().key())))
+        .or(() -> node.ledger().place(new Lookup(node).task(text).id().key()))
         .orElseThrow(
             () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
   }
@@ -251,29 +238,14 @@ final class TaskCalls {
 
   /** Runs a command for one task. */
   private ApiAnswer ofTask(Arguments arguments, String verb, Function<TaskKey, Command> command) {
-    Lookup.Found found = asking.ask(node -> new Lookup(node).task(arguments.text("id")));
-    return found.error().isPresent()
-        ? found.error().get()
-        : asking.command(command.apply(found.task().orElseThrow().id().key()), verb);
+    TaskKey task = asking.ask(node -> new Lookup(node).task(arguments.text("id")).id().key());
+    return asking.command(command.apply(task), verb);
   }
 
-  /** Builds a document about one task. */
-  private interface OfTask {
-    Map<String, Object> document(TaskDocuments documents, TaskView view);
-  }
-
-  private ApiAnswer task(Arguments arguments, OfTask document) {
-    return asking.ask(
-        node -> {
-          Lookup.Found found = new Lookup(node).task(arguments.text("id"));
-          return found
-              .error()
-              .orElseGet(
-                  () ->
-                      new ApiAnswer(
-                          Exit.OK,
-                          document.document(documentsOf(node), found.task().orElseThrow())));
-        });
+  /** Answers with a document about one task. */
+  private ApiAnswer task(Arguments arguments, BiFunction<TaskDocuments, TaskView, Row> document) {
+    String id = arguments.text("id");
+    return asking.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
   }
 
   private static TaskDocuments documentsOf(SwarmNode node) {

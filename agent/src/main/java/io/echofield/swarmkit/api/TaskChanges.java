@@ -64,7 +64,7 @@ public final class TaskChanges {
     Map<TaskKey, TaskStatus> last = new LinkedHashMap<>();
     for (StoredEntry stored : entries) {
       Entry entry = stored.entry();
-      Optional<Step> step = entry.body().accept(Steps.INSTANCE);
+      Optional<Step> step = step(entry.body());
       Optional<TaskView> task =
           step.isEmpty() ? Optional.empty() : entry.key().flatMap(node.ledger()::task);
       if (task.filter(TaskView::counts).isPresent() && node.ledger().counts(entry)) {
@@ -72,108 +72,47 @@ public final class TaskChanges {
         last.putIfAbsent(key, task.get().status());
         if (step.get().gen() == task.get().gen()) {
           last.put(key, step.get().status());
-          changes.add(
-              document(
-                  node,
-                  task.get(),
-                  step.get(),
-                  Optional.of(entry.author()),
-                  entry.hlc().wallMillis()));
+          Optional<Author> by = Optional.of(entry.author());
+          changes.add(document(node, task.get(), step.get(), by, entry.hlc().wallMillis()));
         }
       }
     }
-    last.forEach(
-        (key, status) ->
-            node.ledger()
-                .task(key)
-                .filter(task -> task.status() != status)
-                .ifPresent(
-                    task ->
-                        changes.add(
-                            document(
-                                node,
-                                task,
-                                new Step(task.gen(), task.status(), task.reason()),
-                                task.holder(),
-                                task.updated().wallMillis()))));
+    for (Map.Entry<TaskKey, TaskStatus> said : last.entrySet()) {
+      TaskView task = node.ledger().task(said.getKey()).orElseThrow();
+      if (task.status() != said.getValue()) {
+        Step now = new Step(task.gen(), task.status(), task.reason());
+        changes.add(document(node, task, now, task.holder(), task.updated().wallMillis()));
+      }
+    }
     return changes;
   }
 
-  private static Map<String, Object> document(
+  private static Row document(
       SwarmNode node, TaskView task, Step step, Optional<Author> by, long wallMillis) {
-    Map<String, Object> document = Documents.of("task.event");
-    document.put("id", task.id().toString());
-    document.put("action", task.body().action().text());
-    document.put("status", step.status().word());
-    document.put("target", task.target().map(node::nameOf).orElse("any"));
-    by.ifPresent(author -> document.put("by", node.nameOf(author)));
-    document.put("reason", step.reason());
-    document.put("time", Documents.time(wallMillis));
-    return document;
+    return Documents.of("task.event")
+        .with("id", task.id().toString())
+        .with("action", task.body().action().text())
+        .with("status", step.status().word())
+        .with("target", task.target().map(node::nameOf).orElse("any"))
+        .with("by", by.map(node::nameOf))
+        .with("reason", step.reason())
+        .with("time", Documents.time(wallMillis));
   }
 
   /** The status that an entry gives its task if no later entry replaces it. */
   private record Step(int gen, TaskStatus status, String reason) {}
 
-  private enum Steps implements Body.Visitor<Optional<Step>> {
-    INSTANCE;
-
-    @Override
-    public Optional<Step> create(Body.Create create) {
-      return Optional.of(new Step(0, TaskStatus.OPEN, ""));
-    }
-
-    @Override
-    public Optional<Step> life(Body.Life life) {
-      TaskStatus status =
-          switch (life.phase()) {
-            case OPEN -> TaskStatus.OPEN;
-            case CLAIMED -> TaskStatus.CLAIMED;
-            case RUNNING -> TaskStatus.RUNNING;
-            case FAILED -> TaskStatus.FAILED;
-            case DONE -> TaskStatus.DONE;
-          };
+  private static Optional<Step> step(Body body) {
+    if (body instanceof Body.Life life) {
+      TaskStatus status = TaskStatus.valueOf(life.phase().name());
       return Optional.of(new Step(life.gen(), status, life.reason()));
-    }
-
-    @Override
-    public Optional<Step> cancel(Body.Cancel cancel) {
+    } else if (body instanceof Body.Cancel cancel) {
       return Optional.of(new Step(cancel.gen(), TaskStatus.CANCELLED, cancel.reason()));
-    }
-
-    @Override
-    public Optional<Step> reopen(Body.Reopen reopen) {
+    } else if (body instanceof Body.Reopen reopen) {
       return Optional.of(new Step(reopen.gen(), TaskStatus.OPEN, ""));
     }
-
-    @Override
-    public Optional<Step> edit(Body.Edit edit) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<Step> approve(Body.Approve approve) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<Step> note(Body.Note note) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<Step> result(Body.Result result) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<Step> epochStart(Body.EpochStart epochStart) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<Step> roster(Body.RosterItem roster) {
-      return Optional.empty();
-    }
+    return body instanceof Body.Create
+        ? Optional.of(new Step(0, TaskStatus.OPEN, ""))
+        : Optional.empty();
   }
 }

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskPlace;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -59,10 +58,8 @@ final class TaskDocuments {
    * Includes the parameters, since they distinguish tasks with the same action. {@code task.show}
    * has them in full.
    */
-  private Map<String, Object> row(TaskView task) {
-    Map<String, Object> row = brief(task);
-    row.put("parameters", shortened(task.spec().parameters()));
-    return row;
+  private Row row(TaskView task) {
+    return brief(task).with("parameters", shortened(task.spec().parameters()));
   }
 
   /** Returns the parameters in their order, truncated to {@link #PARAMETERS_CHARS_MAX}. */
@@ -92,43 +89,30 @@ final class TaskDocuments {
     return !task.counts() && node.roster().revoked().containsKey(task.creator());
   }
 
-  Map<String, Object> show(TaskView task) {
-    Map<String, Object> detailed = brief(task);
+  Row show(TaskView task) {
+    Row detailed = brief(task);
     detailed.put("parameters", new LinkedHashMap<>(task.spec().parameters()));
     if (task.spec().notAfterSeconds() > 0) {
       detailed.put("expires", Documents.time(TaskOrder.expiresMillis(task)));
     }
     detailed.put("attempts_max", task.spec().attemptsMax());
     detailed.put("exclusive", task.body().exclusive());
-    if (!task.body().after().isEmpty()) {
-      detailed.put("after", new TaskId(task.body().after()).toString());
-    }
+    detailed.with("after", TaskOrder.earlierId(task).map(TaskId::toString));
     detailed.put("starters", task.starters().stream().map(names::field).toList());
     node.lease(task.id().key())
         .ifPresent(lease -> detailed.put("lease_until", Documents.time(lease.untilWallMillis())));
-    List<Object> remarks = new ArrayList<>();
-    for (Entry remark : task.remarks()) {
-      Map<String, Object> one = new LinkedHashMap<>();
-      one.put("time", Documents.time(remark.hlc().wallMillis()));
-      one.put("author", names.field(remark.author()));
-      one.put("kind", EntryDocuments.kind(remark.body()));
-      one.put("text", entries.text(remark.body()));
-      remarks.add(one);
-    }
-    detailed.put("remarks", remarks);
-    Map<String, Object> document = Documents.of("task.show");
-    document.put("task", detailed);
-    return document;
+    detailed.put("remarks", task.remarks().stream().map(entries::remark).toList());
+    return Documents.of("task.show").with("task", detailed);
   }
 
-  Map<String, Object> history(TaskKey key, long after, int limit) {
+  Row history(TaskKey key, long after, int limit) {
     return entries.history(key, after, limit);
   }
 
   /** Answers {@code why.task}. */
-  Map<String, Object> why(TaskView task) {
+  Row why(TaskView task) {
     Reason reason = reasons.of(task);
-    Map<String, Object> document = Documents.of("why.task");
+    Row document = Documents.of("why.task");
     document.put("id", task.id().toString());
     document.put("status", task.status().word());
     document.put("expired", order.expired(task));
@@ -158,8 +142,8 @@ final class TaskDocuments {
         : Optional.empty();
   }
 
-  private Map<String, Object> brief(TaskView task) {
-    Map<String, Object> document = new LinkedHashMap<>();
+  private Row brief(TaskView task) {
+    Row document = new Row();
     document.put("id", task.id().toString());
     document.put("action", task.body().action().text());
     document.put("status", task.status().word());

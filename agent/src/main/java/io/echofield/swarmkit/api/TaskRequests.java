@@ -97,6 +97,9 @@ final class TaskRequests {
               ? marked(Asking.accepted("task.add", earlier), true)
               : marked(add.get(), false);
       return answer;
+    } catch (Refusal e) {
+      answer = e.answer();
+      return answer;
     } finally {
       if (answer.isError()) {
         synchronized (known) {

@@ -9,12 +9,12 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds tasks by words. Each word must be part of the action, a parameter, a label or the name of a
@@ -32,9 +32,6 @@ final class TaskSearch {
 
   /** Rows that are sorted in one step: some milliseconds of the node's thread. */
   private static final int PAGE_TASKS = 5_000;
-
-  /** Tasks that are read in one step. */
-  private static final int SLICE_TASKS = 50;
 
   /** A shorter beginning of an ID would match nearly every task. */
   private static final int ID_DIGITS_MIN = 4;
@@ -109,12 +106,10 @@ final class TaskSearch {
   }
 
   private static Set<Author> named(SwarmNode node, String part) {
-    Set<Author> all = new HashSet<>(node.roster().revoked().keySet());
-    node.roster().members().forEach(member -> all.add(member.author()));
-    node.board().peers().forEach(peer -> all.add(peer.author()));
-    all.add(node.self());
-    all.removeIf(author -> !node.nameOf(author).contains(part));
-    return all;
+    return new Lookup(node)
+        .all()
+        .filter(author -> node.nameOf(author).contains(part))
+        .collect(Collectors.toSet());
   }
 
   /** Reads the tasks that are unknown or have changed. */
@@ -126,24 +121,19 @@ final class TaskSearch {
                     .map(TaskPlace::task)
                     .filter(key -> isOld(known.get(key), node.ledger().changedAt(key)))
                     .toList());
-    for (int from = 0; from < unread.size(); from += SLICE_TASKS) {
-      List<TaskKey> slice = unread.subList(from, Math.min(from + SLICE_TASKS, unread.size()));
-      known.putAll(asking.ask(node -> read(node, slice)));
-    }
+    asking.inSlices(unread, (node, slice) -> read(node, slice, known));
   }
 
   private static boolean isOld(Read read, long changedAt) {
     return read == null || read.changedAt() != changedAt;
   }
 
-  private static Map<TaskKey, Read> read(SwarmNode node, List<TaskKey> keys) {
-    Map<TaskKey, Read> read = new HashMap<>();
+  private static void read(SwarmNode node, List<TaskKey> keys, Map<TaskKey, Read> read) {
     for (TaskKey key : keys) {
       node.ledger()
           .task(key)
           .ifPresent(task -> read.put(key, read(task, node.ledger().changedAt(key))));
     }
-    return read;
   }
 
   private static Read read(TaskView task, long changedAt) {

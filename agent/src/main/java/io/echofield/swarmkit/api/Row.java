@@ -1,0 +1,26 @@
+package io.echofield.swarmkit.api;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/** A JSON object of an answer, with its fields in the order in which they were added. */
+public final class Row extends LinkedHashMap<String, Object> {
+  private static final long serialVersionUID = 1L;
+
+  /** Adds a field. An {@link Optional} adds its value, or nothing. */
+  public Row with(String name, Object value) {
+    Optional<?> given = value instanceof Optional<?> maybe ? maybe : Optional.of(value);
+    given.ifPresent(present -> put(name, present));
+    return this;
+  }
+
+  /** Adds a text unless it is empty. */
+  public Row withSaid(String name, String text) {
+    return text.isEmpty() ? this : with(name, text);
+  }
+
+  /** Returns this document as the answer of a call that succeeded. */
+  public ApiAnswer ok() {
+    return new ApiAnswer(Exit.OK, this);
+  }
+}
