@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.core.text.Texts;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Formats answers about the accounts of other tools, and how these tools reach the broker. */
@@ -17,35 +15,24 @@ public final class AccountPages {
    */
   public static List<String> added(Doc answer, Doc broker) {
     String name = answer.text("name");
-    List<String> lines = new ArrayList<>();
-    lines.add("user      " + Table.printable(name));
-    lines.add("password  " + answer.text("password"));
-    lines.add("reads     " + filters(answer.texts("read")));
-    lines.add("writes    " + filters(answer.texts("write")));
-    lines.add("");
-    lines.add("The password is shown only now.");
-    if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
-      return lines;
-    }
-    String access =
-        Texts.format(
-            "-h %s -p %d --cafile %s \\",
-            host(broker.texts("addresses")), broker.number("port"), EXPORTED);
-    String account = "  -u %s -P %s \\".formatted(ShellWord.of(name), answer.text("password"));
-    lines.add("Try it:");
-    lines.add("");
-    lines.add("echofield broker certificate " + EXPORTED);
     List<String> read = answer.texts("read");
-    if (read.isEmpty()) {
-      lines.add("mosquitto_pub " + access);
-      lines.add(account);
-      lines.add("  -t " + ShellWord.of(topic(answer.texts("write").get(0))) + " -m hello");
-    } else {
-      lines.add("mosquitto_sub " + access);
-      lines.add(account);
-      lines.add("  -t " + ShellWord.of(read.get(0)) + " -v");
+    Lines lines =
+        new Lines()
+            .add("user      " + name, "password  " + answer.text("password"))
+            .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
+            .add("", "The password is shown only now.");
+    if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
+      return lines.list();
     }
-    return lines;
+    String tool = read.isEmpty() ? "mosquitto_pub" : "mosquitto_sub";
+    String topic = read.isEmpty() ? topic(answer.texts("write").get(0)) : read.get(0);
+    String place = " -h " + host(broker.texts("addresses")) + " -p " + broker.number("port");
+    return lines
+        .add("Try it:", "", "echofield broker certificate " + EXPORTED)
+        .add(tool + place + " --cafile " + EXPORTED + " \\")
+        .add("  -u " + ShellWord.of(name) + " -P " + answer.text("password") + " \\")
+        .add("  -t " + ShellWord.of(topic) + (read.isEmpty() ? " -m hello" : " -v"))
+        .list();
   }
 
   /** Lists the accounts without their passwords. */
@@ -54,29 +41,19 @@ public final class AccountPages {
       return List.of("no accounts; create one: echofield broker account add NAME --read 'swarm/#'");
     }
     Table table = new Table(paint, "NAME", "READS", "WRITES");
-    answer
-        .docs("accounts")
-        .forEach(
-            account ->
-                table.row(
-                    account.text("name"),
-                    filters(account.texts("read")),
-                    filters(account.texts("write"))));
+    for (Doc one : answer.docs("accounts")) {
+      table.row(one.text("name"), filters(one.texts("read")), filters(one.texts("write")));
+    }
     return table.lines();
   }
 
   /** Reports that the certificate was written to a file. */
   public static List<String> certificate(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    lines.add(Table.printable(answer.text("file")) + " is the certificate of this node's broker.");
-    if (!answer.texts("addresses").isEmpty()) {
-      lines.add(
-          "Tools can reach the broker, port "
-              + answer.number("port")
-              + ", under these names only:");
-      answer.texts("addresses").forEach(address -> lines.add("  " + Table.printable(address)));
-    }
-    return lines;
+    Lines lines = new Lines().add(answer.fill("{file} is the certificate of this node's broker."));
+    String reach = answer.fill("Tools can reach the broker, port {port}, under these names only:");
+    lines.addIf(!answer.texts("addresses").isEmpty(), reach);
+    answer.texts("addresses").forEach(address -> lines.add("  " + address));
+    return lines.list();
   }
 
   private static String filters(List<String> filters) {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.show;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Formats what links moved on the wire, and what is left of their budgets. */
@@ -20,60 +19,44 @@ final class DataUseLines {
       return List.of();
     }
     Doc use = link.doc(TRAFFIC);
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "  on wire   about %s today, %s this month; %s"
-            .formatted(
-                amount(use.number("today")),
-                amount(use.number("month")),
-                use.has(PACE)
-                    ? "at this pace " + amount(use.number(PACE)) + " a month"
-                    : "the pace is known after some hours"));
-    if (use.has(BUDGET)) {
-      lines.add(
-          "  budget    %s a month, %s left%s"
-              .formatted(
-                  amount(use.number(BUDGET)),
-                  amount(use.number("left")),
-                  slower(use).isEmpty() ? "" : ": " + slower(use)));
-    }
-    return lines;
+    String pace =
+        use.has(PACE)
+            ? "at this pace " + orDash(use, PACE) + " a month"
+            : "the pace is known after some hours";
+    String moved = amount(use.number("today")) + " today, " + amount(use.number("month"));
+    String budget = orDash(use, BUDGET) + " a month, " + orDash(use, "left") + " left";
+    return new Lines()
+        .add("  on wire   about " + moved + " this month; " + pace)
+        .addIf(use.has(BUDGET), "  budget    " + budget + slower(use))
+        .list();
   }
 
-  /** Returns a table of all links that count, after an empty line; nothing if none does. */
+  /** Returns a table of all links that count; nothing if none does. */
   static List<String> table(List<Doc> links, Paint paint) {
     List<Doc> counted = links.stream().filter(link -> link.has(TRAFFIC)).toList();
-    if (counted.isEmpty()) {
-      return List.of();
-    }
-    boolean budgets = counted.stream().anyMatch(link -> link.doc(TRAFFIC).has(BUDGET));
-    List<String> headings =
-        new ArrayList<>(List.of("ON WIRE", ">TODAY", ">THIS MONTH", ">AT THIS PACE"));
-    if (budgets) {
-      headings.addAll(List.of(">BUDGET", ">LEFT", "PAUSES"));
-    }
-    Table table = new Table(paint, headings.toArray(String[]::new));
+    Table table =
+        new Table(
+            paint,
+            "ON WIRE",
+            ">TODAY",
+            ">THIS MONTH",
+            ">AT THIS PACE",
+            ">BUDGET",
+            ">LEFT",
+            "PAUSES");
     for (Doc link : counted) {
       Doc use = link.doc(TRAFFIC);
-      List<Object> cells =
-          new ArrayList<>(
-              List.of(
-                  link.text("name"),
-                  amount(use.number("today")),
-                  amount(use.number("month")),
-                  orDash(use, PACE)));
-      if (budgets) {
-        cells.addAll(
-            List.of(
-                orDash(use, BUDGET),
-                orDash(use, "left"),
-                use.number("slower") > 1 ? times(use) : "as usual"));
-      }
-      table.row(cells.toArray());
+      table.row(
+          link.text("name"),
+          amount(use.number("today")),
+          amount(use.number("month")),
+          orDash(use, PACE),
+          orDash(use, BUDGET),
+          orDash(use, "left"),
+          use.number("slower") > 1 ? times(use) : "as usual");
     }
-    List<String> lines = new ArrayList<>(List.of(""));
-    lines.addAll(table.lines());
-    return lines;
+    boolean budgets = counted.stream().anyMatch(link -> link.doc(TRAFFIC).has(BUDGET));
+    return table.isEmpty() ? List.of() : table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").lines();
   }
 
   private static String orDash(Doc use, String field) {
@@ -94,7 +77,9 @@ final class DataUseLines {
   /** Returns how the node saves bytes; empty if it does not. */
   private static String slower(Doc use) {
     return use.number("slower") > 1
-        ? "to save bytes the node waits " + times(use) + " between reports; tasks go out as always"
+        ? ": to save bytes the node waits "
+            + times(use)
+            + " between reports; tasks go out as always"
         : "";
   }
 

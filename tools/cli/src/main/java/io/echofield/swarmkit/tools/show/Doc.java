@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.tools.show;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the fields of an agent's answer.
@@ -11,9 +14,41 @@ import java.util.Map;
  * older version.
  */
 public record Doc(Map<String, Object> fields) {
+  private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
+
   public String text(String name) {
     Object value = fields.get(name);
     return value == null ? "" : value.toString();
+  }
+
+  /** Returns a field as printable text, or {@code otherwise} if it is missing or empty. */
+  String shown(String name, String otherwise) {
+    return Table.printable(text(name).isEmpty() ? otherwise : text(name));
+  }
+
+  /** Replaces each <code>{name}</code> in a constant text by that field, made printable. */
+  String fill(String form) {
+    return FIELD
+        .matcher(form)
+        .replaceAll(name -> Matcher.quoteReplacement(shown(name.group(1), "")));
+  }
+
+  /** As {@link #fill}, for several lines. */
+  List<String> lines(String... forms) {
+    return Stream.of(forms).map(this::fill).toList();
+  }
+
+  /** Returns a number with its noun. */
+  String counted(String name, String noun) {
+    return Counted.of(number(name), noun);
+  }
+
+  /** Returns those of the fields that are not empty, joined. */
+  String joined(String between, String... names) {
+    return Stream.of(names)
+        .map(this::text)
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(between));
   }
 
   public boolean has(String name) {
@@ -38,27 +73,17 @@ public record Doc(Map<String, Object> fields) {
   }
 
   public List<Doc> docs(String name) {
-    List<Doc> docs = new ArrayList<>();
-    for (Object element : elements(name)) {
-      docs.add(new Doc(asMap(element)));
-    }
-    return docs;
+    return elements(name).stream().map(element -> new Doc(asMap(element))).toList();
   }
 
   public List<Double> reals(String name) {
-    List<Double> reals = new ArrayList<>();
-    for (Object element : elements(name)) {
-      reals.add(element instanceof Number number ? number.doubleValue() : 0.0);
-    }
-    return reals;
+    return elements(name).stream()
+        .map(element -> element instanceof Number number ? number.doubleValue() : 0.0)
+        .toList();
   }
 
   public List<String> texts(String name) {
-    List<String> texts = new ArrayList<>();
-    for (Object element : elements(name)) {
-      texts.add(String.valueOf(element));
-    }
-    return texts;
+    return elements(name).stream().map(String::valueOf).toList();
   }
 
   private List<?> elements(String name) {

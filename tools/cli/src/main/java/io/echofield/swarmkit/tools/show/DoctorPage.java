@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,24 +14,18 @@ public final class DoctorPage {
     List<Doc> exams = answer.docs("exams");
     Table table = new Table(paint, "WHAT", "", "FOUND");
     exams.forEach(exam -> table.row(exam.text("what"), exam.text("verdict"), exam.text("found")));
-    List<String> lines = new ArrayList<>(table.lines().subList(1, table.lines().size()));
+    Lines lines = new Lines().all(table.lines().subList(1, table.lines().size()));
     for (Doc exam : exams) {
-      if (exam.text("next").isEmpty() && exam.text("command").isEmpty()) {
-        continue;
-      }
-      lines.add("");
-      String next = exam.text("next").isEmpty() ? "see more" : exam.text("next");
-      lines.addAll(Paragraph.fit(List.of(Table.printable(exam.text("what") + ": " + next)), paint));
-      if (!exam.text("command").isEmpty()) {
-        lines.add("  " + Table.printable(exam.text("command")));
+      if (!exam.joined("", "next", "command").isEmpty()) {
+        String advice = exam.fill("{what}: ") + exam.shown("next", "see more");
+        lines.section(Paragraph.fit(List.of(advice), paint)).labelled("  ", exam.text("command"));
       }
     }
-    lines.add("");
     long fixes = exams.stream().filter(exam -> exam.text("verdict").equals("fix")).count();
-    lines.add(
+    String end =
         fixes == 0
             ? paint.green("Nothing needs to be done.")
-            : paint.red(Counted.of(fixes, "thing") + " must be done."));
-    return lines;
+            : paint.red(Counted.of(fixes, "thing") + " must be done.");
+    return lines.section(List.of(end)).list();
   }
 }

@@ -3,8 +3,6 @@ package io.echofield.swarmkit.tools.show;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Formats parts of an {@code overview} answer: the conclusion, and everything with a problem. */
 final class FleetLines {
@@ -33,26 +31,22 @@ final class FleetLines {
   /** Lists the machines with a problem, and counts the others. */
   static List<String> nodes(List<Doc> nodes, Paint paint, Instant now) {
     List<Doc> unwell = nodes.stream().filter(node -> !isWell(node)).toList();
-    List<String> lines = new ArrayList<>();
-    if (!unwell.isEmpty()) {
-      Table table = new Table(paint, "NODE", "STATE", "SINCE", ">HEARD", "LINK", "REASON");
-      for (Doc node : unwell) {
-        table.row(
-            node.text("node"),
-            node.text("state"),
-            TimeText.clock(node.text("since"), now),
-            node.flag("self") || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s")),
-            node.has("via") ? "by " + node.text("via") : Lists.orDash(node, "link"),
-            Lists.reason(node, now));
-      }
-      lines.addAll(table.lines());
+    Table table = new Table(paint, "NODE", "STATE", "SINCE", ">HEARD", "LINK", "REASON");
+    for (Doc node : unwell) {
+      table.row(
+          node.text("node"),
+          node.text("state"),
+          TimeText.clock(node.text("since"), now),
+          Lists.heard(node),
+          node.has("via") ? "by " + node.text("via") : Lists.orDash(node, "link"),
+          Lists.reason(node, now));
     }
     int well = nodes.size() - unwell.size();
-    if (well > 0) {
-      lines.add(
-          Counted.of(well, "machine") + (well == 1 ? " is" : " are") + " ok: echofield node list");
-    }
-    return lines;
+    String others = Counted.of(well, "machine") + (well == 1 ? " is" : " are");
+    return new Lines()
+        .all(unwell.isEmpty() ? List.of() : table.lines())
+        .addIf(well > 0, others + " ok: echofield node list")
+        .fit(paint);
   }
 
   static boolean isWell(Doc node) {
@@ -66,28 +60,28 @@ final class FleetLines {
             .filter(link -> !link.text("state").equals("up") || link.number("owed") > 0)
             .limit(LINKS_SHOWN)
             .toList();
-    List<String> lines = new ArrayList<>();
-    if (!waiting.isEmpty()) {
-      Table table = new Table(paint, "LINK", "STATE", "SINCE", ">PENDING", ">PEERS", "REASON");
-      for (Doc link : waiting) {
-        table.row(
-            link.text("name"),
-            link.text("state"),
-            TimeText.clock(link.text("since"), now),
-            link.number("owed"),
-            link.texts("listeners").size(),
-            link.text("reason"));
-      }
-      lines.addAll(table.lines());
-    }
+    Table table = new Table(paint, "LINK", "STATE", "SINCE", ">PENDING", ">PEERS", "REASON");
+    waiting.forEach(link -> table.row(cells(link, now)));
     int others = links.size() - waiting.size();
-    if (others > 0) {
-      String more = waiting.isEmpty() ? "" : " more";
-      lines.add(
-          (others == 1 ? "1 link%s is up" : others + " links%s are up").formatted(more)
-              + " with nothing pending: echofield link list");
-    }
-    return lines;
+    String up =
+        (others == 1 ? "1 link%s is up" : others + " links%s are up")
+            .formatted(waiting.isEmpty() ? "" : " more");
+    return new Lines()
+        .all(waiting.isEmpty() ? List.of() : table.lines())
+        .addIf(others > 0, up + " with nothing pending: echofield link list")
+        .fit(paint);
+  }
+
+  /** Returns name, state, since when, pending entries, peers and reason of a link. */
+  static Object[] cells(Doc link, Instant now) {
+    return new Object[] {
+      link.text("name"),
+      link.text("state"),
+      TimeText.clock(link.text("since"), now),
+      link.number("owed"),
+      link.texts("listeners").size(),
+      link.text("reason")
+    };
   }
 
   /** Lists all problems in their order, under titles, each with what to do or type. */
@@ -100,7 +94,7 @@ final class FleetLines {
         title = title(problem);
         lines.addAll(List.of("", paint.bold(title)));
       }
-      String what = Table.printable(said(problem, "what", "why", "known"));
+      String what = Table.printable(problem.joined(" ", "what", "why", "known"));
       lines.addAll(Paragraph.broken(start(problem, paint, now), below, what, paint.columns()));
       String next = Table.printable(problem.text("next"));
       if (!next.isEmpty() && !problem.has("known")) {
@@ -119,14 +113,6 @@ final class FleetLines {
       return "Known";
     }
     return problem.flag("by_itself") ? "Recovers automatically" : "Needs you";
-  }
-
-  /** Returns those of a problem's texts that it has, in one line. */
-  static String said(Doc problem, String... fields) {
-    return Stream.of(fields)
-        .map(problem::text)
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(" "));
   }
 
   /** Returns the sign of a problem and the time when it began: {@code X 01:47 }. */

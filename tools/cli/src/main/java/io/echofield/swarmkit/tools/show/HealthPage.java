@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,45 +15,24 @@ public final class HealthPage {
 
   public static List<String> lines(Doc health, Paint paint, Instant now) {
     boolean gone = Lists.isGone(health);
-    List<String> lines =
-        new ArrayList<>(gone ? past(health, paint, now) : List.of(headline(health, paint, now)));
     List<Doc> readings = new ArrayList<>(health.docs("readings"));
     readings.addAll(health.docs("details"));
-    if (!readings.isEmpty()) {
-      boolean why = readings.stream().anyMatch(reading -> reading.has("reason"));
-      // Outdated states have no colour: a green "ok" of an unreachable machine would mislead.
-      Paint fresh = gone ? new Paint(false, paint.columns()) : paint;
-      String value = gone ? ">WAS" : ">VALUE";
-      Table table =
-          why
-              ? new Table(fresh, "READING", value, "STATE", "REASON")
-              : new Table(fresh, "READING", value, "STATE");
-      for (Doc reading : readings) {
-        List<String> row = new ArrayList<>(cells(reading));
-        if (why) {
-          row.add(reading.text("reason"));
-        }
-        table.row(row.toArray());
-      }
-      lines.add("");
-      lines.addAll(table.lines());
-    }
-    for (String fault : faults(health, readings)) {
-      lines.add(Table.printable("a check failed: " + fault));
-    }
-    return Paragraph.fit(lines, paint);
+    // Outdated states have no colour: a green "ok" of an unreachable machine would mislead.
+    Paint fresh = gone ? new Paint(false, paint.columns()) : paint;
+    Table table = new Table(fresh, "READING", gone ? ">WAS" : ">VALUE", "STATE", "REASON");
+    readings.forEach(reading -> table.row(cells(reading).toArray()));
+    table.keepIf(readings.stream().anyMatch(reading -> reading.has("reason")), "REASON");
+    Lines lines = gone ? past(health, paint, now) : headline(health, paint, now);
+    lines.section(readings.isEmpty() ? List.of() : table.lines());
+    faults(health, readings).forEach(fault -> lines.add("a check failed: " + fault));
+    return lines.fit(paint);
   }
 
-  /** Returns the checks that failed, without those that a listed reading gives as its reason. */
+  /** Returns the checks that failed, unless each has a reading that says so. */
   static List<String> faults(Doc answer, List<Doc> readings) {
-    return answer.texts("faults").stream()
-        .filter(
-            fault ->
-                readings.stream()
-                    .noneMatch(
-                        reading ->
-                            reading.has("reason") && fault.endsWith(": " + reading.text("reason"))))
-        .toList();
+    long listed =
+        readings.stream().filter(one -> one.text("name").endsWith("_check_failed")).count();
+    return listed < answer.texts("faults").size() ? answer.texts("faults") : List.of();
   }
 
   /**
@@ -66,28 +44,20 @@ public final class HealthPage {
     for (Map.Entry<String, String> idle : IDLE.entrySet()) {
       if (name.endsWith(idle.getKey()) && reading.has("reason")) {
         String of = name.substring(0, name.length() - idle.getKey().length());
-        return List.of(of, "-", idle.getValue());
+        return List.of(of, "-", idle.getValue(), reading.text("reason"));
       }
     }
-    return List.of(name, reading.text("value"), reading.text("state"));
+    return List.of(name, reading.text("value"), reading.text("state"), reading.text("reason"));
   }
 
   /** Describes a machine that is not reachable: its state now and its last score. */
-  private static List<String> past(Doc health, Paint paint, Instant now) {
-    String reason = health.text("reason");
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        paint.bold(Table.printable(health.text("node")))
-            + " is "
-            + paint.state(health.text("state"))
-            + (reason.isEmpty() ? "." : ": " + Table.printable(reason) + "."));
-    if (health.has("score") && !health.text("time").isEmpty()) {
-      lines.add(
-          Texts.format(
-              "Its score was %d of 100, %s ago.",
-              health.number("score"), TimeText.age(health.text("time"), now)));
-    }
-    return lines;
+  private static Lines past(Doc health, Paint paint, Instant now) {
+    String state = paint.bold(health.fill("{node}")) + " is " + paint.state(health.text("state"));
+    String score =
+        health.fill("Its score was {score} of 100, ") + TimeText.age(health.text("time"), now);
+    return new Lines()
+        .painted(state + reason(health) + ".")
+        .addIf(health.has("score") && !health.text("time").isEmpty(), score + " ago.");
   }
 
   /** Returns the state and score of a node: {@code van-2 is degraded, score 60 of 100}. */
@@ -99,14 +69,13 @@ public final class HealthPage {
         + score;
   }
 
-  private static String headline(Doc health, Paint paint, Instant now) {
-    StringBuilder line = new StringBuilder(state(health, paint));
-    if (!health.text("time").isEmpty()) {
-      line.append(", checked ").append(TimeText.age(health.text("time"), now)).append(" ago");
-    }
-    if (!health.text("reason").isEmpty()) {
-      line.append(": ").append(Table.printable(health.text("reason")));
-    }
-    return line.toString();
+  private static Lines headline(Doc health, Paint paint, Instant now) {
+    String time = health.text("time");
+    String checked = time.isEmpty() ? "" : ", checked " + TimeText.age(time, now) + " ago";
+    return new Lines().painted(state(health, paint) + checked + reason(health));
+  }
+
+  private static String reason(Doc health) {
+    return health.text("reason").isEmpty() ? "" : health.fill(": {reason}");
   }
 }

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.core.text.Texts;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the results of checking, saving, repairing and compacting a ledger. */
@@ -10,65 +9,52 @@ public final class LedgerPages {
 
   /** Shows the result of a check. */
   public static List<String> verified(Doc answer, Paint paint) {
-    List<String> lines = new ArrayList<>();
-    for (Doc fault : answer.docs("faults")) {
-      lines.add(
-          paint.red("fault")
-              + "  "
-              + Table.printable(fault.text("place") + ": " + fault.text("what")));
-    }
+    Lines lines = new Lines();
+    answer
+        .docs("faults")
+        .forEach(fault -> lines.painted(paint.red("fault") + fault.fill("  {place}: {what}")));
     long more = answer.number("fault_count") - answer.docs("faults").size();
-    if (more > 0) {
-      lines.add("and " + more + " more");
-    }
-    if (!answer.flag("compared")) {
-      lines.add("The ledger has damaged files, so its content was not checked.");
-    } else {
-      lines.add(content(answer));
-      if (answer.number("missing") > 0) {
-        lines.add(
+    boolean compared = answer.flag("compared");
+    return lines
+        .addIf(more > 0, "and " + more + " more")
+        .add(
+            compared
+                ? content(answer)
+                : "The ledger has damaged files, so its content was not checked.")
+        .addIf(
+            compared && answer.number("missing") > 0,
             answer.number("missing")
                 + " entries are known to be missing: peers send those they have, or"
-                + " echofield ledger repair --snapshot FILE brings them.");
-      }
-    }
-    lines.add(
-        answer.flag("good")
-            ? paint.green("The ledger is intact.")
-            : paint.red(answer.number("fault_count") + " faults.")
-                + " next: echofield ledger repair");
-    return lines;
+                + " echofield ledger repair --snapshot FILE brings them.")
+        .painted(
+            answer.flag("good")
+                ? paint.green("The ledger is intact.")
+                : paint.red(answer.fill("{fault_count} faults."))
+                    + " next: echofield ledger repair")
+        .list();
   }
 
   private static String content(Doc answer) {
     return "%s in %s, %s, %s, %s."
         .formatted(
-            Counted.of(answer.number("entries"), "entry"),
-            Counted.of(answer.number("logs"), "log"),
-            Counted.of(answer.number("tasks"), "task"),
-            Counted.of(answer.number("batches"), "batch"),
-            Counted.of(answer.number("runs"), "run"));
+            answer.counted("entries", "entry"),
+            answer.counted("logs", "log"),
+            answer.counted("tasks", "task"),
+            answer.counted("batches", "batch"),
+            answer.counted("runs", "run"));
   }
 
   /** Shows a snapshot that was written. */
   public static List<String> snapshot(Doc answer) {
-    return List.of(
-        "%s: %s, %s"
-            .formatted(
-                Table.printable(answer.text("file")),
-                Counted.of(answer.number("entries"), "entry"),
-                bytes(answer.number("bytes"))));
+    String entries = answer.counted("entries", "entry");
+    return List.of(answer.fill("{file}: ") + entries + ", " + bytes(answer.number("bytes")));
   }
 
   /** Shows what a repair did, and the check after it. */
   public static List<String> repaired(Doc answer, Paint paint) {
-    List<String> lines = new ArrayList<>();
-    answer.texts("done").forEach(done -> lines.add("- " + Table.printable(done)));
-    if (lines.isEmpty()) {
-      lines.add("There was nothing to repair.");
-    }
-    lines.addAll(verified(answer.doc("after"), paint));
-    return lines;
+    Lines lines = new Lines().addIf(answer.texts("done").isEmpty(), "There was nothing to repair.");
+    answer.texts("done").forEach(done -> lines.add("- " + done));
+    return lines.all(verified(answer.doc("after"), paint)).list();
   }
 
   /** Shows the size before and after compaction. */

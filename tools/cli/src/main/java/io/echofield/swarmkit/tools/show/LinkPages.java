@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.core.time.Spans;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -11,115 +10,77 @@ public final class LinkPages {
   private static final Map<String, String> VERDICTS =
       Map.of("good", "ok", "limited", "limited", "bad", "failed");
 
+  private static final String AIRTIME =
+      "{hour_seconds} s in the last hour, {hour_budget_pct} % of this node's budget, which is"
+          + " {budget_pct} % of the channel; {all_seconds} s since the start";
+
   private LinkPages() {}
 
   /** Shows everything about a link. */
   public static List<String> link(Doc answer, Paint paint, Instant now) {
     Doc link = answer.doc("link");
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "%s is %s for %s"
-            .formatted(
-                link.text("name"), link.text("state"), TimeText.age(link.text("since"), now)));
-    if (!link.text("reason").isEmpty()) {
-      lines.add("  reason    " + Table.printable(link.text("reason")));
-    }
-    if (!link.text("next").isEmpty()) {
-      lines.add("  next      " + Table.printable(link.text("next")));
-    }
-    lines.add("  address   " + Table.printable(link.text("address")));
     boolean known = !answer.has("limits_known") || answer.flag("limits_known");
-    lines.add(
-        "  carries   "
-            + (known
-                ? "up to %s at once%s"
-                    .formatted(
-                        Lists.bytes(answer.number("frame_bytes_max")),
-                        answer.flag("retained") ? ", and stores retained messages" : "")
-                : "not known yet: it has not been up since the node started"));
-    lines.add("  sent      " + traffic(link, "sent"));
-    lines.add("  received  " + traffic(link, "received"));
-    lines.addAll(DataUseLines.of(link));
-    if (answer.has("airtime")) {
-      lines.add("  airtime   " + airtime(answer.doc("airtime")));
-    }
-    if (answer.has("silent_after_s")) {
-      long silent = answer.number("silent_after_s") * 1_000;
-      lines.add("  silence   a machine is missed after " + Spans.exact(silent));
-    }
-    if (link.number("refused_frames") > 0) {
-      lines.add("  refused   " + Counted.of(link.number("refused_frames"), "frame"));
-    }
-    lines.add(
-        "  peers     "
-            + (link.texts("listeners").isEmpty()
-                ? "none reachable"
-                : String.join(" ", link.texts("listeners"))));
-    lines.add(
-        "  pending   "
-            + Counted.of(link.number("owed"), "entry")
-            + (link.number("owed") > 0 ? ": echofield outbox show " + link.text("name") : ""));
-    lines.addAll(setAside(answer, paint));
-    return Paragraph.fit(lines, paint);
+    String carries = "up to " + Lists.bytes(answer.number("frame_bytes_max")) + " at once";
+    String retains = answer.flag("retained") ? ", and stores retained messages" : "";
+    String unknown = "not known yet: it has not been up since the node started";
+    String silent = Spans.exact(answer.number("silent_after_s") * 1_000);
+    String peers = String.join(" ", link.texts("listeners"));
+    String outbox = link.number("owed") > 0 ? link.fill(": echofield outbox show {name}") : "";
+    return new Lines()
+        .add(link.fill("{name} is {state} for ") + TimeText.age(link.text("since"), now))
+        .labelled("  reason    ", link.text("reason"))
+        .labelled("  next      ", link.text("next"))
+        .add("  address   " + link.text("address"))
+        .add("  carries   " + (known ? carries + retains : unknown))
+        .add("  sent      " + traffic(link, "sent"))
+        .add("  received  " + traffic(link, "received"))
+        .all(DataUseLines.of(link))
+        .addIf(answer.has("airtime"), "  airtime   " + answer.doc("airtime").fill(AIRTIME))
+        .addIf(answer.has("silent_after_s"), "  silence   a machine is missed after " + silent)
+        .addIf(
+            link.number("refused_frames") > 0,
+            "  refused   " + link.counted("refused_frames", "frame"))
+        .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
+        .add("  pending   " + link.counted("owed", "entry") + outbox)
+        .all(setAside(answer, paint))
+        .fit(paint);
   }
 
   /** Shows the entries that are pending on a link, and the reason. */
   public static List<String> outbox(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>();
-    if (answer.number("pending") == 0) {
-      lines.add("Nothing is pending on the link " + answer.text("link") + ".");
+    Lines lines = new Lines();
+    long pending = answer.number("pending");
+    if (pending == 0) {
+      lines.add(answer.fill("Nothing is pending on the link {link}."));
     } else {
-      lines.add(
-          "%s%s, %s, %s for the link %s: %s"
-              .formatted(
-                  answer.flag("complete") ? "" : "at least ",
-                  Counted.of(answer.number("pending"), "entry"),
-                  Lists.bytes(answer.number("bytes")),
-                  answer.number("pending") == 1 ? "waits" : "wait",
-                  answer.text("link"),
-                  Table.printable(answer.text("reason"))));
+      String entries = (answer.flag("complete") ? "" : "at least ") + Counted.of(pending, "entry");
+      String waits = Lists.bytes(answer.number("bytes")) + (pending == 1 ? ", waits" : ", wait");
+      lines.add(entries + ", " + waits + answer.fill(" for the link {link}: {reason}"));
       for (Doc peer : answer.docs("peers")) {
-        lines.add(
-            "  %s has not confirmed %s"
-                .formatted(peer.text("node"), Counted.of(peer.number("not_shown"), "entry")));
+        lines.add(peer.fill("  {node} has not confirmed ") + peer.counted("not_shown", "entry"));
       }
-      lines.add("");
-      lines.addAll(entries(answer.docs("entries"), paint, now));
-      long more = answer.number("pending") - answer.docs("entries").size();
-      if (more > 0) {
-        lines.add("and " + more + " more");
-      }
+      long more = pending - answer.docs("entries").size();
+      lines.section(entries(answer.docs("entries"), paint, now));
+      lines.addIf(more > 0, "and " + more + " more");
     }
-    lines.addAll(setAside(answer, paint));
-    return Paragraph.fit(lines, paint);
+    return lines.all(setAside(answer, paint)).fit(paint);
   }
 
   /** Shows the features of a broker. */
   public static List<String> broker(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>();
-    List<String> advice = new ArrayList<>();
+    Lines lines = new Lines();
+    Lines advice = new Lines();
     for (Doc finding : answer.docs("findings")) {
       String what = finding.text("what");
       String start = "%-18s %-8s ".formatted(what, VERDICTS.get(finding.text("verdict")));
-      String found = Table.printable(finding.text("found"));
-      lines.addAll(Paragraph.broken(start, " ".repeat(start.length()), found, paint.columns()));
-      if (!finding.text("next").isEmpty()) {
-        advice.add(Table.printable(what + ": " + finding.text("next")));
-      }
+      String found = finding.fill("{found}");
+      lines.all(Paragraph.broken(start, " ".repeat(start.length()), found, paint.columns()));
+      advice.labelled(what + ": ", finding.text("next"));
     }
-    if (!advice.isEmpty()) {
-      lines.add("");
-      lines.addAll(Paragraph.fit(advice, paint));
-    }
-    lines.add("");
-    lines.add(
-        answer.flag("usable")
-            ? "Nodes can use it"
-                + (answer.text("link").isEmpty()
-                    ? "."
-                    : ": --link " + ShellWord.of(answer.text("link")))
-            : "Nodes cannot use " + Table.printable(answer.text("broker")));
-    return lines;
+    String link = answer.text("link");
+    String usable = "Nodes can use it" + (link.isEmpty() ? "." : ": --link " + ShellWord.of(link));
+    String end = answer.flag("usable") ? usable : answer.fill("Nodes cannot use {broker}");
+    return lines.section(advice.fit(paint)).add("", end).list();
   }
 
   private static List<String> entries(List<Doc> entries, Paint paint, Instant now) {
@@ -137,36 +98,17 @@ public final class LinkPages {
   }
 
   private static List<String> setAside(Doc answer, Paint paint) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (Doc aside : answer.docs("set_aside")) {
-      String next = aside.text("next").isEmpty() ? "" : "; " + aside.text("next");
-      lines.add("");
-      lines.add(
-          paint.red("set aside")
-              + Table.printable(
-                  ": %s, %s: %s%s"
-                      .formatted(
-                          Counted.of(aside.number("frames"), "frame"),
-                          Lists.bytes(aside.number("bytes")),
-                          aside.text("reason"),
-                          next)));
+      String size = aside.counted("frames", "frame") + ", " + Lists.bytes(aside.number("bytes"));
+      String why = Table.printable(aside.joined("; ", "reason", "next"));
+      lines.section(List.of(paint.red("set aside") + ": " + size + ": " + why));
     }
-    return lines;
-  }
-
-  private static String airtime(Doc used) {
-    return "%s s in the last hour, %s %% of this node's budget, which is %s %% of the channel; %s s since the start"
-        .formatted(
-            used.text("hour_seconds"),
-            used.text("hour_budget_pct"),
-            used.text("budget_pct"),
-            used.text("all_seconds"));
+    return lines.list();
   }
 
   private static String traffic(Doc link, String way) {
-    return "%s in %s"
-        .formatted(
-            Lists.bytes(link.number(way + "_bytes")),
-            Counted.of(link.number(way + "_frames"), "frame"));
+    String frames = link.counted(way + "_frames", "frame");
+    return Lists.bytes(link.number(way + "_bytes")) + " in " + frames;
   }
 }

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -10,52 +9,44 @@ public final class Lists {
   /** Digits of a task ID in a table. With 32 bits, two tasks rarely share them. */
   static final int ID_DIGITS = 8;
 
-  /** Before the reason, which may be long. */
-  private static final int VERSION_COLUMN = 7;
-
   private static final Set<String> GONE = Set.of("offline", "silent");
 
   private Lists() {}
 
   /** Lists the nodes, and below them any names that several nodes share. */
   public static List<String> nodes(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>(nodes(answer.docs("nodes"), paint, now));
-    lines.addAll(StatusPage.problems(answer, paint, now));
-    return Paragraph.fit(lines, paint);
+    return new Lines()
+        .all(nodes(answer.docs("nodes"), paint, now))
+        .section(StatusPage.problems(answer, paint, now))
+        .fit(paint);
   }
 
   static List<String> nodes(List<Doc> nodes, Paint paint, Instant now) {
-    // A column with the same value everywhere would waste the terminal's width.
-    boolean versions = nodes.stream().map(node -> orDash(node, "version")).distinct().count() > 1;
-    List<String> headings =
-        new ArrayList<>(
-            List.of("NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "REASON"));
-    if (versions) {
-      headings.add(VERSION_COLUMN, "VERSION");
-    }
-    Table table = new Table(paint, headings.toArray(String[]::new));
+    Table table =
+        new Table(
+            paint, "NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "VERSION",
+            "REASON");
     for (Doc node : nodes) {
-      boolean self = node.flag("self");
-      boolean gone = isGone(node);
-      boolean far =
-          gone || node.has("via"); // another node's report on its tasks may be a minute old
-      List<Object> cells =
-          new ArrayList<>(
-              List.of(
-                  node.text("node"),
-                  node.text("state"),
-                  gone ? "-" : orDash(node, "score"),
-                  far ? "-" : orDash(node, "ledger"),
-                  far ? "-" : orDash(node, "tasks_open"),
-                  self || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s")),
-                  TimeText.age(node.text("since"), now),
-                  seen(node, now)));
-      if (versions) {
-        cells.add(VERSION_COLUMN, orDash(node, "version"));
-      }
-      table.row(cells.toArray());
+      // Another node's report on its tasks may be a minute old.
+      boolean far = isGone(node) || node.has("via");
+      table.row(
+          node.text("node"),
+          node.text("state"),
+          isGone(node) ? "-" : orDash(node, "score"),
+          far ? "-" : orDash(node, "ledger"),
+          far ? "-" : orDash(node, "tasks_open"),
+          heard(node),
+          TimeText.age(node.text("since"), now),
+          orDash(node, "version"),
+          seen(node, now));
     }
-    return table.lines();
+    boolean versions = nodes.stream().map(node -> orDash(node, "version")).distinct().count() > 1;
+    return table.keepIf(versions, "VERSION").lines();
+  }
+
+  /** Returns the age of a peer's last report. */
+  static String heard(Doc node) {
+    return node.flag("self") || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s"));
   }
 
   /** Returns whether the node is silent or offline, so that its values are outdated. */
@@ -82,9 +73,11 @@ public final class Lists {
    * moved on the wire.
    */
   public static List<String> links(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>(links(answer.docs("links"), paint, now));
-    lines.addAll(DataUseLines.table(answer.docs("links"), paint));
-    return Paragraph.fit(lines, paint);
+    List<Doc> links = answer.docs("links");
+    return new Lines()
+        .all(links(links, paint, now))
+        .section(DataUseLines.table(links, paint))
+        .fit(paint);
   }
 
   static List<String> links(List<Doc> links, Paint paint, Instant now) {
@@ -92,50 +85,37 @@ public final class Lists {
       return List.of(
           "no links: name them in the configuration, or start with --sync-path DIR or --link URI");
     }
-    boolean refused = links.stream().anyMatch(link -> link.number("refused_frames") > 0);
-    List<String> headings =
-        new ArrayList<>(
-            List.of("LINK", "KIND", "STATE", ">SINCE", ">PENDING", ">SENT", ">RECEIVED"));
-    if (refused) {
-      headings.add(">REFUSED");
-    }
-    headings.addAll(List.of("PEERS", "ADDRESS"));
-    Table table = new Table(paint, headings.toArray(String[]::new));
-    List<String> reasons = new ArrayList<>();
+    Table table =
+        new Table(
+            paint,
+            "LINK",
+            "KIND",
+            "STATE",
+            ">SINCE",
+            ">PENDING",
+            ">SENT",
+            ">RECEIVED",
+            ">REFUSED",
+            "PEERS",
+            "ADDRESS");
+    Lines reasons = new Lines();
     for (Doc link : links) {
-      List<Object> cells =
-          new ArrayList<>(
-              List.of(
-                  link.text("name"),
-                  orDash(link, "kind") + (link.flag("found") ? ", found" : ""),
-                  link.text("state"),
-                  TimeText.age(link.text("since"), now),
-                  link.flag("resync") ? "resync" : link.number("owed"),
-                  bytes(link.number("sent_bytes")),
-                  bytes(link.number("received_bytes"))));
-      if (refused) {
-        cells.add(link.number("refused_frames"));
-      }
-      cells.add(
-          link.texts("listeners").isEmpty() ? "-" : String.join(" ", link.texts("listeners")));
-      cells.add(link.text("address"));
-      table.row(cells.toArray());
-      if (!link.text("state").equals("up") || !link.text("reason").isEmpty()) {
-        reasons.add(reason(link));
-      }
+      table.row(
+          link.text("name"),
+          orDash(link, "kind") + (link.flag("found") ? ", found" : ""),
+          link.text("state"),
+          TimeText.age(link.text("since"), now),
+          link.flag("resync") ? "resync" : link.number("owed"),
+          bytes(link.number("sent_bytes")),
+          bytes(link.number("received_bytes")),
+          link.number("refused_frames"),
+          link.texts("listeners").isEmpty() ? "-" : String.join(" ", link.texts("listeners")),
+          link.text("address"));
+      boolean odd = !link.text("state").equals("up") || !link.text("reason").isEmpty();
+      reasons.addIf(odd, link.fill("{name} is {state}: ") + link.joined("; ", "reason", "next"));
     }
-    List<String> lines = new ArrayList<>(table.lines());
-    if (!reasons.isEmpty()) {
-      lines.add("");
-      lines.addAll(reasons);
-    }
-    return lines;
-  }
-
-  private static String reason(Doc link) {
-    String next = link.text("next").isEmpty() ? "" : "; " + link.text("next");
-    return Table.printable(
-        link.text("name") + " is " + link.text("state") + ": " + link.text("reason") + next);
+    table.keepIf(links.stream().anyMatch(link -> link.number("refused_frames") > 0), "REFUSED");
+    return new Lines().all(table.lines()).section(reasons.list()).list();
   }
 
   public static List<String> outbox(Doc answer, Paint paint) {

@@ -4,8 +4,6 @@ import io.echofield.swarmkit.api.ComingTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,21 +23,11 @@ public final class NoticePages {
     for (Doc row : rows) {
       table.row(row.text("to"), row.number("waiting"), state(row, answer));
     }
-    List<String> lines = new ArrayList<>(table.lines());
-    for (Doc row : rows) {
-      if (row.has("fault")) {
-        lines.add("");
-        lines.add(Table.printable(row.text("fault")));
-        lines.add("  next: " + Table.printable(row.text("next")));
-      }
-    }
-    if (!answer.flag("running")) {
-      lines.add("");
-      lines.add(
-          Table.printable(answer.text("node"))
-              + " does not run, so nothing is sent; start it: echofield agent run");
-    }
-    return Paragraph.fit(lines, paint);
+    Lines lines = new Lines().all(table.lines());
+    rows.forEach(
+        row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
+    String stopped = "{node} does not run, so nothing is sent; start it: echofield agent run";
+    return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(paint);
   }
 
   private static String state(Doc row, Doc answer) {
@@ -58,24 +46,19 @@ public final class NoticePages {
                 + (speakers.size() == 1 ? " tells" : " tell")
                 + " people when a machine falls silent. To let this one do it too,";
     return List.of(
-        who
-            + " add a line to the configuration of "
-            + Table.printable(answer.text("node"))
-            + " and restart it:",
-        SETTING);
+        who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
   }
 
   /** Shows the answer of each destination. */
   public static List<String> tested(Doc answer, Paint paint) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (Doc row : answer.docs("destinations")) {
-      boolean accepted = row.flag("accepted");
-      lines.add(
-          (accepted ? "sent    " : paint.red("failed") + "  ")
-              + Table.printable(
-                  accepted ? row.text("to") + " " + row.text("answer") : row.text("answer")));
+      lines.painted(
+          row.flag("accepted")
+              ? row.fill("sent    {to} {answer}")
+              : paint.red("failed") + row.fill("  {answer}"));
     }
-    return Paragraph.fit(lines, paint);
+    return lines.fit(paint);
   }
 
   /** Says until when a machine is away. */
@@ -102,19 +85,18 @@ public final class NoticePages {
   public static List<String> known(Doc answer, Paint paint) {
     Optional<String> until =
         time(answer, "until").map(end -> ComingTime.exact(end, ZoneId.systemDefault()));
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    String title =
         until
             .map(end -> "Known until " + end + ", or until it gets worse:")
-            .orElse("Needs a person again:"));
-    for (Doc problem : answer.docs("problems")) {
-      lines.add(Table.printable("  " + FleetLines.said(problem, "what", "why")));
-    }
-    if (!answer.texts("left_out").isEmpty()) {
-      lines.add(Table.printable("This leaves out: " + String.join(", ", answer.texts("left_out"))));
-    }
-    until.ifPresent(end -> lines.add(Table.printable("To take it back: " + answer.text("undo"))));
-    return Paragraph.fit(lines, paint);
+            .orElse("Needs a person again:");
+    Lines lines = new Lines().add(title);
+    answer
+        .docs("problems")
+        .forEach(problem -> lines.add("  " + problem.joined(" ", "what", "why")));
+    return lines
+        .labelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
+        .addIf(until.isPresent(), answer.fill("To take it back: {undo}"))
+        .fit(paint);
   }
 
   /** Says that a machine is not away any more. */
@@ -142,10 +124,6 @@ public final class NoticePages {
   }
 
   private static Optional<Instant> time(Doc doc, String field) {
-    try {
-      return doc.has(field) ? Optional.of(Instant.parse(doc.text(field))) : Optional.empty();
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(TimeText.parse(doc.text(field)));
   }
 }

@@ -1,13 +1,10 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.core.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Formats changes of a closed swarm, with the commands to type next. */
@@ -15,41 +12,36 @@ public final class SwarmPages {
   /** Enough to tell members apart; {@code -o json} has the complete key. */
   private static final int KEY_DIGITS = 16;
 
+  private static final String NEW = "the new machine";
+
   private SwarmPages() {}
 
   /** Shows what closing the swarm would do. */
   public static List<String> planned(Doc plan) {
-    List<String> lines = new ArrayList<>();
-    String keys = plan.text("keys_dir").isEmpty() ? "" : " with keys in " + plan.text("keys_dir");
-    lines.add(
-        Table.printable(
-            "would close the swarm "
-                + quoted(plan.text("title"))
-                + keys
-                + "; nothing was changed"));
+    String keys = plan.text("keys_dir").isEmpty() ? "" : plan.fill(" with keys in {keys_dir}");
     List<Doc> cutOff = plan.docs("cut_off");
-    if (!cutOff.isEmpty()) {
-      lines.addAll(cutOff(cutOff));
-    }
-    return lines;
+    return new Lines()
+        .add("would close the swarm " + title(plan) + keys + "; nothing was changed")
+        .all(cutOff.isEmpty() ? List.of() : cutOff(cutOff))
+        .list();
   }
 
   /** Lists the nodes that would have to join again, and how. */
   public static List<String> cutOff(List<Doc> nodes) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "This disconnects "
-            + (nodes.size() == 1 ? "a node" : nodes.size() + " nodes")
-            + " of the open swarm until "
-            + (nodes.size() == 1 ? "it joins:" : "they join:"));
+    Lines lines =
+        new Lines()
+            .add(
+                nodes.size() == 1
+                    ? "This disconnects a node of the open swarm until it joins:"
+                    : "This disconnects "
+                        + nodes.size()
+                        + " nodes of the open swarm until they join:");
     int width = nodes.stream().mapToInt(node -> node.text("node").length()).max().orElse(0);
     for (Doc node : nodes) {
-      lines.add(
-          Table.printable(
-                  ("  %-" + width + "s  %s").formatted(node.text("node"), node.text("next")))
-              .stripTrailing());
+      String form = "  %-" + width + "s  %s";
+      lines.add(form.formatted(node.text("node"), node.text("next")).stripTrailing());
     }
-    return lines;
+    return lines.list();
   }
 
   /**
@@ -58,128 +50,91 @@ public final class SwarmPages {
    * @param start the command that starts the node, if it is not running
    */
   public static List<String> created(Doc answer, Paint paint, Optional<String> start) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "The swarm "
-            + paint.bold(quoted(answer.text("title")))
-            + " is closed. Its first member is "
-            + Table.printable(answer.text("node"))
-            + ".");
+    String first = answer.fill(" is closed. Its first member is {node}.");
+    Lines lines = new Lines().painted("The swarm " + paint.bold(title(answer)) + first);
     Doc broker = answer.doc("broker");
-    if (broker.has("port")) {
-      lines.add(
-          broker.text("address").startsWith("127.")
-              ? Texts.format(
-                  "This machine has no network address now. When it has one, others can use port %d.",
-                  broker.number("port"))
-              : Table.printable(
-                  Texts.format(
-                      "Other machines reach it on %s:%d, encrypted.",
-                      broker.text("address").replaceFirst("(.*:.*)", "[$1]"),
-                      broker.number("port"))));
-    }
-    if (answer.has("broker_problem")) {
-      lines.add("Other machines do not reach its broker:");
-      lines.add("  " + Table.printable(answer.text("broker_problem")));
-    }
-    lines.addAll(past(answer));
-    lines.add("");
+    String address = broker.text("address").replaceFirst("(.*:.*)", "[$1]");
+    lines.addIf(
+        broker.has("port"),
+        address.startsWith("127.")
+            ? broker.fill(
+                "This machine has no network address now. When it has one, others can use port {port}.")
+            : "Other machines reach it on " + address + broker.fill(":{port}, encrypted."));
+    lines.addIf(
+        answer.has("broker_problem"),
+        "Other machines do not reach its broker:",
+        answer.fill("  {broker_problem}"));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     if (!answer.has("authority_kept") || answer.flag("authority_kept")) {
       next.add("echofield swarm invite NAME#a line to paste on the machine NAME");
       next.add("echofield swarm backup FILE#so that another node can take over");
     }
-    lines.addAll(next(next));
-    return lines;
+    return lines.all(past(answer)).add("").all(next(next)).list();
   }
 
   /** Explains how long and how often the printed line is valid. */
   public static List<String> invited(Doc answer, Instant now) {
-    List<String> lines = new ArrayList<>(replaced(answer));
-    String node = answer.text("node");
-    lines.add(
-        "Paste the line on " + (node.isEmpty() ? "the new machine" : Table.printable(node)) + ".");
-    lines.addAll(known(answer));
-    lines.addAll(validity(answer, now));
-    return lines;
-  }
-
-  /** Warns that the name belongs to a member, because the user may mean a new machine. */
-  private static List<String> known(Doc answer) {
-    String node = printed(answer.text("node"));
-    return answer.flag("member_already")
-        ? List.of(
-            node + " is a member: the line gives that machine one more link to this one.",
-            "For another machine in its place: echofield swarm replace %s %s".formatted(node, node))
-        : List.of();
+    return invitation(answer, now, "Paste the line on " + answer.shown("node", NEW) + ".");
   }
 
   /** Like {@link #invited}, for a code in a file. */
   public static List<String> invitedByFile(Doc answer, Instant now) {
-    List<String> lines = new ArrayList<>(replaced(answer));
-    String node = answer.text("node");
-    lines.add(
-        Table.printable(
-            "The code is in %s. Take it to %s and type there:"
-                .formatted(answer.text("file"), node.isEmpty() ? "the new machine" : node)));
-    lines.add("  " + Table.printable(answer.text("command")));
-    lines.addAll(known(answer));
-    lines.addAll(validity(answer, now));
-    return lines;
+    String take = answer.fill("The code is in {file}. Take it to ") + answer.shown("node", NEW);
+    return invitation(answer, now, take + " and type there:", answer.fill("  {command}"));
+  }
+
+  private static List<String> invitation(Doc answer, Instant now, String... howToUse) {
+    Lines lines = new Lines();
+    if (answer.has("removed")) {
+      String moved = answer.counted("tasks_moved", "open task") + answer.fill(" moved to {node}.");
+      lines.add(answer.fill("{removed} is no longer a member; ") + moved).all(ended(answer));
+    }
+    long uses = Math.max(1, answer.number("uses"));
+    String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.text("expires"), now);
+    return lines
+        .add(howToUse)
+        // The user may mean a new machine.
+        .addIf(
+            answer.flag("member_already"),
+            answer.fill(
+                "{node} is a member: the line gives that machine one more link to this one."),
+            answer.fill("For another machine in its place: echofield swarm replace {node} {node}"))
+        .add("It is valid " + valid + ". Keep it secret until then.")
+        .all(reach(answer))
+        .list();
   }
 
   /** Explains the membership file, which gives its holder the node's identity. */
   public static List<String> membershipWritten(Doc answer) {
-    String node = printed(answer.text("node"));
-    return List.of(
-        "%s is a member of %s now.".formatted(node, quoted(answer.text("title"))),
-        "Whoever has the file %s is %s: carry it yourself,"
-            .formatted(printed(answer.text("file")), node),
+    return answer.lines(
+        "{node} is a member of \"{title}\" now.",
+        "Whoever has the file {file} is {node}: carry it yourself,",
         "and delete it afterwards. On the new machine, without any network:",
-        "  " + printed(answer.text("command")),
-        "If it is lost: echofield swarm remove " + node);
+        "  {command}",
+        "If it is lost: echofield swarm remove {node}");
   }
 
-  private static List<String> replaced(Doc answer) {
-    if (!answer.has("removed")) {
-      return List.of();
+  /** Says how the invited machine reaches this one. */
+  private static List<String> reach(Doc answer) {
+    String append = "  append --sync-path DIR or --link URI to the line";
+    if (!answer.texts("reach").isEmpty()) {
+      Lines lines = new Lines().add("The machine must reach one of:");
+      answer.texts("reach").forEach(address -> lines.add("  " + address));
+      return lines.list();
+    } else if (answer.flag("broker")) {
+      return List.of(
+          "This machine has no network address now, so the line contains no link to it.",
+          "Invite again when it has one, or add a link between the two machines there:",
+          append);
+    } else if (answer.has("broker_problem")) {
+      return answer.lines(
+          "The line contains no link to this machine:",
+          "  {broker_problem}",
+          "Invite again when that is mended, or append --sync-path DIR or --link URI.");
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        Table.printable(
-            "%s is no longer a member; %s moved to %s."
-                .formatted(
-                    answer.text("removed"),
-                    Counted.of(answer.number("tasks_moved"), "open task"),
-                    answer.text("node"))));
-    lines.addAll(ended(answer));
-    return lines;
-  }
-
-  private static List<String> validity(Doc answer, Instant now) {
-    List<String> lines = new ArrayList<>();
-    long uses = Math.max(1, answer.number("uses"));
-    lines.add(
-        "It is valid %s, %s. Keep it secret until then."
-            .formatted(uses == 1 ? "once" : uses + " times", until(answer.text("expires"), now)));
-    List<String> reach = answer.texts("reach");
-    if (reach.isEmpty() && answer.flag("broker")) {
-      lines.add("This machine has no network address now, so the line contains no link to it.");
-      lines.add("Invite again when it has one, or add a link between the two machines there:");
-      lines.add("  append --sync-path DIR or --link URI to the line");
-    } else if (reach.isEmpty() && answer.has("broker_problem")) {
-      lines.add("The line contains no link to this machine:");
-      lines.add("  " + printed(answer.text("broker_problem")));
-      lines.add("Invite again when that is mended, or append --sync-path DIR or --link URI.");
-    } else if (reach.isEmpty()) {
-      lines.add("This node's broker accepts no other machines. Add a link between the two there:");
-      lines.add("  append --sync-path DIR or --link URI to the line");
-    } else {
-      lines.add("The machine must reach one of:");
-      reach.forEach(address -> lines.add("  " + Table.printable(address)));
-    }
-    return lines;
+    return List.of(
+        "This node's broker accepts no other machines. Add a link between the two there:", append);
   }
 
   private static String until(String expires, Instant now) {
@@ -198,62 +153,45 @@ public final class SwarmPages {
    * @param start the command that starts the node, if it is not running
    */
   public static List<String> joined(Doc answer, Paint paint, Optional<String> start) {
-    List<String> lines = new ArrayList<>();
-    String inviter = answer.text("invited_by");
-    lines.add(
-        Table.printable(answer.text("node"))
-            + (answer.flag("member_already") ? " stays a member of " : " is a member of ")
-            + paint.bold(quoted(answer.text("title")))
-            + (inviter.isEmpty() ? "." : ", invited by " + Table.printable(inviter) + "."));
+    String is = answer.flag("member_already") ? " stays a member of " : " is a member of ";
+    String by =
+        answer.text("invited_by").isEmpty() ? "." : answer.fill(", invited by {invited_by}.");
+    Lines lines = new Lines().painted(answer.fill("{node}") + is + paint.bold(title(answer)) + by);
     String before = answer.text("node_before");
     boolean renamed = !before.isEmpty() && !before.equals(answer.text("node"));
     if (answer.flag("by_file")) {
-      if (renamed) {
-        lines.add("It was called %s before.".formatted(printed(before)));
-      }
+      lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
     } else if (renamed) {
-      lines.add(
-          "It was called %s before. If the line was meant for another machine, type on"
-              .formatted(printed(before)));
-      lines.add(
-          "%s: echofield swarm invite %s, and paste that line here."
-              .formatted(printed(inviter), printed(before)));
+      lines.all(
+          answer.lines(
+              "It was called {node_before} before. If the line was meant for another machine, type on",
+              "{invited_by}: echofield swarm invite {node_before}, and paste that line here."));
     }
-    Map<String, String> unreached = new HashMap<>();
-    answer.docs("link_states").stream()
-        .filter(state -> !state.flag("reached"))
-        .forEach(state -> unreached.put(state.text("link"), state.text("reason")));
     for (String link : answer.texts("links")) {
-      lines.add(
-          "It keeps the link "
-              + address(link)
-              + (unreached.containsKey(link)
-                  ? " (not reached yet: " + printed(unreached.get(link)) + ")."
-                  : "."));
+      Optional<String> unreached =
+          answer.docs("link_states").stream()
+              .filter(state -> state.text("link").equals(link) && !state.flag("reached"))
+              .map(state -> state.fill(" (not reached yet: {reason})"))
+              .findFirst();
+      String address = link.startsWith("file:") ? link : link.replaceFirst("[?].*", "");
+      lines.add("It keeps the link " + address + unreached.orElse("") + ".");
     }
-    lines.addAll(farewell(answer));
-    lines.addAll(past(answer));
-    lines.add("");
-    lines.addAll(
-        next(
-            start
-                .map(command -> List.of(command + "#start this node"))
-                .orElse(List.of("echofield node list#the other nodes"))));
-    return lines;
+    String next =
+        start
+            .map(command -> command + "#start this node")
+            .orElse("echofield node list#the other nodes");
+    return lines.all(farewell(answer)).all(past(answer)).section(next(List.of(next))).list();
   }
 
   /** Explains what happened to the node's tasks from the open swarm. */
   private static List<String> past(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    if (answer.number("tasks_kept") > 0) {
-      lines.add("It keeps " + Counted.of(answer.number("tasks_kept"), "open task") + ".");
-    }
-    if (answer.has("archive")) {
-      lines.add("To see its earlier tasks:");
-      lines.add("  echofield task list --data-dir " + printed(answer.text("archive")));
-    }
-    return lines;
+    String kept = "It keeps " + answer.counted("tasks_kept", "open task") + ".";
+    String list = "  echofield task list --data-dir " + ShellWord.of(answer.text("archive"));
+    return new Lines()
+        .addIf(answer.number("tasks_kept") > 0, kept)
+        .addIf(answer.has("archive"), "To see its earlier tasks:", list)
+        .list();
   }
 
   /** Lists members and valid invitations, and counts the removed machines. */
@@ -270,57 +208,45 @@ public final class SwarmPages {
           Lists.orDash(member, "version"),
           shortKey(member.text("key")));
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(paint.bold(quoted(answer.text("title"))));
-    lines.addAll(table.lines());
-    List<Doc> invitations = answer.docs("invitations");
-    if (!invitations.isEmpty()) {
-      lines.add("");
-      Table open = new Table(paint, "INVITED", ">USES LEFT", "VALID", "ID");
-      invitations.forEach(
-          one ->
-              open.row(
-                  one.text("node").isEmpty() ? "any machine" : one.text("node"),
-                  one.number("uses_left"),
-                  until(one.text("expires"), now),
-                  one.text("id")));
-      lines.addAll(open.lines());
+    Table open = new Table(paint, "INVITED", ">USES LEFT", "VALID", "ID");
+    for (Doc one : answer.docs("invitations")) {
+      String valid = until(one.text("expires"), now);
+      open.row(one.shown("node", "any machine"), one.number("uses_left"), valid, one.text("id"));
     }
-    if (!answer.docs("removed").isEmpty()) {
-      lines.add("");
-      lines.add("Removed: " + Counted.of(answer.docs("removed").size(), "machine") + ".");
-    }
-    return lines;
+    int removed = answer.docs("removed").size();
+    return new Lines()
+        .painted(paint.bold(title(answer)))
+        .all(table.lines())
+        .section(open.isEmpty() ? List.of() : open.lines())
+        .addIf(removed > 0, "", "Removed: " + Counted.of(removed, "machine") + ".")
+        .list();
   }
 
   /** Reports that a member was removed, and which invitations that ended. */
   public static List<String> removed(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        printed(answer.text("node")) + " is no longer a member, and the swarm has a new key.");
-    lines.add("The other members apply this as soon as a link reaches them.");
-    lines.addAll(ended(answer));
-    return lines;
+    return new Lines()
+        .add(answer.fill("{node} is no longer a member, and the swarm has a new key."))
+        .add("The other members apply this as soon as a link reaches them.")
+        .all(ended(answer))
+        .list();
   }
 
   /** Explains that a line that others may still use is no longer valid, and how to replace it. */
   private static List<String> ended(Doc answer) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (Doc one : answer.docs("withdrawn")) {
+      long left = one.number("uses_left");
+      String others = left == 1 ? "Another machine" : left + " other machines";
       if (one.has("node")) { // for one machine, so nobody else waits for it
         lines.add(withdrawal(one));
-        continue;
+      } else {
+        lines.add(
+            one.fill("This withdrew the invitation {id}, which that machine had used."),
+            others + " could still have joined with it. For a new one, type:",
+            "  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
       }
-      long left = one.number("uses_left");
-      lines.add(
-          "This withdrew the invitation %s, which that machine had used."
-              .formatted(printed(one.text("id"))));
-      lines.add(
-          (left == 1 ? "Another machine" : left + " other machines")
-              + " could still have joined with it. For a new one, type:");
-      lines.add("  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
     }
-    return lines;
+    return lines.list();
   }
 
   /** Reports which invitations were withdrawn. */
@@ -333,53 +259,38 @@ public final class SwarmPages {
   }
 
   private static String withdrawal(Doc invitation) {
-    return "The invitation %s is withdrawn."
-        .formatted(
-            invitation.has("node")
-                ? "for " + printed(invitation.text("node"))
-                : printed(invitation.text("id")));
+    String which = invitation.fill(invitation.has("node") ? "for {node}" : "{id}");
+    return "The invitation " + which + " is withdrawn.";
   }
 
   /** Explains what leaving the swarm means. */
   public static List<String> leaving(Doc plan) {
     Doc left = plan.doc("left");
-    return List.of(
+    String what =
         left.flag("dissolved")
-            ? "%s is the last member of %s, which ends with this."
-                .formatted(printed(plan.text("node")), quoted(left.text("title")))
-            : "%s would leave %s. To return, it needs a new invitation."
-                .formatted(printed(plan.text("node")), quoted(left.text("title"))));
+            ? " is the last member of \"{title}\", which ends with this."
+            : " would leave \"{title}\". To return, it needs a new invitation.";
+    return List.of(plan.fill("{node}") + left.fill(what));
   }
 
   /** Reports that the node left its swarm. */
   public static List<String> left(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    lines.add("%s belongs to no closed swarm now.".formatted(printed(answer.text("node"))));
-    lines.addAll(farewell(answer));
-    lines.addAll(past(answer));
-    return lines;
+    Lines lines = new Lines().add(answer.fill("{node} belongs to no closed swarm now."));
+    return lines.all(farewell(answer)).all(past(answer)).list();
   }
 
   /** Says what the members of the swarm that the node left have to do. */
   private static List<String> farewell(Doc answer) {
     Doc left = answer.doc("left");
-    return left.text("command").isEmpty()
-        ? List.of()
-        : List.of(
-            "If %s still lists it as a member, type on %s:"
-                .formatted(
-                    quoted(left.text("title")),
-                    left.text("at").isEmpty()
-                        ? "the machine that decides there"
-                        : printed(left.text("at"))),
-            "  " + printed(left.text("command")));
+    String at = left.shown("at", "the machine that decides there");
+    String type = "If " + title(left) + " still lists it as a member, type on " + at + ":";
+    return left.text("command").isEmpty() ? List.of() : List.of(type, left.fill("  {command}"));
   }
 
   /** Reports that the recovery file was written. */
   public static List<String> backedUp(Doc answer) {
-    return List.of(
-        "The recovery file of %s is %s."
-            .formatted(quoted(answer.text("title")), printed(answer.text("file"))),
+    return answer.lines(
+        "The recovery file of \"{title}\" is {file}.",
         "Keep it on another machine: whoever has it decides who is a member.",
         "When this machine is lost, type on another member:",
         "  echofield swarm recover FILE");
@@ -387,18 +298,13 @@ public final class SwarmPages {
 
   /** Reports that this node now manages the members. */
   public static List<String> recovered(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "%s can invite and remove members of %s now."
-            .formatted(printed(answer.text("node")), quoted(answer.text("title"))));
-    lines.add("");
-    lines.addAll(
-        next(
-            List.of(
-                "echofield swarm remove NODE#the machine that is lost",
-                "echofield swarm invite NAME#a line to paste on the machine NAME",
-                "echofield swarm invite --uses 20#for members that had a link to the lost machine only")));
-    return lines;
+    List<String> next =
+        List.of(
+            "echofield swarm remove NODE#the machine that is lost",
+            "echofield swarm invite NAME#a line to paste on the machine NAME",
+            "echofield swarm invite --uses 20#for members that had a link to the lost machine only");
+    String done = answer.fill("{node} can invite and remove members of \"{title}\" now.");
+    return new Lines().add(done).section(next(next)).list();
   }
 
   /** Lists commands and their purposes, which follow a {@code #}. */
@@ -415,17 +321,8 @@ public final class SwarmPages {
     return lines;
   }
 
-  private static String quoted(String title) {
-    return "\"" + Table.printable(title) + "\"";
-  }
-
-  /** Returns a configured link without its options. */
-  private static String address(String link) {
-    return printed(link.startsWith("file:") ? link : link.replaceFirst("[?].*", ""));
-  }
-
-  private static String printed(String text) {
-    return Table.printable(text);
+  private static String title(Doc swarm) {
+    return swarm.fill("\"{title}\"");
   }
 
   static String shortKey(String key) {

@@ -1,8 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,64 +19,43 @@ public final class SyncPages {
   /** Lists the files that were written. */
   public static List<String> exported(Doc answer) {
     List<String> files = answer.texts("files");
-    List<String> lines = new ArrayList<>();
-    files.forEach(file -> lines.add(Table.printable(file)));
-    String entries = Counted.of(answer.number("entries"), "entry");
+    String size =
+        answer.counted("entries", "entry") + ", " + LedgerPages.bytes(answer.number("bytes"));
     String what =
-        "%s, %s, all written to the disk.".formatted(entries, size(answer.number("bytes")));
-    if (answer.has("for") && answer.number("entries") == 0) {
-      what =
-          "%s has confirmed all entries; the file only lists what this node has."
-              .formatted(answer.text("for"));
-    }
-    lines.addAll(Paragraph.lines(what));
-    lines.add("On the other node: echofield sync import " + name(files.get(0)));
-    return lines;
-  }
-
-  private static String name(String path) {
-    return ShellWord.of(path.substring(path.lastIndexOf('/') + 1));
-  }
-
-  private static String size(long bytes) {
-    return LedgerPages.bytes(bytes);
+        answer.has("for") && answer.number("entries") == 0
+            ? answer.fill(
+                "{for} has confirmed all entries; the file only lists what this node has.")
+            : size + ", all written to the disk.";
+    String name = files.get(0).substring(files.get(0).lastIndexOf('/') + 1);
+    return new Lines()
+        .add(files.toArray(String[]::new))
+        .all(Paragraph.lines(what))
+        .add("On the other node: echofield sync import " + ShellWord.of(name))
+        .list();
   }
 
   /** Lists the files that were checked, and what was imported. */
   public static List<String> taken(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (Doc file : answer.docs("files")) {
       if (!file.has("maker")) {
-        lines.add(unusable(file, paint));
+        lines.painted(unusable(file, paint));
         continue;
       }
-      String entries = Counted.of(file.number("entries"), "entry");
-      String what =
-          file.has("new")
-              ? Texts.format(
-                  "%s by %s, %d new here", entries, file.text("maker"), file.number("new"))
-              : "%s by %s, made %s".formatted(entries, file.text("maker"), file.text("made"));
-      lines.add(
-          (file.flag("good") ? paint.green("good") : paint.red("damaged"))
-              + "  "
-              + Table.printable(file.text("file"))
-              + ": "
-              + Table.printable(what));
-      if (!file.flag("good")) {
-        lines.add(
-            Texts.format(
-                "  At byte %d %s. %s", file.number("fault_byte"), file.text("fault"), good(file)));
-        lines.add(
-            file.number("good_bytes") == 0
-                ? "  Copy the file again."
-                : "  Copy the file again and import it again: the import continues there.");
-      }
-      if (file.has("missing")) {
-        lines.add(
-            "  It continues in " + Table.printable(file.text("missing")) + ", which is missing.");
-      }
+      String verdict = file.flag("good") ? paint.green("good") : paint.red("damaged");
+      String made =
+          file.fill(" by {maker}, " + (file.has("new") ? "{new} new here" : "made {made}"));
+      lines
+          .painted(verdict + file.fill("  {file}: ") + file.counted("entries", "entry") + made)
+          .addIf(
+              !file.flag("good"),
+              file.fill("  At byte {fault_byte} {fault}. ") + good(file),
+              file.number("good_bytes") == 0
+                  ? "  Copy the file again."
+                  : "  Copy the file again and import it again: the import continues there.")
+          .addIf(file.has("missing"), file.fill("  It continues in {missing}, which is missing."));
     }
-    return Paragraph.fit(lines, paint);
+    return lines.fit(paint);
   }
 
   /** Describes an unusable file among others. */
@@ -93,12 +70,10 @@ public final class SyncPages {
   }
 
   private static String good(Doc file) {
-    long bytes = file.number("good_bytes");
-    return bytes == 0
+    String imported = file.has("new") ? " and were imported." : ".";
+    return file.number("good_bytes") == 0
         ? "Nothing before it can be used."
-        : Texts.format(
-            "The %d bytes before it are intact%s.",
-            bytes, file.has("new") ? " and were imported" : "");
+        : file.fill("The {good_bytes} bytes before it are intact") + imported;
   }
 
   /**
@@ -107,19 +82,15 @@ public final class SyncPages {
    * @param start the command that starts the node, if it is not running
    */
   public static List<String> inbox(Doc answer, Optional<String> start) {
-    String folder = Table.printable(answer.text("folder"));
-    List<String> lines = new ArrayList<>();
-    lines.addAll(
-        Paragraph.lines(
-            answer.flag("new")
-                ? "Sticks that are mounted at %s are used %s."
-                    .formatted(folder, start.isEmpty() ? "from now on" : "while this node runs")
-                : "Sticks that are mounted at %s were used already.".formatted(folder)));
-    lines.add(
-        start
-            .map("Start this node for it: "::concat)
-            .orElse("To see when you can unplug one: echofield sync inbox"));
-    return lines;
+    String when = start.isEmpty() ? "from now on." : "while this node runs.";
+    String used = answer.flag("new") ? "are used " + when : "were used already.";
+    return new Lines()
+        .all(Paragraph.lines(answer.fill("Sticks that are mounted at {folder} ") + used))
+        .add(
+            start
+                .map("Start this node for it: "::concat)
+                .orElse("To see when you can unplug one: echofield sync inbox"))
+        .list();
   }
 
   /** Lists the folders for removable disks, and whether each disk can be unplugged. */
@@ -129,7 +100,7 @@ public final class SyncPages {
       return List.of("no folder for sticks; add one: echofield sync inbox DIR");
     }
     Table table = new Table(paint, "LINK", "STATE", ">SINCE", ">PENDING", "PLACE");
-    List<String> below = new ArrayList<>();
+    Lines below = new Lines();
     for (Doc inbox : inboxes) {
       String state = inbox.text("state");
       table.row(
@@ -139,17 +110,11 @@ public final class SyncPages {
           inbox.has("owed") ? inbox.number("owed") : "-",
           inbox.text("address"));
       String name = inbox.text("name") + ": ";
-      if (state.equals("up")) {
-        below.add(name + "the stick has everything from this node; you can unmount it");
-      }
-      if (!inbox.text("reason").isEmpty()) {
-        String next = inbox.text("next").isEmpty() ? "" : "; " + inbox.text("next");
-        below.add(name + inbox.text("reason") + next);
-      }
+      String done = "the stick has everything from this node; you can unmount it";
+      below
+          .addIf(state.equals("up"), name + done)
+          .addIf(!inbox.text("reason").isEmpty(), name + inbox.joined("; ", "reason", "next"));
     }
-    List<String> lines = new ArrayList<>(table.lines());
-    lines.add("");
-    below.forEach(line -> lines.add(Table.printable(line)));
-    return Paragraph.fit(lines, paint);
+    return new Lines().all(table.lines()).section(below.list()).fit(paint);
   }
 }

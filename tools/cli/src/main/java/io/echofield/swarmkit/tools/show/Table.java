@@ -60,6 +60,16 @@ public final class Table {
     return this;
   }
 
+  /** Removes columns from the rows so far, unless they are worth their width. */
+  Table keepIf(boolean worth, String... columns) {
+    for (String heading : worth ? List.<String>of() : List.of(columns)) {
+      int column = headings.indexOf(heading);
+      Stream.concat(Stream.of(headings, right, mayBeCut), rows.stream())
+          .forEach(cells -> cells.remove(column));
+    }
+    return this;
+  }
+
   public boolean isEmpty() {
     return rows.isEmpty();
   }

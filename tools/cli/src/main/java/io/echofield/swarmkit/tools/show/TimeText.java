@@ -109,7 +109,8 @@ public final class TimeText {
     return RFC_3339.matcher(sentence).replaceAll(time -> exact(time.group()));
   }
 
-  private static Instant parse(String time) {
+  /** Returns null if the text is no time. */
+  static Instant parse(String time) {
     try {
       return time.isEmpty() ? null : Instant.parse(time);
     } catch (DateTimeParseException e) {

@@ -158,7 +158,7 @@ public final class WatchFrames {
           node.text("node"),
           node.text("state"),
           TimeText.clock(node.text("since"), now),
-          node.flag("self") || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s")),
+          Lists.heard(node),
           Lists.isGone(node) ? "-" : Lists.orDash(node, "score"),
           Lists.orDash(node, "link"),
           FleetLines.isWell(node) ? "" : node.text("reason"));
@@ -220,15 +220,7 @@ public final class WatchFrames {
     links.stream()
         .sorted(Comparator.comparing((Doc link) -> link.text("state").equals("up")))
         .limit(Math.max(1, room - 1))
-        .forEach(
-            link ->
-                table.row(
-                    link.text("name"),
-                    link.text("state"),
-                    TimeText.clock(link.text("since"), now),
-                    link.number("owed"),
-                    link.texts("listeners").size(),
-                    link.text("reason")));
+        .forEach(link -> table.row(FleetLines.cells(link, now)));
     return table.lines(paint, columns);
   }
 

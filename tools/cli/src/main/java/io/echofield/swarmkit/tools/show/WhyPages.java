@@ -1,19 +1,17 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.Words;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Explains the state of a machine and why entries are pending, each with the next step. */
 public final class WhyPages {
-  private static final int NAMES_SHOWN = 12;
-
   private WhyPages() {}
 
   /** Explains why a machine has its state. */
   public static List<String> node(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     String name = Table.printable(answer.text("node"));
     String state = answer.text("state");
     boolean gone = Lists.isGone(answer);
@@ -23,7 +21,7 @@ public final class WhyPages {
     } else {
       String since = TimeText.since(answer.text("since"), now);
       String reason = gone || problems.isEmpty() ? answer.text("reason") : "";
-      lines.add(
+      lines.painted(
           name
               + (since.isEmpty() ? " is " : " has been ")
               + paint.state(state)
@@ -43,98 +41,51 @@ public final class WhyPages {
       boolean repeats =
           List.of("silent", "gone").contains(problem.text("code"))
               && problem.texts("nodes").size() == 1;
-      String said = FleetLines.said(problem, repeats ? "" : "what", "why", "known");
-      if (!said.isEmpty()) {
-        lines.add(Table.printable(said));
-      }
-      lines.addAll(next(problem, name));
+      lines.labelled("", problem.joined(" ", repeats ? "" : "what", "why", "known"));
+      next(problem, name, lines);
     }
-    if (!answer.flag("self") && answer.has("age_s")) {
-      String way =
-          answer.has("via")
-              ? ", through " + answer.text("via")
-              : answer.has("link") ? " on the link " + answer.text("link") : "";
+    String way =
+        answer.has("via") ? ", through {via}." : answer.has("link") ? " on the link {link}." : ".";
+    String heard = "Its last report came " + Lists.heard(answer) + " ago" + answer.fill(way);
+    lines.addIf(!answer.flag("self") && answer.has("age_s"), heard);
+    // Whether the node's last link works for others.
+    List<String> others = answer.texts("heard_there");
+    if (gone && answer.has("heard_there")) {
       lines.add(
-          Table.printable(
-              "Its last report came "
-                  + TimeText.seconds(answer.number("age_s"))
-                  + " ago"
-                  + way
-                  + "."));
+          others.isEmpty()
+              ? answer.fill("No other node is reachable there: see echofield link show {link}")
+              : "Still reachable there: " + Words.names(others) + ". So that link works.");
     }
-    if (gone) {
-      lines.addAll(whereItWas(answer));
-    }
-    return Paragraph.fit(lines, paint);
+    return lines.labelled("If it is gone for good: ", gone ? answer.text("forget") : "").fit(paint);
   }
 
-  /** Reports whether the node's last link works for others, and how to forget the node. */
-  private static List<String> whereItWas(Doc answer) {
-    List<String> lines = new ArrayList<>();
-    if (answer.has("heard_there")) {
-      List<String> heard = answer.texts("heard_there");
-      List<String> shown = heard.subList(0, Math.min(NAMES_SHOWN, heard.size()));
-      String more =
-          heard.size() > shown.size() ? " and " + (heard.size() - shown.size()) + " more" : "";
-      lines.add(
-          Table.printable(
-              heard.isEmpty()
-                  ? "No other node is reachable there: see echofield link show "
-                      + answer.text("link")
-                  : "Still reachable there: "
-                      + String.join(", ", shown)
-                      + more
-                      + ". So that link works."));
-    }
-    if (answer.has("forget")) {
-      lines.add("If it is gone for good: " + Table.printable(answer.text("forget")));
-    }
-    return lines;
-  }
-
-  /** Returns the next step. Omits the command if it is the one that the user just typed. */
-  private static List<String> next(Doc problem, String node) {
-    List<String> lines = new ArrayList<>();
-    if (problem.flag("by_itself")
-        && !problem.has("known")
-        && !problem.text("state").equals("suspect")) {
-      lines.add("  It recovers automatically.");
-    }
-    if (!problem.text("next").isEmpty()) {
-      lines.add("  Next: " + Table.printable(problem.text("next")));
-    }
+  /** Adds the next step. Omits the command if it is the one that the user just typed. */
+  private static void next(Doc problem, String node, Lines lines) {
+    boolean recovers = problem.flag("by_itself") && !problem.has("known");
     String command = problem.text("command");
-    if (!command.isEmpty() && !(command + " ").startsWith("echofield why node " + node + " ")) {
-      lines.add("  Type: " + Table.printable(command));
-    }
-    return lines;
+    boolean typed = (command + " ").startsWith("echofield why node " + node + " ");
+    lines
+        .addIf(recovers && !problem.text("state").equals("suspect"), "  It recovers automatically.")
+        .labelled("  Next: ", problem.text("next"))
+        .labelled("  Type: ", typed ? "" : command);
   }
 
   /** Explains why entries are pending. */
   public static List<String> outbox(Doc answer, Paint paint, Instant now) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (Doc link : answer.docs("links")) {
-      long owed = link.number("owed");
+      String wait = link.counted("owed", "entry") + (link.number("owed") == 1 ? " waits" : " wait");
       String oldest =
           link.has("oldest_s")
               ? ", the oldest for " + TimeText.seconds(link.number("oldest_s"))
               : "";
-      lines.add(
-          Table.printable(
-              "%s for the link %s%s."
-                  .formatted(
-                      Counted.of(owed, "entry") + (owed == 1 ? " waits" : " wait"),
-                      link.text("name"),
-                      oldest)));
-      lines.add("  " + Table.printable(sentence(link.text("why"))));
-      if (!link.text("next").isEmpty()) {
-        lines.add("  Next: " + Table.printable(link.text("next")));
-      }
+      lines
+          .add(wait + link.fill(" for the link {name}") + oldest + ".")
+          .add("  " + sentence(link.text("why")))
+          .labelled("  Next: ", link.text("next"));
     }
-    if (lines.isEmpty()) {
-      lines.add("Nothing is pending: other nodes have every entry of this one.");
-    }
-    return Paragraph.fit(lines, paint);
+    String nothing = "Nothing is pending: other nodes have every entry of this one.";
+    return lines.addIf(answer.docs("links").isEmpty(), nothing).fit(paint);
   }
 
   private static String sentence(String text) {

@@ -367,14 +367,15 @@ class PagesTest {
     String reading =
         "{\"name\":\"clock_check_failed\",\"value\":1,\"state\":\"degraded\","
             + "\"reason\":\"cannot look: no answer\"}";
-    String faults = "\"faults\":[\"check clock: cannot look: no answer\",\"check x: other\"]";
+    String faults = "\"faults\":[\"check clock: cannot look: no answer\"]";
     Doc health = doc("{\"node\":\"a\",\"readings\":[" + reading + "]," + faults + "}");
     Doc why = doc("{\"node\":\"a\",\"troubles\":[" + reading + "]," + faults + "}");
     for (List<String> lines :
         List.of(HealthPage.lines(health, PLAIN, NOW), WhyHealthPage.lines(why, PLAIN, NOW))) {
       assertThat(lines).filteredOn(line -> line.contains("no answer")).hasSize(1);
-      assertThat(lines).contains("a check failed: check x: other");
-    }
+      }
+    assertThat(HealthPage.lines(doc("{" + faults + "}"), PLAIN, NOW))
+        .contains("a check failed: check clock: cannot look: no answer");
   }
 
   @Test

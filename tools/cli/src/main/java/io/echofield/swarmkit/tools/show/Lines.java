@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the lines of an answer. Text is made printable unless it is added as painted. */
+final class Lines {
+  private final List<String> lines = new ArrayList<>();
+
+  Lines add(String... texts) {
+    for (String text : texts) {
+      lines.add(Table.printable(text));
+    }
+    return this;
+  }
+
+  Lines addIf(boolean condition, String... texts) {
+    return condition ? add(texts) : this;
+  }
+
+  /** Adds a text behind its label, unless the text is empty. */
+  Lines labelled(String label, String text) {
+    return addIf(!text.isEmpty(), label + text);
+  }
+
+  /** Adds a line that is printable already, and may have colours. */
+  Lines painted(String line) {
+    return all(List.of(line));
+  }
+
+  /** As {@link #painted}, for several lines. */
+  Lines all(List<String> painted) {
+    lines.addAll(painted);
+    return this;
+  }
+
+  /** As {@link #all}, after an empty line if there are any. */
+  Lines section(List<String> painted) {
+    return addIf(!painted.isEmpty(), "").all(painted);
+  }
+
+  List<String> list() {
+    return lines;
+  }
+
+  /** Returns the lines, wrapped for a terminal. */
+  List<String> fit(Paint paint) {
+    return Paragraph.fit(lines, paint);
+  }
+}
