@@ -77,6 +77,11 @@ public final class FoundLink implements Link {
   }
 
   @Override
+  public Optional<String> denial() {
+    return link.denial();
+  }
+
+  @Override
   public Optional<Airtime> airtime() {
     return link.airtime();
   }

@@ -103,6 +103,14 @@ public interface Link {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether the link is down because the other side does not let this node in, with the
+   * words that it sent; they may be empty. Any thread.
+   */
+  default Optional<String> denial() {
+    return Optional.empty();
+  }
+
   /** Returns the payloads that the link could not send although it is up. Any thread. */
   default List<SetAside> setAside() {
     return List.of();

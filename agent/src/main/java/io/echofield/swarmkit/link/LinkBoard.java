@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Collects the state and counters of one link for its {@link Link#status}. Any thread. */
@@ -25,6 +26,7 @@ public final class LinkBoard {
   private State state = State.CONNECTING;
   private String reason = "not connected yet";
   private String next = "";
+  private Optional<String> denial = Optional.empty();
 
   /**
    * Returns when the state was entered. If the wall clock was set since then, counts back from the
@@ -62,6 +64,7 @@ public final class LinkBoard {
     state = entered;
     reason = why;
     next = whatNext;
+    denial = Optional.empty();
   }
 
   /**
@@ -74,6 +77,17 @@ public final class LinkBoard {
     boolean news = state != State.DOWN || !reason.equals(why);
     enter(State.DOWN, why, whatNext);
     return news;
+  }
+
+  /** As {@link #down(String, String)}; {@code denied}: see {@link Link#denial}. */
+  public synchronized boolean down(String why, String whatNext, Optional<String> denied) {
+    boolean news = down(why, whatNext);
+    denial = denied;
+    return news;
+  }
+
+  public synchronized Optional<String> denial() {
+    return denial;
   }
 
   /** Enters {@link State#DOWN} after {@link Link#stop}. */

@@ -63,9 +63,9 @@ public record Invitation(
       return text;
     }
 
-    /** Finds the reason in the words with which a broker refused a machine. */
+    /** Reads the words with which a broker refused a machine. They are wire format. */
     public static Optional<End> in(String words) {
-      return Stream.of(values()).filter(end -> words.contains(end.text)).findFirst();
+      return Stream.of(values()).filter(end -> words.equals(end.text)).findFirst();
     }
   }
 

@@ -59,7 +59,8 @@ public final class Authority {
   public boolean hasLeft() {
     refused |=
         driver.links().stream()
-            .anyMatch(link -> link.status().reason().contains(BrokerAccess.REMOVED));
+            .flatMap(link -> link.denial().stream())
+            .anyMatch(BrokerAccess.REMOVED::equals);
     return refused || driver.query(node -> node.roster().revoked().containsKey(node.self())).join();
   }
 

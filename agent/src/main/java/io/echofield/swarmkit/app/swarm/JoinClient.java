@@ -16,13 +16,13 @@ import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
-import io.echofield.swarmkit.link.http.HttpLink;
 import io.echofield.swarmkit.security.Invitation;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,7 +135,7 @@ final class JoinClient {
         if (answer != null) {
           return settle(answer);
         }
-        if (end(tried()).isPresent()) {
+        if (end(denials()).isPresent()) {
           break;
         }
         if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
@@ -144,7 +144,7 @@ final class JoinClient {
           links.addAll(found);
         }
       }
-      throw silence(tried(), timeoutMillis);
+      throw silence(tried(), denials(), timeoutMillis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(Exit.UNAVAILABLE, "interrupted while joining", "join again", e);
@@ -172,32 +172,33 @@ final class JoinClient {
     return new Answer(answer.link(), answer.grant(), states);
   }
 
+  /** Returns the words of those that do not let this node in, by their addresses. */
+  private Map<String, String> denials() {
+    Map<String, String> denials = new LinkedHashMap<>();
+    links.forEach(
+        link -> link.denial().ifPresent(words -> denials.put(link.status().address(), words)));
+    return denials;
+  }
+
   /** Returns why the inviting node's broker lets nobody in with this invitation, if it says so. */
-  private static Optional<Invitation.End> end(List<LinkStatus> links) {
-    return links.stream()
-        .map(status -> Invitation.End.in(status.reason()))
-        .flatMap(Optional::stream)
+  private static Optional<Invitation.End> end(Map<String, String> denials) {
+    return denials.values().stream()
+        .flatMap(words -> Invitation.End.in(words).stream())
         .findFirst();
   }
 
-  /** Whether the other side refused the invitation but does not tell why. */
-  private static boolean isRefused(LinkStatus status) {
-    return status.reason().contains(HttpLink.STRANGER)
-        || status.reason().contains(" does not let " + GUEST);
-  }
-
-  static AgentException silence(List<LinkStatus> links, long timeoutMillis) {
+  static AgentException silence(
+      List<LinkStatus> links, Map<String, String> denials, long timeoutMillis) {
     String ask = "ask for a new one; on the machine that made it: echofield swarm invite";
-    Optional<Invitation.End> end = end(links);
+    Optional<Invitation.End> end = end(denials);
     if (end.isPresent()) {
       return new AgentException(Exit.DENIED, end.get().text(), ask, null);
     }
-    Optional<LinkStatus> refused = links.stream().filter(JoinClient::isRefused).findFirst();
-    if (refused.isPresent()) {
+    if (!denials.isEmpty()) {
       return new AgentException(
           Exit.DENIED,
           "%s does not accept this code: it was withdrawn, has been used or has expired"
-              .formatted(refused.get().address()),
+              .formatted(denials.keySet().iterator().next()),
           ask,
           null);
     }

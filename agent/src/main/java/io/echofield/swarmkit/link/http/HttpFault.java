@@ -21,10 +21,15 @@ import java.util.Optional;
  *
  * @param next what may help; empty if waiting is enough
  * @param slow whether a quick retry is pointless because someone has to change something first
+ * @param denial see {@code Link.denial}
  */
-record HttpFault(String reason, String next, boolean slow) {
+record HttpFault(String reason, String next, boolean slow, Optional<String> denial) {
   /** HTTP status for a body that is too long for a server or proxy. */
   static final int TOO_LARGE = 413;
+
+  HttpFault(String reason, String next, boolean slow) {
+    this(reason, next, slow, Optional.empty());
+  }
 
   private static final int OK = 200;
   private static final int SAID_MAX = 200;
@@ -191,9 +196,10 @@ record HttpFault(String reason, String next, boolean slow) {
     return switch (code) {
       case STRANGER ->
           new HttpFault(
-              "the node at " + address + " " + HttpLink.STRANGER,
+              "the node at " + address + " does not know this one as a member of its swarm",
               "check that both belong to one swarm: echofield swarm members",
-              true);
+              true,
+              Optional.of(""));
       case UNKNOWN -> new HttpFault("the node at " + address + " restarted", "", false);
       case FULL -> new HttpFault("the node at " + address + " serves too many others", "", false);
       case MALFORMED ->

@@ -29,9 +29,6 @@ import org.slf4j.LoggerFactory;
  * their numbers let the other side recognise duplicates.
  */
 public final class HttpLink implements Link {
-  /** Part of the reason of a link whose other side knows neither this node nor its invitation. */
-  public static final String STRANGER = "does not know this one as a member of its swarm";
-
   private static final Logger log = LoggerFactory.getLogger(HttpLink.class);
 
   static final int BURST_BYTES = Outbound.BYTES_MAX / 8;
@@ -143,6 +140,11 @@ public final class HttpLink implements Link {
   }
 
   @Override
+  public Optional<String> denial() {
+    return board.denial();
+  }
+
+  @Override
   public LinkStatus status() {
     return board.status();
   }
@@ -160,7 +162,7 @@ public final class HttpLink implements Link {
       boolean steady = !metered() || LinkThread.monoMillis() - startMillis > STEADY_MILLIS;
       failures = session.wasUp() && steady ? 1 : failures + 1;
       int dropped = outbound.connectionLost(frameBytesMax);
-      if (board.down(fault.reason(), fault.next())) {
+      if (board.down(fault.reason(), fault.next(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       long first = fault.slow() ? SLOW_MILLIS : BACKOFF_MILLIS_MIN;

@@ -24,8 +24,9 @@ import javax.net.ssl.SSLException;
  *
  * @param next what may help; empty if waiting is enough
  * @param slow whether a quick retry is pointless because someone has to change something first
+ * @param denial see {@code Link.denial}
  */
-record MqttFault(String reason, String next, boolean slow) {
+record MqttFault(String reason, String next, boolean slow, Optional<String> denial) {
   // Reason codes of MQTT 5 (section 2.4).
   static final int NOT_AUTHORIZED = 135;
   static final int TAKEN_OVER = 142;
@@ -44,6 +45,10 @@ record MqttFault(String reason, String next, boolean slow) {
           "the broker accepts only smaller messages; the node now sends those", "", false);
   static final MqttFault SUSPENDED = new MqttFault("this node hangs", "look at its disk", false);
 
+  MqttFault(String reason, String next, boolean slow) {
+    this(reason, next, slow, Optional.empty());
+  }
+
   /** Returns the reason and what may help, in one line. */
   String text() {
     return next.isEmpty() ? reason : reason + "; " + next;
@@ -57,7 +62,7 @@ record MqttFault(String reason, String next, boolean slow) {
   MqttFault among(List<MqttLinkSettings.Address> addresses) {
     long named = addresses.stream().filter(address -> reason.contains(address.text())).count();
     return named > 0 && named < addresses.size()
-        ? new MqttFault(reason + "; trying the other addresses", next, slow)
+        ? new MqttFault(reason + "; trying the other addresses", next, slow, denial)
         : this;
   }
 
@@ -306,12 +311,16 @@ record MqttFault(String reason, String next, boolean slow) {
     return new MqttFault(
         "the broker does not let " + parties.user() + " read " + filter + " (reason " + code + ")",
         rights(),
-        true);
+        true,
+        Optional.of(""));
   }
 
   static MqttFault ofDeniedPublish(String topic, Parties parties) {
     return new MqttFault(
-        "the broker does not let " + parties.user() + " publish " + topic, rights(), true);
+        "the broker does not let " + parties.user() + " publish " + topic,
+        rights(),
+        true,
+        Optional.of(""));
   }
 
   /** A member tried to publish a notice on a topic that the swarm's own broker does not accept. */

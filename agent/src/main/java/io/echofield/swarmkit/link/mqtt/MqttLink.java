@@ -316,6 +316,11 @@ public final class MqttLink implements Link {
   }
 
   @Override
+  public Optional<String> denial() {
+    return board.denial();
+  }
+
+  @Override
   public LinkStatus status() {
     return board.status();
   }
@@ -352,7 +357,7 @@ public final class MqttLink implements Link {
           thrownOut
               ? ending.fault().orSharedClientId(settings.naming().clientId())
               : ending.fault();
-      if (board.down(fault.reason(), fault.next())) {
+      if (board.down(fault.reason(), fault.next(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       if (!ending.again()) {

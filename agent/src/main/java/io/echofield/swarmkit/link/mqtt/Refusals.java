@@ -22,9 +22,11 @@ final class Refusals {
                   broker + " does not accept the client id " + parties.clientId(),
                   "allow it there, or give the link the one that the broker wants as client_id");
           case 4, 5, 134, 135 ->
-              slow(
+              new MqttFault(
                   broker + " does not let " + parties.user() + " in",
-                  MqttFault.credentials(parties));
+                  MqttFault.credentials(parties),
+                  true,
+                  Optional.of(answer.map(Connack::reason).orElse("")));
           case 3, 136, 137, 139 -> soon(broker + " is not available now (code " + code + ")", "");
           case 128 -> soon(broker + " refuses the connection without a reason", LOG);
           case 129, 130 ->
@@ -70,7 +72,8 @@ final class Refusals {
     String words = answer.map(Connack::reason).orElse("");
     return words.isEmpty()
         ? fault
-        : new MqttFault(fault.reason() + ": \"" + words + "\"", fault.next(), fault.slow());
+        : new MqttFault(
+            fault.reason() + ": \"" + words + "\"", fault.next(), fault.slow(), fault.denial());
   }
 
   private static MqttFault slow(String reason, String next) {

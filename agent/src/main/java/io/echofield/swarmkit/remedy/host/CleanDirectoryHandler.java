@@ -75,6 +75,22 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
+    return OneLine.result(sweep(parameters, dryRun, deadlineNanos).result());
+  }
+
+  /**
+   * Returns which files would be deleted, such as {@code 3 files, 3.0 kB, in /srv/video}; empty if
+   * none.
+   */
+  public Optional<String> rehearse(SortedMap<String, String> parameters, long deadlineNanos)
+      throws RemedyException {
+    return Optional.of(sweep(parameters, true, deadlineNanos))
+        .filter(Sweep::foundFiles)
+        .map(sweep -> OneLine.result(sweep.files()));
+  }
+
+  private Sweep sweep(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
+      throws RemedyException {
     Parameters.only(
         parameters,
         "path",
@@ -132,7 +148,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     if (!dryRun && !CleanableFolder.isOwn(folder, dataFolder)) {
       judge(sweep, folder, deadlineNanos);
     }
-    return OneLine.result(sweep.result());
+    return sweep;
   }
 
   /**

@@ -191,9 +191,18 @@ final class Sweep {
     return bytes;
   }
 
+  boolean foundFiles() {
+    return files > 0;
+  }
+
   /** Describes in one line what was done, or would have been. */
   String result() {
-    StringBuilder text = new StringBuilder(dryRun ? "would delete " : "deleted ");
+    return (dryRun ? "would delete " : "deleted ") + files();
+  }
+
+  /** Describes the files that went, or would have. */
+  String files() {
+    StringBuilder text = new StringBuilder();
     text.append(files).append(files == 1 ? " file, " : " files, ").append(size(bytes));
     text.append(", in ").append(root);
     if (!examples.isEmpty()) {

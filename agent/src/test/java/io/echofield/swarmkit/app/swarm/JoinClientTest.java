@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,22 +17,25 @@ final class JoinClientTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "the broker at base:8883 does not let join-1f in: \"this code has expired\" | this code has expired",
-        "the broker at base:8883 does not let join-1f in: \"wrong\" | base does not accept this code: ",
-        "the node at base:8480 does not know this one as a member of its swarm | base does not accept",
-        "no answer from base:8883 in time | cannot reach the inviting node: base (no answer from"
+        "this code has expired | this code has expired",
+        "wrong | base does not accept this code: ",
+        "'' | base does not accept this code: ",
+        " | cannot reach the inviting node: base (no answer in time)"
       })
-  void aRefusedCodeIsNoFaultOfTheNetwork(String reason, String said) {
+  void aRefusedCodeIsNoFaultOfTheNetwork(String denial, String said) {
     LinkBoard base = new LinkBoard(new LinkName("inviter"), "mqtt", "base");
-    base.enter(State.DOWN, reason, "");
-    assertThat(JoinClient.silence(List.of(base.status()), 90_000)).hasMessageStartingWith(said);
+    base.enter(State.DOWN, "no answer in time", "");
+    Map<String, String> denials = denial == null ? Map.of() : Map.of("base", denial);
+
+    assertThat(JoinClient.silence(List.of(base.status()), denials, 90_000))
+        .hasMessageStartingWith(said);
   }
 
   @Test
   void silenceOnALinkThatIsUpMayMeanThatTheOtherNodeDoesNotHaveIt() {
     LinkBoard hub = new LinkBoard(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
     hub.enter(State.UP, "", "");
-    AgentException silence = JoinClient.silence(List.of(hub.status()), 90_000);
+    AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), 90_000);
     assertThat(silence)
         .hasMessage("reached mqtt://hub:1883, but the inviting node did not answer within 90 s");
     assertThat(silence.next()).contains("has the same link: echofield link list", "--offline");

@@ -35,9 +35,6 @@ public final class CleaningRehearsal {
 
   private static final String UNTIL = "until";
 
-  /** Begins the handler's answer if no file is old enough. */
-  private static final String NOTHING = "would delete 0 files";
-
   private final Settings settings;
   private final long deadlineNanos = System.nanoTime() + NANOS_MAX;
   private final Map<ActionName, Optional<Told>> told = new TreeMap<>();
@@ -95,21 +92,18 @@ public final class CleaningRehearsal {
    * @param isPart whether the action may stop before it deleted all
    */
   private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
-    CompletableFuture<String> result = new CompletableFuture<>();
+    CompletableFuture<Optional<String>> result = new CompletableFuture<>();
     Thread thread = new Thread(() -> clean(parameters, result), "rehearsal");
     thread.setDaemon(true);
     thread.start();
     long left = deadlineNanos - System.nanoTime() + GRACE_NANOS;
     try {
-      String text = result.get(Math.max(0, left), TimeUnit.NANOSECONDS);
-      if (text.startsWith(NOTHING)) {
-        return new Told(false, "It would delete nothing in " + folder + " now.");
-      }
       return new Told(
           false,
-          "It "
-              + (isPart ? text.replaceFirst("^would delete ", "would delete at most ") : text)
-              + ".");
+          result
+              .get(Math.max(0, left), TimeUnit.NANOSECONDS)
+              .map(files -> "It would delete " + (isPart ? "at most " : "") + files + ".")
+              .orElse("It would delete nothing in " + folder + " now."));
     } catch (ExecutionException e) {
       return new Told(true, String.valueOf(e.getCause().getMessage()));
     } catch (TimeoutException e) {
@@ -124,7 +118,8 @@ public final class CleaningRehearsal {
     return new Told(false, "What it would delete is not known: " + why + ".");
   }
 
-  private void clean(SortedMap<String, String> parameters, CompletableFuture<String> result) {
+  private void clean(
+      SortedMap<String, String> parameters, CompletableFuture<Optional<String>> result) {
     try {
       result.complete(
           new CleanDirectoryHandler(
@@ -132,7 +127,7 @@ public final class CleaningRehearsal {
                   Path.of(System.getProperty("user.home")),
                   InstantSource.system(),
                   new Mounts())
-              .run(parameters, true, deadlineNanos));
+              .rehearse(parameters, deadlineNanos));
     } catch (RemedyException | RuntimeException e) {
       result.completeExceptionally(e);
     }
