@@ -154,7 +154,7 @@ final class HealthCycles {
       Findings found = TimedCalls.await(call, System.nanoTime() + RETURN_NANOS);
       return new Look(found, Optional.empty(), System.nanoTime() - begunNanos);
     } catch (ExecutionException e) {
-      String why = String.valueOf(e.getCause().getMessage());
+      String why = TimedCalls.describe(e.getCause());
       Reading failed = new Reading(failed(name), 1_000, HealthState.DEGRADED);
       SortedMap<String, String> reasons = new TreeMap<>(Map.of(failed.name(), why));
       return new Look(

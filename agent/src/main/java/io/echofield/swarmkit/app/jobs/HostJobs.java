@@ -93,12 +93,13 @@ public final class HostJobs implements Jobs {
     boolean done = false;
     boolean untried = false;
     try {
-      text = run(job);
-      done = true;
+      String said = run(job);
+      done = said != null;
+      text = done ? said : "its handler returned null instead of a result";
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       untried = cause instanceof RemedyException refused && refused.isUntried();
-      text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+      text = TimedCalls.describe(cause);
     }
     LOG.info(
         "task={} action={} done={} dry_run={} text=\"{}\"",

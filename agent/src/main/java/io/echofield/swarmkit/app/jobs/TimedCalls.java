@@ -14,6 +14,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ final class TimedCalls implements Executor {
   private static final long END_MILLIS_MAX = 2_500;
 
   private final ThreadPoolExecutor threads;
+  private final Map<String, String> defects = new ConcurrentHashMap<>();
   private final Map<String, Long> begunNanos = new ConcurrentHashMap<>();
 
   TimedCalls(String threadName) {
@@ -71,6 +73,9 @@ final class TimedCalls implements Executor {
             () -> {
               try {
                 return call.call();
+              } catch (RuntimeException | Error e) {
+                logDefect(name, e);
+                throw e;
               } finally {
                 // Before the caller, who waits for this, can start the next one.
                 begunNanos.remove(name, now);
@@ -85,6 +90,38 @@ final class TimedCalls implements Executor {
           }
         });
     return task;
+  }
+
+  /**
+   * Logs an exception that the code did not mean to throw; not again if its next one is the same.
+   */
+  private void logDefect(String name, Throwable defect) {
+    String place =
+        Stream.of(defect.getStackTrace())
+            .filter(
+                frame ->
+                    frame.getModuleName() == null || !frame.getModuleName().startsWith("java."))
+            .findFirst()
+            .map(Object::toString)
+            .orElse("unknown");
+    String kind = defect.getClass().getName() + " at " + place;
+    if (!kind.equals(defects.put(name, kind))) {
+      LOG.warn(
+          "call=\"{}\" state=failed exception=\"{}\" at=\"{}\"",
+          name,
+          defect.toString(),
+          place,
+          defect);
+    }
+  }
+
+  /**
+   * Returns why a call failed. The message of an unexpected exception says little without its
+   * class.
+   */
+  static String describe(Throwable cause) {
+    boolean expected = cause instanceof Exception && !(cause instanceof RuntimeException);
+    return expected && cause.getMessage() != null ? cause.getMessage() : cause.toString();
   }
 
   private static long secondsSince(long nanos) {

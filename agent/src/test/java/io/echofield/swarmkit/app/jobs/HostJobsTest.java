@@ -2,6 +2,9 @@ package io.echofield.swarmkit.app.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** Code that never returns, as on a dead network share, delays nothing else. */
 @Timeout(60)
@@ -154,6 +158,39 @@ class HostJobsTest {
     Event.RemedyFinished second = (Event.RemedyFinished) end();
     assertThat(second.done()).isTrue();
     assertThat(second.text()).isEqualTo("done it");
+    jobs.stop(0);
+  }
+
+  @Test
+  void aHandlerThatReturnsNothingHasFailed() throws Exception {
+    HostJobs jobs = jobs(Map.of(), Map.of("mute", (parameters, dryRun, deadline) -> null), 10_000);
+
+    jobs.start(remedy("mute"), ended::add);
+
+    assertThat(((Event.RemedyFinished) end()).done()).isFalse();
+    jobs.stop(0);
+  }
+
+  @Test
+  void anUnexpectedExceptionIsLoggedOnceWithClassAndPlace() throws Exception {
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    Logger logger = (Logger) LoggerFactory.getLogger(TimedCalls.class);
+    log.start();
+    logger.addAppender(log);
+    RemediationHandler broken = (parameters, dryRun, deadline) -> "" + Integer.parseInt("x");
+    HostJobs jobs = jobs(Map.of(), Map.of("broken", broken), 10_000);
+
+    for (int i = 0; i < 2; i++) {
+      jobs.start(remedy("broken"), ended::add);
+      assertThat(((Event.RemedyFinished) end()).text())
+          .startsWith("java.lang.NumberFormatException: ");
+    }
+
+    logger.detachAppender(log);
+    assertThat(log.list)
+        .singleElement()
+        .asString()
+        .contains("NumberFormatException", "(HostJobsTest.java:");
     jobs.stop(0);
   }
 
