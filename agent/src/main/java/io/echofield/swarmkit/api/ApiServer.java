@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class ApiServer implements AutoCloseable {
   private final CallThreads threads;
   private final AgentCalls calls;
   private final byte[] token;
+  private final Map<String, HttpHandler> streams = new ConcurrentHashMap<>();
 
   private ApiServer(HttpPort server, CallThreads threads, AgentCalls calls, String token) {
     this.server = server;
@@ -88,6 +90,11 @@ public final class ApiServer implements AutoCloseable {
     server.serve(path, handler);
   }
 
+  /** Lets a handler answer a call, also by GET. It closes the exchange itself, at any time. */
+  public void stream(String verb, HttpHandler handler) {
+    streams.put(verb, handler);
+  }
+
   /** Returns whether a request comes from this machine, and not from a web page. */
   public static boolean isLocal(HttpExchange exchange) {
     String host = exchange.getRequestHeaders().getFirst("Host");
@@ -117,24 +124,32 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (!allowed(exchange)) {
-        answer(
-            exchange,
-            403,
-            ApiAnswer.error(
-                Exit.DENIED, "the agent did not accept the token", "use the data folder's owner"));
-        return;
-      }
-      byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
-      if (body.length > BODY_BYTES_MAX) {
-        answer(
-            exchange,
-            413,
-            ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
-        return;
-      }
-      String verb = exchange.getRequestURI().getPath().substring(PATH.length());
+    String verb = exchange.getRequestURI().getPath().substring(PATH.length());
+    String method = exchange.getRequestMethod();
+    HttpHandler stream = streams.get(verb);
+    if (!allowed(exchange)
+        || !(method.equals("POST") || (stream != null && method.equals("GET")))) {
+      answer(
+          exchange,
+          403,
+          allowed(exchange)
+              ? ApiAnswer.error(
+                  Exit.USAGE, "a call is a POST request", "send its arguments as a JSON object")
+              : ApiAnswer.error(
+                  Exit.DENIED,
+                  "the agent did not accept the token",
+                  "use the data folder's owner; the token is new after each start"));
+      return;
+    }
+    byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+    if (body.length > BODY_BYTES_MAX) {
+      answer(
+          exchange,
+          413,
+          ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
+    } else if (stream != null) {
+      stream.handle(exchange);
+    } else {
       ApiAnswer answer = call(verb, body);
       answer(exchange, answer.isError() ? 400 : 200, answer);
     }
@@ -155,17 +170,19 @@ public final class ApiServer implements AutoCloseable {
   private boolean allowed(HttpExchange exchange) {
     String given = exchange.getRequestHeaders().getFirst("Authorization");
     return isLocal(exchange)
-        && exchange.getRequestMethod().equals("POST")
         && given != null
         && MessageDigest.isEqual(token, given.getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static void answer(HttpExchange exchange, int status, ApiAnswer answer)
+  /** Sends an answer, and ends the exchange. */
+  public static void answer(HttpExchange exchange, int status, ApiAnswer answer)
       throws IOException {
-    byte[] json = JSON.std.asBytes(answer.document());
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
-    exchange.getResponseHeaders().set(EXIT_HEADER, Integer.toString(answer.exit()));
-    exchange.sendResponseHeaders(status, json.length);
-    exchange.getResponseBody().write(json);
+    try (exchange) {
+      byte[] json = JSON.std.asBytes(answer.document());
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
+      exchange.getResponseHeaders().set(EXIT_HEADER, Integer.toString(answer.exit()));
+      exchange.sendResponseHeaders(status, json.length);
+      exchange.getResponseBody().write(json);
+    }
   }
 }

@@ -26,6 +26,10 @@ import java.util.function.Function;
 
 /** Answers calls about tasks. Any thread but the node's own. */
 final class TaskCalls {
+  private static final String REFUSED_IN_OPEN_SWARM =
+      "that node will refuse it: in an open swarm each node runs only its own tasks;"
+          + " echofield swarm create closes the swarm";
+
   private final Asking asking;
   private final AgentInfo info;
   private final KnownActions actions;
@@ -62,32 +66,29 @@ final class TaskCalls {
     return verbs;
   }
 
-  /** Runs {@code command}, unless a requested check finds a fault. */
+  /**
+   * Runs {@code command}, unless the task is wrong. One that its node would refuse is an error only
+   * on request: released programs add such tasks.
+   */
   private ApiAnswer addOrCheck(Arguments arguments, Function<Command.AddTask, ApiAnswer> command) {
     Command.AddTask add = asking.ask(node -> addTask(arguments, node));
     TaskCheck.Found found =
-        arguments.flag("check")
-            ? asking.ask(node -> new TaskCheck(node, actions).check(add))
-            : TaskCheck.Found.GOOD;
-    if (found.bad()) {
+        arguments.flag("unchecked")
+            ? TaskCheck.Found.GOOD
+            : asking.ask(node -> new TaskCheck(node, actions).check(add));
+    if (found.bad() && (found.exit() == Exit.USAGE || arguments.flag("check"))) {
       return ApiAnswer.error(found.exit(), found.fault(), found.next());
     }
     ApiAnswer answer = command.apply(add);
-    if (!answer.isError() && !found.notice().isEmpty()) {
-      answer.document().put("notice", found.notice());
+    String notice = found.bad() ? found.fault() : found.notice();
+    if (!answer.isError() && !notice.isEmpty()) {
+      answer.document().put("notice", notice);
     }
-    boolean willBeRefused =
-        asking.ask(
+    if (!answer.isError()
+        && asking.ask(
             node ->
-                node.roster().open()
-                    && add.target().filter(t -> !t.equals(node.self())).isPresent());
-    if (!answer.isError() && willBeRefused) {
-      answer
-          .document()
-          .put(
-              "notice",
-              "that node will refuse it: in an open swarm each node runs only its own tasks;"
-                  + " echofield swarm create closes the swarm");
+                node.roster().open() && !add.target().orElse(node.self()).equals(node.self()))) {
+      answer.document().put("notice", REFUSED_IN_OPEN_SWARM);
     }
     return answer;
   }

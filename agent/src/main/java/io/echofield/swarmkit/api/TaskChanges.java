@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -35,9 +36,25 @@ public final class TaskChanges {
 
   private boolean current;
 
+  /** The first entry tells a ledger from that of the swarm that the node enters next. */
+  private Optional<EntryId> first;
+
   /** Reports changes from now on. */
   public TaskChanges(SwarmNode node) {
     arrival = node.ledger().arrivals();
+    first = first(node);
+  }
+
+  private static Optional<EntryId> first(SwarmNode node) {
+    return node.ledger().reader().arrivals(0, 1).stream().map(one -> one.entry().id()).findFirst();
+  }
+
+  /** Continues after a restart of the node: from the beginning, if it has another ledger now. */
+  public boolean restarted(SwarmNode node) {
+    boolean other = !first(node).equals(first);
+    arrival = other ? 0 : arrival;
+    first = first(node);
+    return other;
   }
 
   /** Returns the changes in the next entries. */
@@ -51,6 +68,7 @@ public final class TaskChanges {
         newest == arrival ? List.of() : node.ledger().reader().arrivals(arrival, ENTRIES_MAX);
     arrival = entries.isEmpty() ? newest : entries.get(entries.size() - 1).arrival();
     current = arrival == newest;
+    first = first.or(() -> first(node));
     return changes(node, entries);
   }
 

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.calls.ChangeGate;
 import io.echofield.swarmkit.app.calls.FleetCalls;
+import io.echofield.swarmkit.app.events.EventFeed;
+import io.echofield.swarmkit.app.events.Listeners;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.swarm.SwarmMove;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -21,11 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +56,9 @@ public final class Agent implements AutoCloseable {
   private final Settings settings;
   private final Optional<BrokerFactory> brokers;
   private final boolean live;
-  private final AgentCalls api = new FleetCalls(this);
+  private final ChangeGate gate = new ChangeGate();
+  private final AgentCalls api = new FleetCalls(this, gate);
+  private final Listeners listeners = new Listeners();
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final List<AutoCloseable> beside = new ArrayList<>();
@@ -216,7 +223,21 @@ public final class Agent implements AutoCloseable {
    * @throws AgentException if another one runs by now, or as the change throws it; the node runs
    *     again then. If it cannot start again, the agent ends.
    */
-  public synchronized <T> T change(AgentNode from, Change<T> change) throws AgentException {
+  public <T> T change(AgentNode from, Change<T> change) throws AgentException {
+    return withoutCalls(() -> restart(from, change));
+  }
+
+  /** Lets calls wait until some steps are done, so that none of them changes a task in between. */
+  public <T> T withoutCalls(Change<T> steps) throws AgentException {
+    gate.restart().lock();
+    try {
+      return steps.make();
+    } finally {
+      gate.restart().unlock();
+    }
+  }
+
+  private synchronized <T> T restart(AgentNode from, Change<T> change) throws AgentException {
     if (node != from) {
       throw new AgentException(
           Exit.UNAVAILABLE, "this node changed its swarm meanwhile", "echofield status", null);
@@ -291,6 +312,20 @@ public final class Agent implements AutoCloseable {
   /** Calls to this node, in this process. */
   public AgentCalls api() {
     return api;
+  }
+
+  /**
+   * Calls a listener for each event from now on, in their order and on a thread of its own: a task
+   * changed, a machine's state changed, a problem began or ended. The listener may make calls.
+   *
+   * @return ends the listening; closing the agent does so too
+   */
+  public AutoCloseable listen(Consumer<Map<String, Object>> listener) {
+    return listeners.add(feed(), listener);
+  }
+
+  private EventFeed feed() {
+    return new EventFeed(api, () -> node.driver());
   }
 
   /** Returns notices for the operator about the store, oldest first. */
@@ -389,6 +424,7 @@ public final class Agent implements AutoCloseable {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
+    listeners.close();
     synchronized (this) {
       if (node != null) {
         node.close();
@@ -407,7 +443,7 @@ public final class Agent implements AutoCloseable {
   }
 
   private void serve(RunningAgents where) throws AgentException {
-    HttpDoors opened = HttpDoors.open(settings, api);
+    HttpDoors opened = HttpDoors.open(settings, api, this::feed);
     beside.add(opened);
     doors = Optional.of(opened);
     AgentRegistration made =

@@ -4,6 +4,8 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiServer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.app.events.EventFeed;
+import io.echofield.swarmkit.app.events.EventStreams;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.page.PageHost;
 import io.echofield.swarmkit.app.page.ReaderKey;
@@ -15,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Where an agent answers commands, browsers and Prometheus. Any thread. */
@@ -22,11 +25,14 @@ public final class HttpDoors implements AutoCloseable {
   private final Path dataDir;
   private final ApiServer server;
   private final PageHost page;
+  private final EventStreams events;
 
-  private HttpDoors(Path dataDir, ApiServer server, PageHost page) {
+  private HttpDoors(Path dataDir, ApiServer server, PageHost page, EventStreams events) {
     this.dataDir = dataDir;
     this.server = server;
     this.page = page;
+    this.events = events;
+    server.stream("events", events);
   }
 
   /**
@@ -35,7 +41,8 @@ public final class HttpDoors implements AutoCloseable {
    * @throws AgentException if an address is taken, or the secrets cannot be written; nothing
    *     listens then
    */
-  static HttpDoors open(Settings settings, AgentCalls api) throws AgentException {
+  static HttpDoors open(Settings settings, AgentCalls api, Supplier<EventFeed> feeds)
+      throws AgentException {
     Path dataDir = settings.dataDir();
     HostPort http = settings.http();
     ApiToken token = token(dataDir);
@@ -43,7 +50,9 @@ public final class HttpDoors implements AutoCloseable {
     PageHost page = new PageHost(api, kept.key(), settings.tools().metrics());
     HttpDoors doors;
     try {
-      doors = new HttpDoors(dataDir, listen(http, kept.port(), api, token), page);
+      doors =
+          new HttpDoors(
+              dataDir, listen(http, kept.port(), api, token), page, new EventStreams(feeds));
     } catch (IOException e) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -130,6 +139,7 @@ public final class HttpDoors implements AutoCloseable {
   @Override
   public void close() {
     page.close();
+    events.close();
     server.close();
   }
 }

@@ -125,7 +125,8 @@ class ActionsOfOthersIT {
 
   private static ApiAnswer refusal(
       Agent creator, String action, String on, Map<String, Object> parameters) {
-    Map<String, Object> task = Map.of("action", action, "on", on, "params", parameters);
+    Map<String, Object> task =
+        Map.of("action", action, "on", on, "params", parameters, "unchecked", true);
     String id = ok(creator, "task.add", task).text("id");
     await().atMost(PATIENCE).until(() -> why(creator, id).text("status").equals("failed"));
     return why(creator, id);

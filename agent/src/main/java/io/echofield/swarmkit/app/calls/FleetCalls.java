@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -43,13 +44,18 @@ public final class FleetCalls implements AgentCalls {
 
   private static final int EVENTS_MAX = 1_000;
 
+  /** Those of its own calls that only read, and end soon. */
+  private static final Set<String> BRIEF = Set.of("health.history", "log.list", "config.show");
+
   private final Agent agent;
+  private final ChangeGate gate;
   private final TaskRouting routing;
   private final HistoryCalls history;
   private final SortedMap<String, Verb> verbs = new TreeMap<>();
 
-  public FleetCalls(Agent agent) {
+  public FleetCalls(Agent agent, ChangeGate gate) {
     this.agent = agent;
+    this.gate = gate;
     this.routing = new TaskRouting(agent);
     this.history = new HistoryCalls(agent);
     verbs.put("swarm.create", new SwarmCreation(agent)::create);
@@ -95,15 +101,20 @@ public final class FleetCalls implements AgentCalls {
 
   @Override
   public ApiAnswer call(String verb, Map<String, Object> arguments) {
-    if (agent.isChanging()) {
-      return ApiAnswer.error(
-          Exit.UNAVAILABLE, "the node is about to change its swarm", "try again in a few seconds");
+    if (BRIEF.contains(verb) || !(verbs.containsKey(verb) || verb.startsWith("sync."))) {
+      return gate.pass(() -> answer(verb, arguments));
     }
+    // The others may restart the node or take long, so they only wait for a restart to end.
+    ApiAnswer waited = gate.pass(() -> Documents.of(verb).ok());
+    return waited.isError() ? waited : answer(verb, arguments);
+  }
+
+  private ApiAnswer answer(String verb, Map<String, Object> arguments) {
     Verb own = verbs.get(verb);
     if (own == null && verb.startsWith("sync.")) {
       return agent.node().carry().call(verb, arguments);
     } else if (own == null) {
-      Optional<ApiAnswer> refusal = routing.refusal(verb);
+      Optional<ApiAnswer> refusal = routing.refusal(verb, arguments);
       ApiAnswer answer =
           refusal.orElseGet(() -> agent.node().api().call(verb, routing.resolved(verb, arguments)));
       if (answer.isError()) {

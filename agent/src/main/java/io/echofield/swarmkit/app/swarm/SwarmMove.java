@@ -71,6 +71,12 @@ public final class SwarmMove {
    */
   static void enter(Agent agent, AgentNode before, Entry entry, Map<String, Object> answer)
       throws AgentException {
+    answer.put("tasks_kept", agent.withoutCalls(() -> move(agent, before, entry, answer)));
+  }
+
+  /** Returns the number of open tasks that moved along. */
+  private static int move(Agent agent, AgentNode before, Entry entry, Map<String, Object> answer)
+      throws AgentException {
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     // Other nodes have taken over the tasks of a removed machine, and its later entries are not
     // valid.
@@ -79,7 +85,7 @@ public final class SwarmMove {
     boolean hadTasks = before.driver().query(OpenTasks::hasAny).join();
     Optional<Path> archive = agent.change(before, () -> make(folders, entry));
     archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));
-    answer.put("tasks_kept", OpenTasks.add(agent.node().driver(), tasks, Optional.empty()).size());
+    return OpenTasks.add(agent.node().driver(), tasks, Optional.empty()).size();
   }
 
   /**

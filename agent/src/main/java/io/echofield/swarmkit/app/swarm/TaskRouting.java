@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.app.swarm;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.SupportedCalls;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.core.health.Peer;
@@ -35,16 +37,21 @@ public final class TaskRouting {
     this.agent = agent;
   }
 
-  /** Refuses a new task of a node that was removed from its swarm: nobody would run it. */
-  public Optional<ApiAnswer> refusal(String verb) {
+  /** Refuses a new task with wrong arguments, or of a node that was removed from its swarm. */
+  public Optional<ApiAnswer> refusal(String verb, Map<String, Object> arguments) {
     AgentNode node = agent.node();
-    return verb.equals(ADD) && node.closed().isPresent() && node.authority().hasLeft()
-        ? Optional.of(
-            ApiAnswer.error(
-                Exit.DENIED,
-                "this node was removed from the swarm, so no machine runs its new tasks",
-                "join again with a new invitation: echofield join CODE"))
-        : Optional.empty();
+    if (!verb.equals(ADD)) {
+      return Optional.empty();
+    } else if (node.closed().isPresent() && node.authority().hasLeft()) {
+      return Optional.of(
+          ApiAnswer.error(
+              Exit.DENIED,
+              "this node was removed from the swarm, so no machine runs its new tasks",
+              "join again with a new invitation: echofield join CODE"));
+    }
+    return new Arguments(arguments).flag("unchecked")
+        ? Optional.empty()
+        : SupportedCalls.TASK_ADD.refusal(arguments);
   }
 
   /** Returns the arguments, changed if the task has to wait for its node. */

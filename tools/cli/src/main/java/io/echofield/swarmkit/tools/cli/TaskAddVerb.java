@@ -155,9 +155,7 @@ final class TaskAddVerb extends AgentVerb {
     if (exclusive && globals().isYes()) {
       arguments.put("risked", true);
     }
-    if (!unchecked) {
-      arguments.put("check", true);
-    }
+    arguments.put(unchecked ? "unchecked" : "check", true);
   }
 
   @Override

@@ -373,7 +373,7 @@ class PagesTest {
     for (List<String> lines :
         List.of(HealthPage.lines(health, PLAIN, NOW), WhyHealthPage.lines(why, PLAIN, NOW))) {
       assertThat(lines).filteredOn(line -> line.contains("no answer")).hasSize(1);
-      }
+    }
     assertThat(HealthPage.lines(doc("{" + faults + "}"), PLAIN, NOW))
         .contains("a check failed: check clock: cannot look: no answer");
   }

@@ -166,7 +166,8 @@ class BrokerTableIT {
     void add() {
       for (int i = 0; i < TASKS; i++) {
         for (Agent agent : agents) {
-          String id = ask(agent, "task.add", Map.of("action", "noop")).text("id");
+          String id =
+              ask(agent, "task.add", Map.of("action", "noop", "unchecked", true)).text("id");
           synchronized (added) {
             added.add(id);
           }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```shell\\n(.*?)^```$");
+  private static final Pattern PYTHON =
+      Pattern.compile("(?ms)`([^`\\n]+)`:\\n\\n```python\\n(.*?)^```$");
+
+  /** The comment behind a script's command is a line that it prints. */
+  private static final Pattern PRINTS = Pattern.compile("(?m)^python3 .*? # (.*)$");
+
   private static final Pattern AGENT = Pattern.compile("(?m)^tools/echofield agent run .*&$");
   private static final Pattern STOP = Pattern.compile("(?m)^tools/echofield agent stop .*$");
   private static final Pattern MAY_BE_DEGRADED =
@@ -46,6 +53,7 @@ class ReadmeIT {
         "docs/quickstart.md",
         "docs/configuration.md",
         "docs/operations.md",
+        "docs/scripts.md",
         "docs/testing.md"
       })
   void everyCommandWorks(String page, @TempDir Path folder) throws Exception {
@@ -53,13 +61,21 @@ class ReadmeIT {
       Path project = lab.home().resolve("../../..").toRealPath();
       thisBuildIsTheOneToRun(project);
       Path tools = Files.createSymbolicLink(folder.resolve("tools"), project.resolve("tools"));
-      List<String> blocks = blocks(Files.readString(project.resolve(page)), folder);
+      String text = Files.readString(project.resolve(page));
+      for (MatchResult file : PYTHON.matcher(text).results().toList()) {
+        Files.writeString(folder.resolve(file.group(1)), file.group(2));
+      }
+      List<String> blocks = blocks(text, folder);
       assertThat(blocks).isNotEmpty();
       int running = 0;
       for (String block : blocks) {
         Path script = Files.writeString(folder.resolve("block.sh"), BOOK + block);
         Lab.Result result = lab.runProgram(List.of("bash", script.toString()));
         assertThat(result.exit()).as("%s%n%s", block, result).isZero();
+        PRINTS
+            .matcher(block)
+            .results()
+            .forEach(line -> assertThat(result.out().lines()).contains(line.group(1)));
         running += count(AGENT, block) - count(STOP, block);
         awaitAgents(lab, running);
       }

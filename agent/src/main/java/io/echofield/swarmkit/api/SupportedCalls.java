@@ -1,0 +1,107 @@
+package io.echofield.swarmkit.api;
+
+import io.echofield.swarmkit.api.CallForm.Argument;
+import io.echofield.swarmkit.api.CallForm.Type;
+import java.util.List;
+
+/** The calls for other programs. The tables of docs/scripts.md are made from them. */
+public final class SupportedCalls {
+  private static final Argument ID =
+      text("id", "of the task; its first 4 or more digits are enough");
+  private static final Argument LIMIT = number("limit", "most rows, 1 to 1000 (default)");
+
+  /** The only call that refuses unknown arguments: its mistakes stay in every ledger. */
+  public static final CallForm TASK_ADD =
+      call(
+          "task.add",
+          "`id` of the task, which is on this node's disk; perhaps a notice",
+          text("action", "what to run; needed"),
+          new Argument("params", Type.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
+          text("on", "the node that runs it (default: this one)"),
+          flag("any", "any one node runs it"),
+          new Argument(
+              "labels",
+              Type.TEXTS,
+              "any one node with these labels runs it, like {\"site\": \"north\"}"),
+          number("priority", "0 to 9, the highest first (default: 4)"),
+          number("attempts", "how often it may be tried (default: 1)"),
+          number("expires_s", "seconds after which it no longer starts"),
+          text("after", "ID of a task that must be done first"),
+          flag("exclusive", "never repeated once started"),
+          flag(
+              "risked", "permits `exclusive` for any node, although two may run it in a partition"),
+          flag("check", "also refuse it if its node would not run it for this one"),
+          flag(
+              "unchecked",
+              "add it whatever is wrong with its action, parameters or other arguments"),
+          text("request", "32 random hex digits; calls with the same ones add one task"),
+          flag("repeated", "an earlier call with this `request` got no answer"));
+
+  public static final List<CallForm> ALL =
+      List.of(
+          TASK_ADD,
+          call(
+              "task.actions",
+              "`actions` of a node, each with its parameters",
+              text("node", "default: this one")),
+          call(
+              "task.show",
+              "`task` with status, reason, holder, parameters and remarks, among them its result",
+              ID),
+          call(
+              "task.list",
+              "`counts` by status, and `tasks`: open ones first, then the newest",
+              text("status", "open, claimed, running, failed, done or cancelled"),
+              text("node", "only tasks of this node"),
+              text("action", "only tasks with this action"),
+              text("search", "words in the action, parameters or names of nodes"),
+              LIMIT,
+              text("after", "`next` of an answer that was not complete")),
+          call(
+              "task.history",
+              "`entries`, one for each change",
+              ID,
+              LIMIT,
+              number("after", "`next` of an answer that was not complete")),
+          call("why.task", "`code` and `why` of its state, and what to do `next`", ID),
+          call("task.approve", "`id`; the task may run", ID),
+          call("task.cancel", "`id`", ID, text("reason", "for its history")),
+          call("task.reopen", "`id`; a finished task runs again", ID),
+          call("task.retry", "`id`; a failed task gets one more attempt", ID),
+          call(
+              "health.show",
+              "`state`, `score` and `readings`, each with name, value and state",
+              text("node", "default: this one")),
+          call(
+              "health.history",
+              "`periods` with a fault; for a reading its points over time",
+              text("node", "default: this one"),
+              text("reading", "name of one reading"),
+              number("since_s", "seconds to look back (default: a day)"),
+              number("points", "most points, 1 to 1000")),
+          call(
+              "overview",
+              "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it"),
+          call("status", "`state`, `peers`, `links` and `problems` of this node"),
+          call("node.list", "`nodes`, each with node, state and reason"),
+          call("link.list", "`links`, each with name, state and reason"),
+          call("ledger.hash", "`ledger`, equal on all nodes with the same `tasks`"));
+
+  private SupportedCalls() {}
+
+  private static CallForm call(String name, String answer, Argument... arguments) {
+    return new CallForm(name, List.of(arguments), answer);
+  }
+
+  private static Argument text(String name, String help) {
+    return new Argument(name, Type.TEXT, help);
+  }
+
+  private static Argument number(String name, String help) {
+    return new Argument(name, Type.NUMBER, help);
+  }
+
+  private static Argument flag(String name, String help) {
+    return new Argument(name, Type.FLAG, help);
+  }
+}
