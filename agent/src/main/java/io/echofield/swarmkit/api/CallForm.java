@@ -3,7 +3,6 @@ package io.echofield.swarmkit.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * What a call takes and answers.
@@ -17,30 +16,35 @@ public record CallForm(String name, List<Argument> arguments, String answer) {
           "target", "on", "node", "on", "parameters", "params", "args", "params", "name", "action");
 
   /** The JSON type of an argument. */
-  public enum Type {
-    TEXT("text", CallForm::isSingle),
-    NUMBER("number", Number.class::isInstance),
-    FLAG("true or false", Boolean.class::isInstance),
-    TEXTS(
-        "object of texts",
-        value ->
-            value instanceof Map<?, ?> map && map.values().stream().allMatch(CallForm::isSingle));
+  public enum JsonType {
+    TEXT("a text"),
+    NUMBER("a number"),
+    FLAG("true or false"),
+    TEXTS("an object of texts");
 
     private final String word;
-    private final Predicate<Object> fits;
 
-    Type(String word, Predicate<Object> fits) {
+    JsonType(String word) {
       this.word = word;
-      this.fits = fits;
     }
 
     public String word() {
       return word;
     }
+
+    private boolean fits(Object value) {
+      return switch (this) {
+        case TEXT -> isSingle(value);
+        case NUMBER -> value instanceof Number;
+        case FLAG -> value instanceof Boolean;
+        case TEXTS ->
+            value instanceof Map<?, ?> map && map.values().stream().allMatch(CallForm::isSingle);
+      };
+    }
   }
 
   /** One argument of a call. */
-  public record Argument(String name, Type type, String help) {}
+  public record Argument(String name, JsonType type, String help) {}
 
   /** Numbers and other single values are read as their text. */
   private static boolean isSingle(Object value) {
@@ -61,16 +65,10 @@ public record CallForm(String name, List<Argument> arguments, String answer) {
     Optional<Argument> known = arguments.stream().filter(one -> one.name().equals(key)).findFirst();
     if (known.isPresent()) {
       Argument argument = known.get();
-      String type =
-          (argument.type() == Type.FLAG ? "" : argument.type() == Type.TEXTS ? "an " : "a ")
-              + argument.type().word();
-      return argument.type().fits.test(value)
+      String fault = "`" + key + "` must be " + argument.type().word();
+      return argument.type().fits(value)
           ? Optional.empty()
-          : Optional.of(
-              ApiAnswer.error(
-                  Exit.USAGE,
-                  "`" + key + "` must be " + type,
-                  "`" + key + "`: " + argument.help()));
+          : Optional.of(ApiAnswer.error(Exit.USAGE, fault, "it means: " + argument.help()));
     }
     List<String> names = arguments.stream().map(Argument::name).toList();
     Optional<String> meant = Optional.ofNullable(MEANT.get(key)).or(() -> Nearest.of(key, names));

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.api.CallForm.Argument;
-import io.echofield.swarmkit.api.CallForm.Type;
+import io.echofield.swarmkit.api.CallForm.JsonType;
 import java.util.List;
 
 /** The calls for other programs. The tables of docs/scripts.md are made from them. */
@@ -16,12 +16,12 @@ public final class SupportedCalls {
           "task.add",
           "`id` of the task, which is on this node's disk; perhaps a notice",
           text("action", "what to run; needed"),
-          new Argument("params", Type.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
+          new Argument("params", JsonType.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
           text("on", "the node that runs it (default: this one)"),
           flag("any", "any one node runs it"),
           new Argument(
               "labels",
-              Type.TEXTS,
+              JsonType.TEXTS,
               "any one node with these labels runs it, like {\"site\": \"north\"}"),
           number("priority", "0 to 9, the highest first (default: 4)"),
           number("attempts", "how often it may be tried (default: 1)"),
@@ -94,14 +94,14 @@ public final class SupportedCalls {
   }
 
   private static Argument text(String name, String help) {
-    return new Argument(name, Type.TEXT, help);
+    return new Argument(name, JsonType.TEXT, help);
   }
 
   private static Argument number(String name, String help) {
-    return new Argument(name, Type.NUMBER, help);
+    return new Argument(name, JsonType.NUMBER, help);
   }
 
   private static Argument flag(String name, String help) {
-    return new Argument(name, Type.FLAG, help);
+    return new Argument(name, JsonType.FLAG, help);
   }
 }

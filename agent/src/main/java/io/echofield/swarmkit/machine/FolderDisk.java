@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.MountTable.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +24,6 @@ public final class FolderDisk {
 
   /** As in the kernel: a longer chain of symbolic links is a loop. */
   private static final int LINKS_MAX = 40;
-
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./+:-]+");
 
   // fixed
   private final Path folder;
@@ -61,8 +59,10 @@ public final class FolderDisk {
 
     /** Returns what to do about it. */
     public String next() {
-      return isPlanned && PLAIN.matcher(point.toString()).matches()
-          ? "mount it: sudo mount " + point + ", or remove its line from /etc/fstab if it is gone"
+      return isPlanned
+          ? "mount it: sudo mount "
+              + ShellWord.of(point)
+              + ", or remove its line from /etc/fstab if it is gone"
           : "mount its disk there";
     }
   }

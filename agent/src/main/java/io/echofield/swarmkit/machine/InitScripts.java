@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import java.io.File;
 import java.io.IOException;
@@ -311,7 +312,8 @@ final class InitScripts implements ServiceManager {
       Files.move(file.path(), aside(file), StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       String path = file.path().toString();
-      throw new IOException(path + " is old, but cannot be renamed; type: rm " + path, e);
+      throw new IOException(
+          path + " is old, but cannot be renamed; type: rm " + ShellWord.of(path), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,8 @@ final class ProgramFile {
       throw new IOException("there is no program " + program);
     }
     if (!Files.isExecutable(path)) {
-      throw new IOException(program + " is not executable; type: chmod a+rx " + program);
+      throw new IOException(
+          program + " is not executable; type: chmod a+rx " + ShellWord.of(program));
     }
     int owner = (Integer) Files.getAttribute(path, "unix:uid");
     if (owner != 0 && owner != ownUid()) {
@@ -38,11 +40,14 @@ final class ProgramFile {
               + ": it belongs to user "
               + owner
               + "; type: chown root "
-              + program);
+              + ShellWord.of(program));
     }
     if (((Integer) Files.getAttribute(path, "unix:mode") & OTHERS_WRITE) != 0) {
       throw new IOException(
-          "refused to run " + program + ": others may change it; type: chmod go-w " + program);
+          "refused to run "
+              + program
+              + ": others may change it; type: chmod go-w "
+              + ShellWord.of(program));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -85,7 +86,7 @@ public final class RootFiles {
               + ": others may change "
               + part
               + "; type: chmod go-w "
-              + part);
+              + ShellWord.of(part));
     }
   }
 
@@ -106,7 +107,7 @@ public final class RootFiles {
               + " belongs to user "
               + file.get("uid")
               + "; type: chown -h root "
-              + part);
+              + ShellWord.of(part));
     }
     return (Integer) file.get("mode");
   }

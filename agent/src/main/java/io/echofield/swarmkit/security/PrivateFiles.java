@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -114,7 +115,7 @@ final class PrivateFiles {
                 + "); if nobody else can have read it, type: chmod "
                 + mode
                 + " "
-                + path);
+                + ShellWord.of(path));
       }
     } catch (IOException e) {
       throw new KeyException("cannot read the rights of " + path + ": " + why(e), e);

@@ -64,7 +64,7 @@ class FolderDiskTest {
         .isEqualTo("/mnt/nas is not mounted");
     assertThat(new Missing(Path.of("/mnt/nas"), true).next())
         .startsWith("mount it: sudo mount /mnt/nas, or remove");
-    assertThat(new Missing(Path.of("/mnt/a b"), true).next()).isEqualTo("mount its disk there");
+    assertThat(new Missing(Path.of("/mnt/a b"), true).next()).contains("sudo mount '/mnt/a b',");
     assertThat(new Missing(Path.of("/media/x"), false).next()).isEqualTo("mount its disk there");
   }
 

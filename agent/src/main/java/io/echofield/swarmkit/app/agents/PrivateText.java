@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.agents;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.security.UnixRights;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,9 @@ public final class PrivateText {
     }
     if (othersMayWrite(folder)) {
       throw new AccessDeniedException(
-          folder.toString(), null, "other users may write to it; type: chmod 700 " + folder);
+          folder.toString(),
+          null,
+          "other users may write to it; type: chmod 700 " + ShellWord.of(folder));
     }
   }
 

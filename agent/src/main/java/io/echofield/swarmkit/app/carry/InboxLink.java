@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.carry;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkBoard;
@@ -300,7 +301,7 @@ public final class InboxLink implements Link {
                         State.AWAY,
                         "nothing is mounted at " + place,
                         "mount a stick there; to use the folder as it is: mkdir "
-                            + place.resolve(MediumPlace.FOLDER))));
+                            + ShellWord.of(place.resolve(MediumPlace.FOLDER)))));
   }
 
   private void enter(CarriedMedium.Standing standing) {

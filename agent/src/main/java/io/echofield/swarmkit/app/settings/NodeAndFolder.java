@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.agents.HostNodes;
 import io.echofield.swarmkit.app.ledger.MachineMarks;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,7 +134,7 @@ final class NodeAndFolder {
     String subject = at.kind() == Origin.Kind.FLAG ? "" : key.name() + ": ";
     Path parent = Optional.ofNullable(store.value().getParent()).orElse(store.value());
     if (store.value().toString().endsWith(".json") && Files.isRegularFile(store.value())) {
-      String file = shell(store.value());
+      String file = ShellWord.of(store.value());
       faults.add(
           at,
           subject
@@ -148,7 +149,11 @@ final class NodeAndFolder {
       notices.add(
           new Fault(
                   at,
-                  subject + "the data folder is " + parent + "; better say --data-dir " + parent)
+                  subject
+                      + "the data folder is "
+                      + parent
+                      + "; better say --data-dir "
+                      + ShellWord.of(parent))
               .line());
       return new SourcedValue<>(parent, at);
     }
@@ -165,10 +170,5 @@ final class NodeAndFolder {
               + "; say only --data-dir DIR");
     }
     return before.get();
-  }
-
-  private static String shell(Path path) {
-    String text = path.toString();
-    return text.matches("[A-Za-z0-9_./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }

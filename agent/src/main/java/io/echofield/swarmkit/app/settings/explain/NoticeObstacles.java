@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -89,7 +90,13 @@ final class NoticeObstacles {
       all = AddressFile.read(file);
     } catch (IOException e) {
       // Debian gives each user a group of the same name.
-      String rights = "sudo chgrp " + ThisUser.name() + " " + file + " && sudo chmod 640 " + file;
+      String rights =
+          "sudo chgrp "
+              + ThisUser.name()
+              + " "
+              + ShellWord.of(file)
+              + " && sudo chmod 640 "
+              + ShellWord.of(file);
       lines.add(
           Files.notExists(file)
               ? "there is no file "
@@ -107,7 +114,11 @@ final class NoticeObstacles {
           .ifPresent(why -> lines.add(file + ":" + line.line() + ": an address " + why));
     }
     if (isOpen(file)) {
-      lines.add("everybody on this machine can read " + file + "; type: sudo chmod o= " + file);
+      lines.add(
+          "everybody on this machine can read "
+              + file
+              + "; type: sudo chmod o= "
+              + ShellWord.of(file));
     }
   }
 

@@ -15,7 +15,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.tools.show.ShellWord;
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -262,7 +262,7 @@ final class AgentChoice {
         throw new Failure(
             Exit.CONFIG,
             "the service cannot start: " + fault.get(),
-            "see: sudo echofield config check " + ServiceNode.file());
+            "see: sudo echofield config check " + ShellWord.of(ServiceNode.file()));
       }
       throw notFound(
           "no agent is running, and there is no data in " + folder,

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.SwarmPages;
@@ -211,7 +212,7 @@ final class InviteVerbs {
       }
       Map<String, Object> document = new LinkedHashMap<>(answer.document());
       document.remove("membership");
-      document.put("command", "echofield join " + file.getFileName());
+      document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
       document.put("file", file.toString());
       return Answers.print(
           globals,
@@ -254,7 +255,7 @@ final class InviteVerbs {
     }
     Map<String, Object> document = new LinkedHashMap<>(answer.document());
     document.remove("code");
-    document.put("command", "echofield join " + file.getFileName());
+    document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
     document.put("file", file.toString());
     return new ApiAnswer(answer.exit(), document);
   }

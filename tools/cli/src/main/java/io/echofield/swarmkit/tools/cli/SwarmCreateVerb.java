@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.tools.show.ShellWord;
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;

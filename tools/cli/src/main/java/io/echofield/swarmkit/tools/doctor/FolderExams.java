@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FolderDisk;
-import io.echofield.swarmkit.tools.show.ShellWord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

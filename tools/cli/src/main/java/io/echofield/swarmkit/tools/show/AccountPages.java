@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.util.List;
 
 /** Formats answers about the accounts of other tools, and how these tools reach the broker. */

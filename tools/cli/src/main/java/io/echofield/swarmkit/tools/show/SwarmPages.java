@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

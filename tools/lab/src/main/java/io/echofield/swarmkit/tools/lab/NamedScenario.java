@@ -48,9 +48,4 @@ final class NamedScenario {
     return new Failure(
         Exit.USAGE, e.getMessage(), "docs/testing.md explains the scenario language", e);
   }
-
-  /** Quotes a name for a shell. */
-  static String quoted(String name) {
-    return name.matches("[\\w@%+:,./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
-  }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.lab;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -200,7 +201,7 @@ final class SimRunVerb implements Callable<Integer> {
   private String again(long seed) {
     return random
         ? "echofield sim replay " + seed + sizes.flags()
-        : "echofield sim replay " + NamedScenario.quoted(name) + " --seed " + seed;
+        : "echofield sim replay " + ShellWord.of(name) + " --seed " + seed;
   }
 
   /** Runs a story with its own rules; {@code deeds}: what it counts. */

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.show;
+package io.echofield.swarmkit.core.text;
 
 import java.util.regex.Pattern;
 
@@ -8,8 +8,9 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /** Returns the text itself if the shell takes it unchanged, otherwise in single quotes. */
-  public static String of(String text) {
+  /** Returns a text or path itself if the shell takes it unchanged, otherwise in single quotes. */
+  public static String of(Object word) {
+    String text = word.toString();
     return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 }
