@@ -16,7 +16,8 @@ public final class SupportedCalls {
           "task.add",
           "`id` of the task, which is on this node's disk; perhaps a notice",
           text("action", "what to run; needed"),
-          new Argument("params", JsonType.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
+          new Argument(
+              "params", JsonType.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
           text("on", "the node that runs it (default: this one)"),
           flag("any", "any one node runs it"),
           new Argument(
