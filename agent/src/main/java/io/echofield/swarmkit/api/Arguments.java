@@ -45,11 +45,22 @@ public final class Arguments {
     if (value == null) {
       return standard;
     }
-    if (!(value instanceof Number number) || number.longValue() < min || number.longValue() > max) {
+    if (!(value instanceof Number number)
+        || number.doubleValue() < min
+        || number.doubleValue() > max) {
       throw new IllegalArgumentException(
-          "`" + name + "` must be " + min + " to " + max + " but was " + value);
+          "`"
+              + name
+              + "` must be "
+              + (value instanceof Number ? "" : "a number from ")
+              + min
+              + " to "
+              + max
+              + " but was "
+              + value);
     }
-    return number.longValue();
+    // Up, because 0 often means "no limit".
+    return number.doubleValue() > number.longValue() ? number.longValue() + 1 : number.longValue();
   }
 
   public boolean flag(String name) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,9 @@ public record CallForm(String name, List<Argument> arguments, String answer) {
   /** Numbers and other single values are read as their text. */
   private static boolean isSingle(Object value) {
     return value != null
-        && !(value instanceof Map<?, ?> || value instanceof List<?> || value instanceof Object[]);
+        && !(value instanceof Map<?, ?>
+            || value instanceof Collection<?>
+            || value instanceof Object[]);
   }
 
   /** Returns the error for the first argument that is unknown or has another type. */

@@ -34,7 +34,7 @@ public final class SupportedCalls {
           flag("check", "also refuse it if its node would not run it for this one"),
           flag(
               "unchecked",
-              "add it whatever is wrong with its action, parameters or other arguments"),
+              "add it even if its node lacks the action or a parameter; ignore unknown arguments"),
           text("request", "32 random hex digits; calls with the same ones add one task"),
           flag("repeated", "an earlier call with this `request` got no answer"));
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,8 @@ class EventsIT {
         expect("machine " + van.name(), "node");
       }
       expect("machine van offline", "node", "state");
+      ok(base, "node.forget", Map.of("node", "van"));
+      expect("machine van removed", "node", "state");
 
       ok(base, "agent.pause", Map.of());
       expect("problem-began base paused", "node", "code");
@@ -75,7 +78,9 @@ class EventsIT {
       base.listen(events::add);
       Map<String, Object> waiting =
           Map.of("action", "clean-own-temp", "labels", Map.of("site", "far"));
-      List<ApiAnswer> answers = new ArrayList<>();
+      Map<String, Object> once = new HashMap<>(waiting);
+      once.putAll(Map.of("request", "5".repeat(32), "repeated", true));
+      List<ApiAnswer> answers = new ArrayList<>(List.of(ok(base, "task.add", once)));
 
       CompletableFuture<ApiAnswer> closing =
           CompletableFuture.supplyAsync(() -> ok(base, "swarm.create", Map.of("title", "Sea")));
@@ -84,6 +89,8 @@ class EventsIT {
         ok(base, "overview", Map.of());
       } while (!closing.isDone());
       closing.join();
+
+      assertThat(ok(base, "task.add", once).document()).containsEntry("added_before", true);
 
       assertThat(ok(base, "task.list", Map.of("action", "clean-own-temp")).rows("tasks"))
           .hasSameSizeAs(answers);

@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +40,7 @@ public final class EventFeed {
   private final Supplier<NodeDriver> driver;
   private final TaskChanges tasks;
   private NodeDriver followed;
-  private Map<Object, Object> states = Map.of();
+  private Map<List<Object>, Object> states = Map.of();
   private Map<Object, Row> problems = Map.of();
 
   /**
@@ -93,17 +95,28 @@ public final class EventFeed {
     }
   }
 
-  private Map<Object, Object> states(
+  private Map<List<Object>, Object> states(
       List<Map<String, Object>> nodes, List<Map<String, Object>> events) {
-    Map<Object, Object> now = new LinkedHashMap<>();
+    Map<List<Object>, Object> now = new LinkedHashMap<>();
     for (Map<String, Object> node : nodes) {
-      Object key = List.of(node.get("node"), node.get("key"));
+      List<Object> key = List.of(node.get("node"), node.get("key"));
       now.put(key, node.get("state"));
       if (!node.get("state").equals(states.get(key))) {
         Row event = copy(node, List.of("node", "state", "reason"), event("machine"));
         events.add(event.with("before", Optional.ofNullable(states.get(key))));
       }
     }
+    Set<Object> names = now.keySet().stream().map(key -> key.get(0)).collect(Collectors.toSet());
+    states.forEach(
+        (key, before) -> {
+          if (!names.contains(key.get(0))) {
+            events.add(
+                event("machine")
+                    .with("node", key.get(0))
+                    .with("state", "removed")
+                    .with("before", before));
+          }
+        });
     return now;
   }
 

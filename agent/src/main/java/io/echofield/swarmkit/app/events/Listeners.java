@@ -42,7 +42,7 @@ public final class Listeners implements AutoCloseable {
   private static void tell(Consumer<Map<String, Object>> listener, Map<String, Object> event) {
     try {
       listener.accept(event);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError | LinkageError e) {
       LOG.warn("listener=failed event={} reason=\"{}\"", event.get("event"), e.toString(), e);
     }
   }

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.remedy.RemedyException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -73,8 +75,10 @@ final class TimedCalls implements Executor {
             () -> {
               try {
                 return call.call();
-              } catch (RuntimeException | Error e) {
-                logDefect(name, e);
+              } catch (Exception | Error e) {
+                if (!isExpected(e)) {
+                  logDefect(name, e);
+                }
                 throw e;
               } finally {
                 // Before the caller, who waits for this, can start the next one.
@@ -120,8 +124,14 @@ final class TimedCalls implements Executor {
    * class.
    */
   static String describe(Throwable cause) {
-    boolean expected = cause instanceof Exception && !(cause instanceof RuntimeException);
-    return expected && cause.getMessage() != null ? cause.getMessage() : cause.toString();
+    return isExpected(cause) && cause.getMessage() != null ? cause.getMessage() : cause.toString();
+  }
+
+  private static boolean isExpected(Throwable cause) {
+    return cause instanceof RemedyException
+        || cause instanceof CheckException
+        || cause instanceof TimeoutException
+        || cause instanceof InterruptedException;
   }
 
   private static long secondsSince(long nanos) {

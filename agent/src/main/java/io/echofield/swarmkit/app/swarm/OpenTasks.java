@@ -128,6 +128,8 @@ final class OpenTasks {
         after,
         new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), spec.parameters()),
         task.body().exclusive(),
-        task.body().exclusive());
+        task.body().exclusive(),
+        // A program that repeats its request then finds the task in the new swarm.
+        node.isPresent() ? Optional.empty() : Optional.of(task.body().salt()));
   }
 }
