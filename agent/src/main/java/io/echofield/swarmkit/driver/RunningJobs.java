@@ -5,17 +5,16 @@ import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.core.node.Now;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Keeps the running action, and the results of jobs until they are durable. Thus neither a full
+ * Keeps the running actions, and the results of jobs until they are durable. Thus neither a full
  * disk nor a failure loses a result or causes a second run. The node's thread.
  */
 final class RunningJobs {
-  // until its end is durable
-  private Optional<Job.RunRemedy> running = Optional.empty();
-  // always few: the core starts one action and one health cycle at a time
+  // until their ends are durable
+  private final List<Job.RunRemedy> running = new ArrayList<>();
+  // always few: the core starts one order, one other action and one health cycle at a time
   private List<Ended> waiting = new ArrayList<>();
   private final List<Ended> applied = new ArrayList<>();
 
@@ -27,7 +26,7 @@ final class RunningJobs {
 
   void begun(Job job) {
     if (job instanceof Job.RunRemedy remedy) {
-      running = Optional.of(remedy);
+      running.add(remedy);
     }
   }
 
@@ -35,9 +34,9 @@ final class RunningJobs {
     waiting.add(new Ended(job, event));
   }
 
-  /** Returns the running action, for a core that is rebuilt. */
-  Optional<Job.RunRemedy> running() {
-    return running;
+  /** Returns the running actions, for a core that is rebuilt. */
+  List<Job.RunRemedy> running() {
+    return List.copyOf(running);
   }
 
   /** Returns the results to apply now; that of an action waits while the store takes no writes. */
@@ -50,9 +49,7 @@ final class RunningJobs {
 
   /** Call when the applied results are durable. */
   void committed() {
-    if (applied.stream().anyMatch(end -> running.filter(end.job()::equals).isPresent())) {
-      running = Optional.empty();
-    }
+    applied.forEach(end -> running.removeIf(end.job()::equals));
     applied.clear();
   }
 

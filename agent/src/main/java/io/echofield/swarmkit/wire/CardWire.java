@@ -67,7 +67,7 @@ public final class CardWire {
                     new Card.Parameter(
                         p.name(), p.kind(), p.min(), p.max(), p.choices(), p.usual(), ""))
             .toList();
-    return new Card.Action(action.name(), "", parameters, action.operators());
+    return new Card.Action(action.name(), "", parameters, action.operators(), action.order());
   }
 
   static io.echofield.swarmkit.wire.v1.Card toProto(Card card) {
@@ -88,7 +88,8 @@ public final class CardWire {
           io.echofield.swarmkit.wire.v1.Card.Action.newBuilder()
               .setName(action.name().text())
               .setHelp(action.help())
-              .setOperators(action.operators());
+              .setOperators(action.operators())
+              .setOrder(action.order());
       action.parameters().forEach(parameter -> one.addParameters(toProto(parameter)));
       proto.addActions(one);
     }
@@ -148,7 +149,8 @@ public final class CardWire {
               new ActionName(proto.getName()),
               line(proto.getHelp()),
               parameters(proto.getParametersList()),
-              proto.getOperators()));
+              proto.getOperators(),
+              proto.getOrder()));
     }
     return actions;
   }

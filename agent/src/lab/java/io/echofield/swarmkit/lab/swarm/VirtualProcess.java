@@ -231,7 +231,7 @@ final class VirtualProcess {
   private void fallBack() {
     SwarmNode earlier = core;
     core = newCore(folder.store().restored());
-    core.resume(earlier, carryingOut);
+    core.resume(earlier, carryingOut.stream().toList());
     readOnly = true;
     ReadOnly why = new ReadOnly(ReadOnly.Cause.FULL, "no space left");
     apply(now -> new Event.StoreReadOnly(now, why));

@@ -36,11 +36,17 @@ public record Card(
    *
    * @param help what it does, in a few words; may be empty
    * @param operators whether it is reserved for operators
+   * @param order whether it runs in dry-run mode too
    */
   public record Action(
-      ActionName name, String help, List<Parameter> parameters, boolean operators) {
+      ActionName name, String help, List<Parameter> parameters, boolean operators, boolean order) {
     public Action {
       parameters = List.copyOf(parameters);
+    }
+
+    /** An action that is no order. */
+    public Action(ActionName name, String help, List<Parameter> parameters, boolean operators) {
+      this(name, help, parameters, operators, false);
     }
   }
 

@@ -40,7 +40,7 @@ final class BoundTasks {
   /**
    * Decides the next step of a task that is unsettled, accepted and waits for no other task.
    *
-   * @param handsFree whether no action runs here
+   * @param handsFree whether no action runs here that this one must wait for
    * @param runs whether this task's action runs here
    */
   NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {

@@ -24,10 +24,12 @@ import java.util.TreeSet;
 final class DueTasks {
   /** What a due task waits for before it is examined again. */
   enum For {
-    /** No action runs here. */
+    /** No action runs here, apart from an order. */
     HANDS,
-    /** No action runs here, and a further claim is allowed. */
-    ROOM
+    /** The same, and a further claim is allowed. */
+    ROOM,
+    /** No order runs here. */
+    ORDER
   }
 
   /** A task's place in the order. */
@@ -60,6 +62,7 @@ final class DueTasks {
   private final NavigableSet<Place> toLook = new TreeSet<>();
   private final NavigableSet<Place> forHands = new TreeSet<>();
   private final NavigableSet<Place> forRoom = new TreeSet<>();
+  private final NavigableSet<Place> forOrder = new TreeSet<>();
   private final NavigableSet<Alarm> alarms = new TreeSet<>();
   private final SortedMap<TaskKey, Alarm> alarmOf = new TreeMap<>();
   private final SortedMap<TaskKey, SortedSet<TaskKey>> after = new TreeMap<>();
@@ -175,6 +178,15 @@ final class DueTasks {
     return !forHands.isEmpty() || (room && !forRoom.isEmpty());
   }
 
+  /** Returns the first order that only waited for another one; call while none runs. */
+  Optional<TaskKey> nextOrder() {
+    return forOrder.isEmpty() ? Optional.empty() : Optional.of(taken(forOrder.first()));
+  }
+
+  boolean anyOrder() {
+    return !forOrder.isEmpty();
+  }
+
   private TaskKey taken(Place place) {
     rest(place.key());
     return place.key();
@@ -187,6 +199,7 @@ final class DueTasks {
       toLook.remove(place);
       forHands.remove(place);
       forRoom.remove(place);
+      forOrder.remove(place);
     }
     clear(key);
     TaskKey earlier = awaits.remove(key);
@@ -207,7 +220,12 @@ final class DueTasks {
   }
 
   void await(TaskKey key, For what) {
-    NavigableSet<Place> set = what == For.HANDS ? forHands : forRoom;
+    NavigableSet<Place> set =
+        switch (what) {
+          case HANDS -> forHands;
+          case ROOM -> forRoom;
+          case ORDER -> forOrder;
+        };
     Optional.ofNullable(places.get(key)).ifPresent(set::add);
   }
 

@@ -198,7 +198,7 @@ public sealed interface Event {
    * An action ended. While the store is read-only, the core ignores this event; its owner repeats
    * it when the store takes writes again.
    *
-   * @param text what was done, or why it failed
+   * @param text what was done; or a line on why it failed, and below it what the action printed
    * @param untried whether nothing was done because the action's object does not exist
    */
   record RemedyFinished(

@@ -20,6 +20,7 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void tick(Event.Tick tick) {
     core.writer.runner().timePassed(core.now);
+    core.card.timePassed(core.now);
   }
 
   @Override
@@ -113,13 +114,21 @@ final class EventHandler implements Event.Visitor {
     }
     Bytes task = remedied.task().bytes();
     if (remedied.done()) {
-      String text = Utf8.clip(remedied.text(), Body.TEXT_BYTES_MAX);
-      core.writer.writeOwn(task, new Body.Result(remedied.gen(), remedied.term(), text));
+      writeResult(remedied, remedied.text());
       core.writer.writeOwn(task, TaskSteps.done(remedied.gen(), remedied.term()));
     } else {
-      String reason = Utf8.clip(remedied.text(), Body.REASON_BYTES_MAX);
+      String[] reasonAndOutput = remedied.text().split("\n", 2);
+      if (reasonAndOutput.length > 1) {
+        writeResult(remedied, reasonAndOutput[1]);
+      }
+      String reason = Utf8.clip(reasonAndOutput[0], Body.REASON_BYTES_MAX);
       core.writer.writeOwn(task, TaskSteps.failed(remedied.gen(), remedied.term(), reason));
     }
+  }
+
+  private void writeResult(Event.RemedyFinished of, String text) {
+    String fitting = Utf8.clip(text, Body.TEXT_BYTES_MAX);
+    core.writer.writeOwn(of.task().bytes(), new Body.Result(of.gen(), of.term(), fitting));
   }
 
   @Override

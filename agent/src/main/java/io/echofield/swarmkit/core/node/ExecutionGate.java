@@ -18,6 +18,14 @@ import java.util.TreeMap;
 public interface ExecutionGate {
   Verdict judge(Asked asked, Author self, Roster roster, long wallMillis);
 
+  /**
+   * Whether a task is an order. Orders run one after the other beside all other tasks, so that a
+   * long one holds up no repair.
+   */
+  default boolean isOrder(TaskView task) {
+    return false;
+  }
+
   /** Returns the precautions for an action that a rule of this node starts. */
   default Care care(ActionName action) {
     return Care.REPAIR;
@@ -72,8 +80,14 @@ public interface ExecutionGate {
   /** The answer. */
   sealed interface Verdict {}
 
-  /** Run it with these parameters. */
-  record Run(SortedMap<String, String> parameters, boolean dryRun) implements Verdict {}
+  /** Run it with these parameters. {@code order}: see {@link #isOrder}. */
+  record Run(SortedMap<String, String> parameters, boolean dryRun, boolean order)
+      implements Verdict {
+    /** Run what is no order. */
+    public Run(SortedMap<String, String> parameters, boolean dryRun) {
+      this(parameters, dryRun, false);
+    }
+  }
 
   /** It can never run here. A targeted task fails, and the ledger stores this text. */
   record Refuse(String reason) implements Verdict {}

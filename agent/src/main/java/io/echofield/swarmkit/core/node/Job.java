@@ -14,17 +14,29 @@ public sealed interface Job {
   /** Run all health checks. */
   record RunChecks() implements Job {}
 
-  /** Run an action, whose start is already durable. */
+  /** Run an action, whose start is already durable. At most one order and one other action run. */
   record RunRemedy(
       TaskId task,
       int gen,
       int term,
       ActionName action,
       SortedMap<String, String> parameters,
-      boolean dryRun)
+      boolean dryRun,
+      boolean order)
       implements Job {
     public RunRemedy {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    /** Run what is no order. */
+    public RunRemedy(
+        TaskId task,
+        int gen,
+        int term,
+        ActionName action,
+        SortedMap<String, String> parameters,
+        boolean dryRun) {
+      this(task, gen, term, action, parameters, dryRun, false);
     }
   }
 }

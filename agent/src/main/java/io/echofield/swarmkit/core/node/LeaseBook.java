@@ -136,10 +136,10 @@ final class LeaseBook {
   }
 
   /** Takes over the leases of an earlier core of this process. */
-  void resume(LeaseBook earlier, Optional<TaskKey> running) {
+  void resume(LeaseBook earlier, List<TaskKey> running) {
     for (Map.Entry<TaskKey, Held> entry : earlier.held.entrySet()) {
       Held h = entry.getValue();
-      boolean runs = running.filter(entry.getKey()::equals).isPresent();
+      boolean runs = running.contains(entry.getKey());
       held.put(entry.getKey(), new Held(h.gen(), h.term(), h.claimedMono(), h.renewed(), runs));
     }
     near.addAll(earlier.near);

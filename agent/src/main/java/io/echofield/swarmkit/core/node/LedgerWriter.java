@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Adds entries and head signatures to the ledger, both this node's own and those of others.
@@ -117,7 +118,9 @@ final class LedgerWriter implements TaskRunner.Host {
             leases,
             new EarlierClaims(self, ledger),
             engine::hearsLate);
-    return new TaskRunner(self, ledger, bound, claims, leases, this, due);
+    Predicate<TaskView> isOrder =
+        task -> parts.gate().isOrder(task) && healing.episode(task).isEmpty();
+    return new TaskRunner(self, ledger, bound, claims, leases, isOrder, this, due);
   }
 
   /** Call with each event, before anything else. */

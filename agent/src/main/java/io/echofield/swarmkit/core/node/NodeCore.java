@@ -26,6 +26,7 @@ final class NodeCore {
   final Ledger ledger;
   final OwnLog own;
   final SyncEngine engine;
+  final CardMonitor card;
   final HealthBoard board;
   final IncarnationDetector incarnations;
   final LedgerWriter writer;
@@ -89,6 +90,7 @@ final class NodeCore {
             restored.cursors(),
             session);
     settings.links().forEach(engine::configure);
+    card = new CardMonitor(settings.card(), parts.card(), engine);
     board = new HealthBoard(settings.healthMaxAgeMillis(), settings.sync().beaconMillis());
     board.restore(restored.peers());
     out.counter(Write.Counter.Name.SESSION, session);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
@@ -8,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.Verifier;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,6 +18,7 @@ import java.util.random.RandomGenerator;
  * @param authorityKey 32 bytes; empty in an open swarm
  * @param random salts, epochs and jitter; seeded in tests and in the simulator, the system's secure
  *     source in an agent
+ * @param card returns the node's card as it is now; empty if that of its settings never changes
  */
 public record NodeParts(
     SwarmHash hash,
@@ -26,4 +29,29 @@ public record NodeParts(
     Optional<Bytes> authorityKey,
     LedgerReader reader,
     ExecutionGate gate,
-    RandomGenerator random) {}
+    RandomGenerator random,
+    Optional<Supplier<Card>> card) {
+  /** For a node whose card never changes. */
+  public NodeParts(
+      SwarmHash hash,
+      EntryCodec entryCodec,
+      FrameCodec frameCodec,
+      Signer signer,
+      Verifier verifier,
+      Optional<Bytes> authorityKey,
+      LedgerReader reader,
+      ExecutionGate gate,
+      RandomGenerator random) {
+    this(
+        hash,
+        entryCodec,
+        frameCodec,
+        signer,
+        verifier,
+        authorityKey,
+        reader,
+        gate,
+        random,
+        Optional.empty());
+  }
+}

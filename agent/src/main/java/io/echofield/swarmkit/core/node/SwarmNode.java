@@ -151,9 +151,9 @@ public final class SwarmNode {
    * Takes over its session and stamps, which peers know, its health, and what it knows of peers.
    * Call before any event.
    *
-   * @param running the job that still runs
+   * @param running the jobs that still run
    */
-  public void resume(SwarmNode predecessor, Optional<Job.RunRemedy> running) {
+  public void resume(SwarmNode predecessor, List<Job.RunRemedy> running) {
     NodeCore earlier = predecessor.core;
     core.engine.resume(earlier.engine);
     core.out.counter(Write.Counter.Name.SESSION, core.engine.session());
@@ -243,9 +243,7 @@ public final class SwarmNode {
 
   /** Returns a node's labels, mode and actions; empty if it has not reported them. */
   public Optional<Card> card(Author author) {
-    return author.equals(self())
-        ? core.settings.card()
-        : core.board.peer(author).flatMap(Peer::card);
+    return author.equals(self()) ? core.card.get() : core.board.peer(author).flatMap(Peer::card);
   }
 
   public long session() {

@@ -44,7 +44,7 @@ final class SyncSender implements SyncHost {
         core.leaving,
         whole ? settings.version() : "",
         far(link, form),
-        form == BeaconForm.WITH_CARD ? settings.card() : Optional.empty());
+        form == BeaconForm.WITH_CARD ? core.card.get() : Optional.empty());
   }
 
   private List<Message.Beacon.Far> far(LinkName link, BeaconForm form) {

@@ -11,14 +11,17 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
- * Runs the due tasks of this node one after the other. Each start is durable before its action.
+ * Runs the due tasks of this node one after the other, and its orders in the same way beside them.
+ * Each start is durable before its action.
  *
  * <p>{@link BoundTasks} decides the next step of a targeted task, {@link ClaimPlanner} that of an
  * any-node task. This class keeps the order and carries the steps out. One thread.
@@ -39,7 +42,7 @@ final class TaskRunner {
   static final String INTERRUPTED = "interrupted: the node stopped while it ran, outcome unknown";
 
   /** The attempt whose action runs. */
-  private record Run(TaskKey task, int gen, int term) {}
+  private record Run(TaskKey task, int gen, int term, boolean order) {}
 
   /** Carries out what the runner decides. */
   interface Host {
@@ -59,13 +62,14 @@ final class TaskRunner {
   private final BoundTasks bound;
   private final ClaimPlanner claims;
   private final LeaseBook leases;
+  private final Predicate<TaskView> isOrder;
   private final Host host;
   // durable: the keys
   private final DueTasks due;
   // while the process runs
   private final SortedMap<TaskKey, Reason> waiting = new TreeMap<>();
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
-  private Optional<Run> running = Optional.empty();
+  private final List<Run> running = new ArrayList<>(2);
   private boolean seeking;
   private Optional<TaskKey> soughtTo = Optional.empty();
   private long lookAgainMono = Long.MIN_VALUE;
@@ -76,6 +80,7 @@ final class TaskRunner {
       BoundTasks bound,
       ClaimPlanner claims,
       LeaseBook leases,
+      Predicate<TaskView> isOrder,
       Host host,
       List<TaskKey> due) {
     this.self = self;
@@ -83,6 +88,7 @@ final class TaskRunner {
     this.bound = bound;
     this.claims = claims;
     this.leases = leases;
+    this.isOrder = isOrder;
     this.host = host;
     this.due = new DueTasks(due);
   }
@@ -195,17 +201,17 @@ final class TaskRunner {
     return due.keys();
   }
 
-  /** Takes over from an earlier core of this process, with the job that still runs. */
-  void resume(TaskRunner earlier, Optional<Job.RunRemedy> job) {
-    running = job.map(j -> new Run(j.task().key(), j.gen(), j.term()));
-    leases.resume(earlier.leases, running.map(Run::task));
+  /** Takes over from an earlier core of this process, with the jobs that still run. */
+  void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
+    jobs.forEach(job -> running.add(new Run(job.task().key(), job.gen(), job.term(), job.order())));
+    leases.resume(earlier.leases, running.stream().map(Run::task).toList());
   }
 
-  /** Call when a job ended. Returns whether it is the one that was running. */
+  /** Call when a job ended. Returns whether it was running. */
   boolean ended(TaskKey key, int gen, int term) {
-    boolean mine = running.filter(new Run(key, gen, term)::equals).isPresent();
+    boolean mine =
+        running.removeIf(run -> run.task().equals(key) && run.gen() == gen && run.term() == term);
     if (mine) {
-      running = Optional.empty();
       leases.drop(key);
       due.look(key);
       if (!due.contains(key)) {
@@ -217,12 +223,17 @@ final class TaskRunner {
 
   /** Whether an action runs. */
   boolean running() {
-    return running.isPresent();
+    return !running.isEmpty();
+  }
+
+  /** Whether an order may start now, or else any other action. */
+  private boolean isFree(boolean order) {
+    return running.stream().noneMatch(run -> run.order() == order);
   }
 
   /** Whether an action runs or may start immediately. */
   boolean busy() {
-    return running.isPresent() || wantsPump() || claims.busy();
+    return running() || wantsPump() || claims.busy();
   }
 
   /** Whether {@link #pump} has something to do immediately. */
@@ -230,7 +241,8 @@ final class TaskRunner {
     return seeking
         || !due.allPlaced()
         || due.anyToLook()
-        || (running.isEmpty() && due.anyReady(claims.room()));
+        || (due.anyOrder() && isFree(true))
+        || (due.anyReady(claims.room()) && isFree(false));
   }
 
   /** Returns when {@link #pump} has something to do next. */
@@ -258,8 +270,10 @@ final class TaskRunner {
       return due.unplaced();
     } else if (due.anyToLook()) {
       return due.next();
+    } else if (due.anyOrder() && isFree(true)) {
+      return due.nextOrder();
     }
-    return running.isEmpty() ? due.nextReady(claims.room()) : Optional.empty();
+    return isFree(false) ? due.nextReady(claims.room()) : Optional.empty();
   }
 
   private void lookAt(TaskKey key, Now now) {
@@ -273,7 +287,8 @@ final class TaskRunner {
       }
       due.put(task.get());
     } else {
-      follow(task.get(), look(task.get(), now), now);
+      boolean order = isOrder.test(task.get());
+      follow(task.get(), order, look(task.get(), order, now), now);
     }
   }
 
@@ -282,12 +297,12 @@ final class TaskRunner {
       host.due(key, false);
     }
     // While its action still runs, the lease is kept.
-    if (running.filter(run -> run.task().equals(key)).isEmpty()) {
+    if (!runs(key)) {
       claims.drop(key);
     }
   }
 
-  private NextStep look(TaskView task, Now now) {
+  private NextStep look(TaskView task, boolean order, Now now) {
     if (!task.counts() || task.collision()) {
       return new NextStep.Waits(
           (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
@@ -301,8 +316,8 @@ final class TaskRunner {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
     }
     return task.target().isPresent()
-        ? bound.look(task, running.isEmpty(), runs(task), now)
-        : claims.look(task, running.isEmpty(), runs(task), now);
+        ? bound.look(task, isFree(order), runs(task), now)
+        : claims.look(task, isFree(order), runs(task), now);
   }
 
   /** Returns the task that must be done before this one, if it is not done yet. */
@@ -325,7 +340,7 @@ final class TaskRunner {
   }
 
   /** Carries out a task's next step. */
-  private void follow(TaskView task, NextStep look, Now now) {
+  private void follow(TaskView task, boolean order, NextStep look, Now now) {
     TaskKey key = task.id().key();
     if (look instanceof NextStep.Waits waits) {
       waits(key, waits.reason());
@@ -342,11 +357,11 @@ final class TaskRunner {
       waits(key, behind.reason());
       due.behind(key, behind.earlier());
     } else if (look instanceof NextStep.NeedsHands needs) {
-      due.await(key, DueTasks.For.HANDS);
+      due.await(key, order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       due.wake(key, needs.mono());
     } else if (look instanceof NextStep.NeedsRoom needs) {
       waits(key, needs.reason());
-      due.await(key, DueTasks.For.ROOM);
+      due.await(key, order && !isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
     } else if (look instanceof NextStep.Writes writes) {
       host.write(task, writes.life(), now);
     } else if (look instanceof NextStep.Starts starts) {
@@ -364,7 +379,13 @@ final class TaskRunner {
 
   private void begin(TaskView task, NextStep.Starts starts, Now now) {
     Body.Life life = starts.life();
-    running = Optional.of(new Run(task.id().key(), life.gen(), life.term()));
+    boolean order = starts.run().order();
+    if (!isFree(order)) {
+      // Its script came or went between two questions to the gate.
+      due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
+      return;
+    }
+    running.add(new Run(task.id().key(), life.gen(), life.term(), order));
     leases.started(task.id().key());
     host.write(task, life, now);
     host.start(
@@ -374,7 +395,8 @@ final class TaskRunner {
             life.term(),
             starts.action(),
             starts.run().parameters(),
-            starts.run().dryRun()));
+            starts.run().dryRun(),
+            order));
   }
 
   /** Call when what this wrote is durable and about to be sent. */
@@ -414,7 +436,11 @@ final class TaskRunner {
   }
 
   private boolean runs(TaskView task) {
-    return running.filter(run -> run.task().equals(task.id().key())).isPresent();
+    return runs(task.id().key());
+  }
+
+  private boolean runs(TaskKey key) {
+    return running.stream().anyMatch(run -> run.task().equals(key));
   }
 
   private boolean concerns(TaskView task) {

@@ -291,6 +291,12 @@ public final class SyncEngine {
     }
   }
 
+  /** Sends this node's card soon, on the links that carry cards. */
+  public void cardChanged(long nowMono) {
+    links.values().forEach(link -> link.beacon.introduce(nowMono));
+    beaconSoon(nowMono);
+  }
+
   /** Announces on all links that this node is stopping. */
   public void sendShutdownNotice(long nowMono) {
     for (LinkSession link : links.values()) {
