@@ -83,6 +83,8 @@ health:
 # Which actions this node accepts from members that are not operators: none; harmless (observe or report only); repairs.
 accept:
   from_members: harmless
+  # true: operators may order a reboot, and a restart of the services that this file names, also in dry-run mode.
+  orders: false
 
 # What a node does about its health. Mode: off; dry-run (only reports what it would do); approve
 # (each action waits for `echofield task approve`); auto.

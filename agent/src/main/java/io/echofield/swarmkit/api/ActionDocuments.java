@@ -58,16 +58,17 @@ final class ActionDocuments {
         "actions",
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
-            .map(action -> row(action, self ? "" : " --on " + name))
+            .map(action -> row(action, catalog.isOrder(action.name()), self ? "" : " --on " + name))
             .toList());
     return new ApiAnswer(Exit.OK, document);
   }
 
-  private static Map<String, Object> row(Action action, String on) {
+  private static Map<String, Object> row(Action action, boolean order, String on) {
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("action", action.name().text());
     row.put("help", ActionHelp.of(action));
     row.put("operators", action.risk().needsOperator());
+    row.put("order", order);
     List<Object> parameters = new ArrayList<>();
     StringBuilder example = new StringBuilder("echofield task add " + action.name() + on);
     for (Parameter parameter : action.variable()) {

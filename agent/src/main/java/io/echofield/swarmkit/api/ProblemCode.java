@@ -47,6 +47,7 @@ public enum ProblemCode implements Reason.Code {
   SWARM_PAUSED_UNTIL(NOBODY),
   SWARM_PAUSE_OVERDUE(OPERATOR),
   CLEANING_UNCONFIRMED(YOU),
+  SCRIPT_NOT_RUN(YOU),
 
   // missing machines and links
   CUT_OFF(YOU, "silent"),

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.FromMembers;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,12 @@ enum StoredFailure implements Reason.Code {
   // It can, perhaps after a change of the configuration.
   FAILED_UNSUPPORTED(ActionCatalog.UNSUPPORTED),
   FAILED_BY_SETTING("the setting " + FromMembers.SETTING + ".*"),
+  FAILED_NO_ORDERS(Pattern.quote(Orders.NOT_ACCEPTED)),
+  FAILED_NO_SERVICE(Orders.NO_SERVICE),
+  FAILED_BAD_SCRIPT(Orders.BAD_SCRIPT + ".*"),
+  FAILED_SCRIPT_LATE("the script was killed after .*"),
+  FAILED_SCRIPT("the script ended with .*"),
+  FAILED_LIMIT("refused: the limit of (\\S+) is .*"),
   FAILED_FOLDER("refused to clean.*"),
   FAILED_NO_OPERATOR(".* (?:is not an operator|may not ask for|lacks the capability)\\b.*"),
   FAILED_OTHERWISE(".*");

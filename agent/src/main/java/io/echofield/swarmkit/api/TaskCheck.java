@@ -77,7 +77,8 @@ final class TaskCheck {
   private Found forOne(Command.AddTask task, Author target) {
     String name = node.nameOf(target);
     if (target.equals(node.self())) {
-      return withMode(look(task, name, own, ""), task, target);
+      return OrderAdvice.ofOwn(task, name, own)
+          .orElseGet(() -> withMode(look(task, name, own, ""), task, target));
     } else if (node.roster().open()) {
       return openSwarm(name + " will refuse it");
     }
@@ -85,7 +86,16 @@ final class TaskCheck {
     if (card.isEmpty()) {
       return Found.notice(name + " has not reported its actions, so this was not checked");
     }
-    return withMode(look(task, name, told(card.get()), " " + name), task, target);
+    KnownActions known = told(card.get());
+    return OrderAdvice.of(task, name, known, isAway(target) && isOperator())
+        .orElseGet(() -> withMode(look(task, name, known, " " + name), task, target));
+  }
+
+  private boolean isAway(Author target) {
+    return node.board()
+        .view(target, node.now().wallMillis())
+        .filter(peer -> peer.state().isThere())
+        .isEmpty();
   }
 
   private static Found openSwarm(String fault) {
@@ -102,13 +112,15 @@ final class TaskCheck {
       return found;
     }
     String name = node.nameOf(target);
-    boolean changes = changes(task.action(), card.get());
+    boolean isOrder =
+        (target.equals(node.self()) ? own : told(card.get())).catalog().isOrder(task.action());
+    boolean changes = isOrder || changes(task.action(), card.get());
     return switch (mode.get()) {
       case OFF ->
           Found.notice(
               "remediation is off on " + name + ": the task waits until remediation.mode is set");
       case DRY_RUN ->
-          changes
+          changes && !isOrder
               ? Found.notice(
                   name
                       + " is in dry-run mode: it only reports what it would do; set"

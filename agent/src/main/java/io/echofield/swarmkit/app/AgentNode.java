@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.carry.Maker;
 import io.echofield.swarmkit.app.events.CausesFile;
 import io.echofield.swarmkit.app.events.EventBook;
 import io.echofield.swarmkit.app.history.HealthHistory;
+import io.echofield.swarmkit.app.jobs.OrderBook;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HomeAssistant;
@@ -69,6 +70,7 @@ public final class AgentNode implements AutoCloseable {
   private final HealthHistory history;
   private final CarryCalls carry;
   private final Inboxes inboxes;
+  private final ActionCatalog catalog;
   private Optional<Doorman> doorman = Optional.empty();
   private Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
@@ -95,6 +97,7 @@ public final class AgentNode implements AutoCloseable {
     this.identity = identity;
     this.driver = injector.getInstance(NodeDriver.class);
     this.history = injector.getInstance(HealthHistory.class);
+    this.catalog = injector.getInstance(ActionCatalog.class);
     AgentInfo info =
         new AgentInfo(
             settings.nodeId(),
@@ -431,6 +434,7 @@ public final class AgentNode implements AutoCloseable {
       problems.add(ProblemCode.REMOVED.reason());
     }
     problems.addAll(ConfiguredRehearsals.problems(settings));
+    problems.addAll(OrderBook.problems(catalog.orders()));
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);
     notices.map(NoticeOffice::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
     return problems;

@@ -82,8 +82,14 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  Card card(Settings settings, Identity identity, ActionCatalog catalog) {
-    return OwnCard.of(settings, catalog, identity.closed().isEmpty());
+  OwnCard ownCard(Settings settings, Identity identity, ActionCatalog catalog) {
+    return new OwnCard(settings, catalog, identity.closed().isEmpty());
+  }
+
+  @Provides
+  @Singleton
+  Card firstCard(OwnCard card) {
+    return card.get();
   }
 
   @Provides
@@ -138,7 +144,8 @@ public final class CoreModule extends AbstractModule {
       FrameCodec frames,
       SwarmKeys keys,
       AheadVerifier verifier,
-      ExecutionGate gate) {
+      ExecutionGate gate,
+      OwnCard card) {
     return (restored, reader, found) -> {
       SwarmNode node =
           new SwarmNode(
@@ -152,7 +159,8 @@ public final class CoreModule extends AbstractModule {
                   identity.swarm().authorityPublicKey(),
                   reader,
                   gate,
-                  new SecureRandom()),
+                  new SecureRandom(),
+                  Optional.of(card)),
               // Links that a node found by itself begin anew at each start.
               restored.withLinks(
                   link ->

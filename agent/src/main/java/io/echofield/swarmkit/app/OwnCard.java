@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.swarm.TaskRouting;
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.wire.CardWire;
@@ -10,19 +11,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Describes this node to others: facts that rarely change. */
-final class OwnCard {
+final class OwnCard implements Supplier<Card> {
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
 
-  private OwnCard() {}
+  private final Settings settings;
+  private final ActionCatalog catalog;
+  private final boolean open;
+
+  // guarded by this
+  private List<Action> orders;
+  private Card card;
 
   /**
-   * As much as a beacon may have.
-   *
-   * @param open the swarm is: anybody can read the card, and nobody else may ask for an action
+   * {@code open}: the swarm is. Anybody can read the card, and nobody else may ask for an action.
    */
-  static Card of(Settings settings, ActionCatalog catalog, boolean open) {
+  OwnCard(Settings settings, ActionCatalog catalog, boolean open) {
+    this.settings = settings;
+    this.catalog = catalog;
+    this.open = open;
+  }
+
+  /** Returns as much as a beacon may have. Only the orders change while a node runs. */
+  @Override
+  public synchronized Card get() {
+    List<Action> now = catalog.orders().actions();
+    if (!now.equals(orders)) {
+      orders = now;
+      card = make();
+    }
+    return card;
+  }
+
+  private Card make() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.remove(TaskRouting.NODE_LABEL, settings.nodeId().text());
     return CardWire.fit(

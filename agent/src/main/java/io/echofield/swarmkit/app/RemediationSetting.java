@@ -13,18 +13,30 @@ import java.util.List;
  * @param rules names are unique
  * @param fromMembers what members that are no operators may cause here
  * @param repairs how careful rules are
+ * @param orders what operators may order here
  */
 public record RemediationSetting(
     RemedyMode mode,
     List<Action> actions,
     List<Rule> rules,
     FromMembers fromMembers,
-    RepairSetting repairs) {
+    RepairSetting repairs,
+    OrderSetting orders) {
   public RemediationSetting {
     actions = List.copyOf(actions);
     // A program made for an earlier version adds rules of that version.
     List<? extends io.echofield.swarmkit.core.health.Rule> given = rules;
     rules = given.stream().map(Rule::of).toList();
+  }
+
+  /** Accepts no orders but the scripts in the data folder. */
+  public RemediationSetting(
+      RemedyMode mode,
+      List<Action> actions,
+      List<Rule> rules,
+      FromMembers fromMembers,
+      RepairSetting repairs) {
+    this(mode, actions, rules, fromMembers, repairs, OrderSetting.USUAL);
   }
 
   /** Takes harmless actions from all members. */

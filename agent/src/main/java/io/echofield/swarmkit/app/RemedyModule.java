@@ -7,6 +7,7 @@ import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.jobs.HostJobs;
 import io.echofield.swarmkit.app.jobs.MachineBusy;
+import io.echofield.swarmkit.app.jobs.OrderBook;
 import io.echofield.swarmkit.app.jobs.RecordedJobs;
 import io.echofield.swarmkit.app.notices.PowerNotices;
 import io.echofield.swarmkit.app.pause.Pauses;
@@ -25,6 +26,7 @@ import io.echofield.swarmkit.notice.NoticeDesk;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Caution;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
@@ -34,6 +36,7 @@ import io.echofield.swarmkit.remedy.host.DiagnosedHandler;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
+import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -118,7 +121,8 @@ final class RemedyModule extends AbstractModule {
   @Provides
   @Singleton
   ActionCatalog catalog(Set<Action> actions) {
-    return new ActionCatalog(List.copyOf(actions));
+    List<Action> all = List.copyOf(actions);
+    return new ActionCatalog(all, new OrderBook(settings, all));
   }
 
   @Provides
@@ -141,22 +145,39 @@ final class RemedyModule extends AbstractModule {
     Program.endLeftovers();
     return new RecordedJobs(
         new HostJobs(
-            checks, catalog, action -> handler(action, handlers), settings.healthIntervalMillis()),
+            checks,
+            catalog,
+            (action, order) -> handler(action, order, handlers),
+            settings.healthIntervalMillis()),
         history);
   }
 
   private Optional<RemediationHandler> handler(
-      Action action, Map<String, RemediationHandler> handlers) {
+      Action action, boolean order, Map<String, RemediationHandler> handlers) {
     RemediationHandler diagnostics = handlers.get(CollectDiagnosticsHandler.NAME);
-    return Optional.ofNullable(handlers.get(action.handler()))
+    // Not among the handlers by name: a plugin may have one of its own with that name.
+    boolean isScript = order && action.handler().equals(Orders.SCRIPT);
+    return Optional.ofNullable(isScript ? new ScriptHandler() : handlers.get(action.handler()))
         .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
-        .map(local -> rootActions.handler(action, local))
+        .map(local -> rootActions.handler(action, order, local))
+        .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
         .map(handler -> power.with(action, handler))
         .map(
             handler ->
                 action.handler().equals(RestartHandler.NAME)
                     ? new DiagnosedHandler(handler, diagnostics)
                     : handler);
+  }
+
+  /** Returns a handler of reboots after which orders wait for the next start. */
+  private RemediationHandler noted(RemediationHandler reboot) {
+    return (parameters, dryRun, deadlineNanos) -> {
+      String result = reboot.run(parameters, dryRun, deadlineNanos);
+      if (!dryRun) {
+        machine.reboots();
+      }
+      return result;
+    };
   }
 
   private SafetyGate.Situation situation() {

@@ -29,7 +29,8 @@ public final class ActionCards {
                 action.name(),
                 ActionHelp.of(action),
                 action.variable().stream().map(ActionCards::told).toList(),
-                !fromMembers.allows(action.risk())));
+                !fromMembers.allows(action.risk()),
+                catalog.isOrder(action.name())));
       }
     }
     return told;
@@ -40,15 +41,18 @@ public final class ActionCards {
    */
   public static ActionCatalog catalog(Card card) {
     List<Action> actions = new ArrayList<>();
+    List<Action> orders = new ArrayList<>();
     for (Card.Action action : card.actions()) {
       List<Parameter> parameters =
           action.parameters().stream().map(ActionCards::parameter).toList();
       RiskClass risk = action.operators() ? RiskClass.R2 : RiskClass.R0;
-      actions.add(
-          new Action(action.name(), ELSEWHERE, risk, new TreeMap<>(), parameters)
-              .withHelp(action.help()));
+      (action.order() ? orders : actions)
+          .add(
+              new Action(action.name(), ELSEWHERE, risk, new TreeMap<>(), parameters)
+                  .withHelp(action.help()));
     }
-    return new ActionCatalog(actions);
+    Orders told = new Orders(false, orders, new TreeMap<>());
+    return new ActionCatalog(actions, () -> told);
   }
 
   private static Card.Parameter told(Parameter parameter) {

@@ -9,8 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** The actions that tasks may name on this node. Immutable. */
+/**
+ * The actions that tasks may name on this node: those of its configuration, which never change, and
+ * its {@link Orders}, which may. Of two with the same name, the order counts. Any thread.
+ */
 public final class ActionCatalog {
   /** Reason with which a task for an unknown action fails. */
   public static final String UNSUPPORTED = "unsupported";
@@ -25,12 +29,20 @@ public final class ActionCatalog {
 
   private final SortedMap<ActionName, Action> actions = new TreeMap<>();
 
+  private final Supplier<Orders> orders;
+
+  /** Creates a catalog without orders. */
+  public ActionCatalog(List<Action> actions) {
+    this(actions, () -> Orders.NONE);
+  }
+
   /**
    * Creates a catalog.
    *
    * @throws IllegalArgumentException if two actions have the same name
    */
-  public ActionCatalog(List<Action> actions) {
+  public ActionCatalog(List<Action> actions, Supplier<Orders> orders) {
+    this.orders = orders;
     for (Action action : actions) {
       if (this.actions.put(action.name(), action) != null) {
         throw new IllegalArgumentException("two actions are called " + action.name());
@@ -56,13 +68,28 @@ public final class ActionCatalog {
         Action.of(CLEAN_OWN_TEMP, CLEAN_DIRECTORY, RiskClass.R1, ownFolder, List.of(olderThan)));
   }
 
+  public Orders orders() {
+    return orders.get();
+  }
+
+  public boolean isOrder(ActionName name) {
+    return orders().action(name).isPresent();
+  }
+
+  /** Returns the actions that rules may use. */
+  public ActionCatalog withoutOrders() {
+    return new ActionCatalog(List.copyOf(actions.values()));
+  }
+
   public Optional<Action> action(ActionName name) {
-    return Optional.ofNullable(actions.get(name));
+    return orders().action(name).or(() -> Optional.ofNullable(actions.get(name)));
   }
 
   /** Returns all actions in the order of their names. */
   public List<Action> actions() {
-    return new ArrayList<>(actions.values());
+    SortedMap<ActionName, Action> all = new TreeMap<>(actions);
+    orders().actions().forEach(order -> all.put(order.name(), order));
+    return new ArrayList<>(all.values());
   }
 
   /**
@@ -72,10 +99,13 @@ public final class ActionCatalog {
    *     refuse the task, {@value #UNSUPPORTED} for an unknown action
    */
   public Decoded<SortedMap<String, String>> check(ActionName name, Map<String, String> given) {
-    Action action = actions.get(name);
-    if (action == null) {
-      return new Decoded.Rejected<>(UNSUPPORTED);
-    }
+    return action(name)
+        .map(action -> check(action, given))
+        .orElseGet(() -> new Decoded.Rejected<>(UNSUPPORTED));
+  }
+
+  /** Checks the parameters of a task for an action that is known. */
+  public static Decoded<SortedMap<String, String>> check(Action action, Map<String, String> given) {
     SortedMap<String, String> left = new TreeMap<>(given);
     SortedMap<String, String> merged = new TreeMap<>(action.fixed());
     for (Parameter parameter : action.variable()) {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.ExecutionGate;
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -25,10 +26,11 @@ import java.util.function.Supplier;
  * without the right, or an expired time. Any other task waits, and the node asks again.
  *
  * <p>Actions of class R0 change nothing, so a dry run of them would be useless: they run in every
- * mode but {@link RemedyMode#OFF}. A setting of this node ({@link FromMembers}) decides what plain
- * members may request, and the roster what operators may. Tasks that this node wrote itself need
- * neither a right nor a correct clock, because its owner's configuration or command created them.
- * In an open swarm no other tasks run. Pure for a given situation; any thread.
+ * mode but {@link RemedyMode#OFF}. {@link Orders} take {@link RemedyMode#DRY_RUN} for {@link
+ * RemedyMode#AUTO}. A setting of this node ({@link FromMembers}) decides what plain members may
+ * request, and the roster what operators may. Tasks that this node wrote itself need neither a
+ * right nor a correct clock, because its owner's configuration or command created them. In an open
+ * swarm no other tasks run. Pure for a given situation; any thread.
  */
 public final class SafetyGate implements ExecutionGate {
 
@@ -45,6 +47,7 @@ public final class SafetyGate implements ExecutionGate {
   public static final String NO_MEMBER = " is not a member";
 
   private final ActionCatalog catalog;
+  private final Supplier<Orders> orders;
   private final Caution caution;
   private final Rehearsals rehearsals;
   private final Supplier<Situation> situation;
@@ -58,7 +61,8 @@ public final class SafetyGate implements ExecutionGate {
       Caution caution,
       Rehearsals rehearsals,
       Supplier<Situation> situation) {
-    this.catalog = catalog;
+    this.catalog = catalog.withoutOrders();
+    this.orders = catalog::orders;
     this.caution = caution;
     this.rehearsals = rehearsals;
     this.situation = situation;
@@ -99,6 +103,11 @@ public final class SafetyGate implements ExecutionGate {
      * @param restarts whether the action restarts the machine
      */
     Optional<String> held(boolean restarts);
+
+    /** Returns what else an order must wait for; empty if nothing. */
+    default Optional<String> ordersHeld() {
+      return Optional.empty();
+    }
   }
 
   @Override
@@ -115,6 +124,16 @@ public final class SafetyGate implements ExecutionGate {
   /** Returns the mode of a rule. A node that is off does nothing, whatever a rule says. */
   private RemedyMode mode(String rule, Situation now) {
     return now.mode() == RemedyMode.OFF ? RemedyMode.OFF : rehearsals.mode(rule).orElse(now.mode());
+  }
+
+  @Override
+  public boolean isOrder(TaskView task) {
+    return order(task).isPresent();
+  }
+
+  /** The task of a rule is no order, even after its rule was removed. */
+  private Optional<Action> order(TaskView task) {
+    return orders.get().action(task.body().action()).filter(any -> RepairNote.of(task).isEmpty());
   }
 
   @Override
@@ -153,17 +172,21 @@ public final class SafetyGate implements ExecutionGate {
         .fold(good -> rehearsals.unconfirmed(action, good), reason -> Optional.empty());
   }
 
-  Verdict judge(Asked asked, Author self, Roster roster, Situation situation, long wallMillis) {
+  Verdict judge(Asked asked, Author self, Roster roster, Situation now, long wallMillis) {
     TaskView task = asked.task();
-    Optional<Action> action = catalog.action(asked.action());
-    Decoded<SortedMap<String, String>> checked = catalog.check(asked.action(), asked.parameters());
-    if (action.isEmpty() || checked instanceof Decoded.Rejected<SortedMap<String, String>>) {
-      return new Refuse(checked.fold(good -> ActionCatalog.UNSUPPORTED, reason -> reason));
-    }
+    Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
+    Optional<Action> action = order.or(() -> catalog.action(asked.action()));
     boolean own = task.creator().equals(self) && task.specEntry().author().equals(self);
-    if (action.get().ownRulesOnly() && !own) {
-      return new Refuse(ActionCatalog.UNSUPPORTED);
+    if (action.isEmpty() || (action.get().ownRulesOnly() && !own)) {
+      return new Refuse(orders.get().refusal(asked.action()));
     }
+    Decoded<SortedMap<String, String>> checked =
+        ActionCatalog.check(action.get(), asked.parameters());
+    if (checked instanceof Decoded.Rejected<SortedMap<String, String>> fault) {
+      return new Refuse(fault.reason());
+    }
+    Situation situation =
+        order.isPresent() && now.mode() == RemedyMode.DRY_RUN ? now.in(RemedyMode.AUTO) : now;
     RiskClass risk = action.get().risk();
     Optional<String> forbidden =
         forbidden(task.creator(), risk, self, roster, situation)
@@ -179,8 +202,8 @@ public final class SafetyGate implements ExecutionGate {
                     asked.approved() || isRehearsal(action.get(), checked),
                     roster.paused(),
                     situation))
-        .or(() -> machine(action.get(), situation))
-        .orElseGet(() -> run(checked, action.get(), situation.mode()));
+        .or(() -> machine(action.get(), order.isPresent(), situation))
+        .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
   }
 
   /** Returns why this author may not request an action of this class here. */
@@ -259,24 +282,27 @@ public final class SafetyGate implements ExecutionGate {
         : Optional.empty();
   }
 
-  private Optional<Verdict> machine(Action action, Situation situation) {
+  private Optional<Verdict> machine(Action action, boolean order, Situation situation) {
     boolean disturbs = action.risk().needsOperator() && situation.mode() != RemedyMode.DRY_RUN;
     return disturbs
         ? situation
             .machine()
             .held(caution.care(action).restarts())
+            .or(() -> order ? situation.machine().ordersHeld() : Optional.empty())
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
   }
 
-  private Verdict run(Decoded<SortedMap<String, String>> checked, Action action, RemedyMode mode) {
+  private Verdict run(
+      Decoded<SortedMap<String, String>> checked, Action action, boolean order, RemedyMode mode) {
     return checked.fold(
         parameters ->
             new Run(
                 parameters,
                 action.risk() != RiskClass.R0
                     && (mode == RemedyMode.DRY_RUN
-                        || rehearsals.unconfirmed(action, parameters).isPresent())),
+                        || rehearsals.unconfirmed(action, parameters).isPresent()),
+                order),
         reason -> new Refuse(reason));
   }
 }

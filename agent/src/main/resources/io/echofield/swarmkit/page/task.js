@@ -50,7 +50,7 @@ export function detail({ task, entries, why }, overview, back) {
         (entry) =>
           html`<li class="${sign(entry)}" data-key="${entry.entry}">
             ${margin(entry.time, overview.time)}
-            <p>${unbroken(entry.sentence)}</p>
+            <p class="${entry.kind === 'result' && 'result'}">${unbroken(entry.sentence)}</p>
           </li>`,
       )}
     </ol>

@@ -69,7 +69,7 @@ class ReasonWordsTest {
         .isEqualTo("add it again with this parameter: ADD --param port=VALUE");
     assertThat(next("unsupported"))
         .isEqualTo(
-            "name the action in the configuration of van and restart it, then echofield task retry 3f2a");
+            "put a script of that name into /etc/echofield/actions.d on van, or name the action in its configuration and restart it; then echofield task retry 3f2a");
   }
 
   private static String next(String stored) {

@@ -61,7 +61,8 @@ class TaskCheckTest {
       value = {
         "reset-modm | - | - | van has no action \"reset-modm\" | did you mean \"reset-modem\"? All:"
             + " echofield task actions van",
-        "frobnicate | - | - | van has no action \"frobnicate\" | all: echofield task actions van",
+        "frobnicate | - | - | van has no action \"frobnicate\" | on van, put a script at "
+            + "/etc/echofield/actions.d/frobnicate and wait up to 30 s; all: echofield task actions van",
         "reset-modem | prot | a | reset-modem has no parameter \"prot\" | did you mean \"port\"? "
             + "All: echofield task actions van",
         "reset-modem | port | c | port must be one of a, b, but this is \"c\" | "

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this machine's health checks, all of a cycle in parallel, and its actions, one at a time.
+ * Runs this machine's health checks, all of a cycle in parallel, and its actions: one order and one
+ * other action at a time.
  *
  * <p>A call that does not return in time counts as failed, and is not repeated before it has
  * returned: a disk or a network share may block a thread for ever.
@@ -37,18 +39,23 @@ public final class HostJobs implements Jobs {
   private static final Logger LOG = LoggerFactory.getLogger(HostJobs.class);
 
   private final ActionCatalog catalog;
-  private final Function<Action, Optional<RemediationHandler>> handlers;
+  private final ActionCatalog configured;
+  private final Handlers handlers;
   private final HealthCycles cycles;
   private final TimedCalls remedies = new TimedCalls("remedy");
   private final long remedyNanos;
 
-  /**
-   * @param handlers returns what runs an action
-   */
+  /** Finds what runs an action. */
+  public interface Handlers {
+    /** {@code order}: whether it runs as one. */
+    Optional<RemediationHandler> of(Action action, boolean order);
+  }
+
+  /** With the limits of a real node. */
   public HostJobs(
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
-      Function<Action, Optional<RemediationHandler>> handlers,
+      Handlers handlers,
       long healthIntervalMillis) {
     this(
         checks,
@@ -63,12 +70,13 @@ public final class HostJobs implements Jobs {
   public HostJobs(
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
-      Function<Action, Optional<RemediationHandler>> handlers,
+      Handlers handlers,
       long patienceNanos,
       long checksNanos,
       long remedyNanos) {
     this.cycles = new HealthCycles(checks, patienceNanos, checksNanos);
     this.catalog = catalog;
+    this.configured = catalog.withoutOrders();
     this.handlers = handlers;
     this.remedyNanos = remedyNanos;
   }
@@ -107,7 +115,7 @@ public final class HostJobs implements Jobs {
         job.action(),
         done,
         job.dryRun(),
-        text);
+        text.replace('\n', ' '));
     String result = (job.dryRun() && done ? RepairNote.DRY_RUN : "") + text;
     boolean ok = done;
     boolean nothing = untried;
@@ -116,15 +124,16 @@ public final class HostJobs implements Jobs {
   }
 
   private String run(Job.RunRemedy job) throws ExecutionException {
-    Optional<Action> action = catalog.action(job.action());
-    Optional<RemediationHandler> handler = action.flatMap(handlers);
+    Optional<Action> action =
+        job.order() ? catalog.orders().action(job.action()) : configured.action(job.action());
+    Optional<RemediationHandler> handler = action.flatMap(known -> handlers.of(known, job.order()));
     if (handler.isEmpty()) {
       throw new ExecutionException(new RemedyException(ActionCatalog.UNSUPPORTED));
     }
-    long deadline = System.nanoTime() + remedyNanos;
+    long deadline = System.nanoTime() + remedyNanos + ScriptHandler.extraNanos(action.get());
     return TimedCalls.await(
         remedies.start(
-            action.get().handler(),
+            (job.order() ? "order " : "") + action.get().handler(),
             () -> handler.get().run(job.parameters(), job.dryRun(), deadline)),
         deadline);
   }

@@ -28,9 +28,16 @@ public final class MachineBusy implements SafetyGate.Machine {
   private static final List<String> SHUTDOWN =
       List.of("run/systemd/shutdown/scheduled", "run/nologin", "etc/nologin");
 
+  /** Locked while a script runs as root, which outlives the agent that asked for it. */
+  public static final String SCRIPT_LOCK = "run/echofield-root-script.lock";
+
+  /** A machine that has not gone down so long after a reboot was ordered will stay. */
+  private static final long REBOOT_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
+
   private final Path root;
   private final List<Path> hold;
   private final Supplier<OptionalLong> uptimeMillis;
+  private volatile long rebootNanos = System.nanoTime() - REBOOT_NANOS_MAX;
 
   /**
    * Watches one machine.
@@ -57,6 +64,22 @@ public final class MachineBusy implements SafetyGate.Machine {
         .or(this::update)
         .or(this::shutdown)
         .or(() -> restarts ? young() : Optional.empty());
+  }
+
+  /** Call when a reboot was asked for: it would interrupt the next order. Any thread. */
+  public void reboots() {
+    rebootNanos = System.nanoTime();
+  }
+
+  @Override
+  public Optional<String> ordersHeld() {
+    if (System.nanoTime() - rebootNanos < REBOOT_NANOS_MAX) {
+      return Optional.of("held back while this machine reboots");
+    }
+    Path lock = root.resolve(SCRIPT_LOCK);
+    return Files.exists(lock) && locked(lock, read("proc/locks").orElse(""))
+        ? Optional.of("held back while an earlier script still runs as root")
+        : Optional.empty();
   }
 
   private Optional<String> update() {

@@ -62,9 +62,10 @@ public final class RootActions {
   /**
    * Returns what runs an action.
    *
+   * @param order whether it runs as one
    * @param local runs it with the rights of this process
    */
-  public RemediationHandler handler(Action action, RemediationHandler local) {
+  public RemediationHandler handler(Action action, boolean order, RemediationHandler local) {
     if (!needsRoot(action) || ThisUser.isRoot()) {
       return local;
     }
@@ -82,7 +83,7 @@ public final class RootActions {
       }
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {
-        String answer = call.get().ask(request(action, parameters), deadlineNanos);
+        String answer = call.get().ask(request(action, order, parameters), deadlineNanos);
         boolean endsMachine = POWER.contains(action.handler());
         // A reboot may end the other process before it answers.
         return answer.isEmpty() && endsMachine
@@ -107,9 +108,10 @@ public final class RootActions {
     }
   }
 
-  private static RootRequest request(Action action, SortedMap<String, String> parameters) {
+  private static RootRequest request(
+      Action action, boolean order, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
     values.keySet().removeAll(action.fixed().keySet());
-    return new RootRequest(action.name(), values);
+    return new RootRequest(action.name(), order, values);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * What became of a request.
  *
- * @param text one line for people
+ * @param text for people; only the output of a script has several lines
  */
 record RootAnswer(End end, String text) {
   /** How it ended. */
@@ -21,9 +21,9 @@ record RootAnswer(End end, String text) {
     return new RootAnswer(failure.isUntried() ? End.UNTRIED : End.FAILED, failure.getMessage());
   }
 
-  /** The line that goes over the wire. */
+  /** The line that goes over the wire, with a tab for each line feed of the text. */
   String line() {
-    return end.name().toLowerCase(Locale.ROOT) + " " + text;
+    return end.name().toLowerCase(Locale.ROOT) + " " + text.replace('\t', ' ').replace('\n', '\t');
   }
 
   /**
@@ -36,7 +36,7 @@ record RootAnswer(End end, String text) {
     for (End end : End.values()) {
       String start = end.name().toLowerCase(Locale.ROOT) + " ";
       if (line.startsWith(start)) {
-        String text = line.substring(start.length());
+        String text = line.substring(start.length()).replace('\t', '\n');
         switch (end) {
           case DONE -> {
             return text;

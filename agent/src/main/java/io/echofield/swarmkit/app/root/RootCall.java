@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,8 @@ final class RootCall {
   String ask(RootRequest request, long deadlineNanos) throws RemedyException {
     try {
       return way.ask(request.text(), deadlineNanos);
+    } catch (ClosedByInterruptException e) {
+      throw new RemedyException("interrupted while it ran as root, outcome unknown", e);
     } catch (IOException e) {
       throw RemedyException.untried(
           "cannot call the process with root's rights: " + e.getMessage());

@@ -7,17 +7,21 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.jobs.MachineBusy;
+import io.echofield.swarmkit.app.jobs.OrderBook;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.Interfaces;
 import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Caution;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
@@ -26,19 +30,26 @@ import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
+import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs one action with root's rights, if the configuration of the service names it.
+ * Runs one action with root's rights, if the configuration of the service names it or it is a
+ * script of the service that says so.
  *
  * <p>Reads a {@link RootRequest} and writes a {@link RootAnswer}. Loads no plugins, and reads
  * nothing that the agent can write.
@@ -70,13 +81,19 @@ public final class RootProcess {
 
   /** Serves one request. */
   public void serve(InputStream in, PrintStream out) throws IOException {
+    try (RootLifetime lifetime = RootLifetime.start()) {
+      serve(in, out, lifetime);
+    }
+  }
+
+  private void serve(InputStream in, PrintStream out, RootLifetime lifetime) throws IOException {
     byte[] bytes = in.readNBytes(RootRequest.BYTES_MAX);
     String text = new String(bytes, StandardCharsets.UTF_8);
     // Before it acts: a reboot may end this process at once.
     log.println("asked: " + text.strip().replaceAll("\\p{Cc}+", " "));
     RootAnswer answer;
     try {
-      answer = new RootAnswer(RootAnswer.End.DONE, act(text));
+      answer = new RootAnswer(RootAnswer.End.DONE, act(text, lifetime));
     } catch (RemedyException e) {
       answer = RootAnswer.of(e);
     } catch (IOException | AgentException e) {
@@ -85,28 +102,22 @@ public final class RootProcess {
       answer = new RootAnswer(RootAnswer.End.FAILED, "failed by a fault of the program: " + e);
     }
     log.println(answer.line());
-    out.println(answer.line());
+    out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
     out.flush();
   }
 
-  private String act(String text) throws IOException, AgentException, RemedyException {
+  private String act(String text, RootLifetime lifetime)
+      throws IOException, AgentException, RemedyException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     RootFiles.check(CONFIG);
     Settings settings = settings();
+    RootRequest request = accepted(RootRequest.read(text));
     RemedyMode mode = settings.remediation().mode();
-    if (mode == RemedyMode.OFF || mode == RemedyMode.DRY_RUN) {
+    if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !request.order())) {
       throw refused("remediation.mode is " + mode.word() + " in " + CONFIG);
     }
-    RootRequest request = accepted(RootRequest.read(text));
-    ActionCatalog catalog = new ActionCatalog(settings.remediation().actions());
-    Action action =
-        catalog
-            .action(request.action())
-            .filter(RootActions::needsRoot)
-            .orElseThrow(
-                () -> refused(CONFIG + " has no action " + request.action() + " for root"));
-    SortedMap<String, String> parameters =
-        accepted(catalog.check(request.action(), request.values()));
+    Action action = action(request, settings);
+    SortedMap<String, String> parameters = accepted(ActionCatalog.check(action, request.values()));
     refuseOptions(action, parameters);
     if (parameters.containsKey("program")) {
       RootFiles.checkCommand(accepted(CommandLine.read(parameters.get("program"))).words());
@@ -118,8 +129,51 @@ public final class RootProcess {
     if (held.isPresent()) {
       throw refused(held.get());
     }
+    if (action.handler().equals(Orders.SCRIPT)) {
+      lifetime.extend(ScriptHandler.extraNanos(action));
+      return script(action, care, deadline + ScriptHandler.extraNanos(action));
+    }
     count(action, care);
     return handler(action, settings).run(parameters, false, deadline);
+  }
+
+  /** Finds the action. For an order, that checks who can change the scripts. */
+  private static Action action(RootRequest request, Settings settings) throws RemedyException {
+    ActionName name = request.action();
+    if (!request.order()) {
+      return new ActionCatalog(settings.remediation().actions())
+          .action(name)
+          .filter(RootActions::needsRoot)
+          .orElseThrow(() -> refused(CONFIG + " has no action " + name + " for root"));
+    }
+    Orders orders = OrderBook.read(settings);
+    String missing = "this machine has no order " + name + " for root";
+    return orders
+        .action(name)
+        .filter(RootActions::needsRoot)
+        .orElseThrow(() -> refused(orders.faults().getOrDefault(name.text(), missing)));
+  }
+
+  /** Runs one script at a time, so that scripts leave connections for repairs. */
+  private String script(Action action, Care care, long deadlineNanos)
+      throws IOException, RemedyException {
+    Path file = Path.of("/", MachineBusy.SCRIPT_LOCK);
+    try (FileChannel lock =
+        FileChannel.open(
+            file,
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+      if (lock.tryLock() == null) {
+        throw refused("another script still runs as root");
+      }
+      try {
+        count(action, care);
+        Program.endLeftovers(); // of a process like this one that was killed
+        return new ScriptHandler().run(action.fixed(), false, deadlineNanos);
+      } finally {
+        Files.deleteIfExists(file);
+      }
+    }
   }
 
   /** The program could read such a value as an option. */

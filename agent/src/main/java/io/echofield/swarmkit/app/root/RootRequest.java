@@ -13,27 +13,31 @@ import java.util.TreeMap;
  * What the agent asks for: an action of the configuration, and a value for each of its parameters
  * that tasks may set.
  *
- * <p>As text, the first line is the name, and each further line is {@code parameter=value}.
+ * <p>As text, the first line is the name, for an order after the word {@code order}, and each
+ * further line is {@code parameter=value}.
  */
-record RootRequest(ActionName action, SortedMap<String, String> values) {
+record RootRequest(ActionName action, boolean order, SortedMap<String, String> values) {
   /** Longest text. */
   static final int BYTES_MAX = 16_384;
 
   private static final int VALUES_MAX = 32;
+  private static final String ORDER = "order ";
 
   RootRequest {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
   }
 
   String text() {
-    StringBuilder text = new StringBuilder(action.text()).append('\n');
+    StringBuilder text = new StringBuilder(order ? ORDER : "").append(action).append('\n');
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
     return text.toString();
   }
 
   /** Reads a text that anybody may have written. */
   static Decoded<RootRequest> read(String text) {
-    List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
+    boolean order = text.startsWith(ORDER);
+    String rest = order ? text.substring(ORDER.length()) : text;
+    List<String> lines = new ArrayList<>(List.of(rest.split("\n", -1)));
     if (!lines.remove(lines.size() - 1).isEmpty()) {
       return new Decoded.Rejected<>("the request has no end");
     } else if (lines.isEmpty() || !ActionName.isLegal(lines.get(0))) {
@@ -49,6 +53,6 @@ record RootRequest(ActionName action, SortedMap<String, String> values) {
         return new Decoded.Rejected<>("the request has a line that gives no new parameter");
       }
     }
-    return new Decoded.Accepted<>(new RootRequest(new ActionName(lines.get(0)), values));
+    return new Decoded.Accepted<>(new RootRequest(new ActionName(lines.get(0)), order, values));
   }
 }

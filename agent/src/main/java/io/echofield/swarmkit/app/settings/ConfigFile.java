@@ -85,7 +85,8 @@ public record ConfigFile(String label, Path path) {
     return text.flatMap(yaml -> YamlReader.read(label, yaml, faults))
         .map(
             content ->
-                FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults));
+                FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults))
+        .map(own -> OwnOrders.addTo(own, path));
   }
 
   private Optional<String> text(Faults faults) {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.LogLevel;
 import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.FromMembers;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,6 +77,7 @@ public class SettingKey<T> {
 
   static final Value<FromMembers> FROM_MEMBERS =
       word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
+  static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
   static final Value<RemedyMode> REMEDY_MODE =
       word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
   static final Value<Long> VERIFY =
@@ -115,6 +118,9 @@ public class SettingKey<T> {
       new SettingKey<>("labels");
   static final SettingKey<List<NodeId>> PEERS = new SettingKey<>("peers");
   static final SettingKey<List<SourcedValue<LinkSetting>>> LINKS = new SettingKey<>("links");
+
+  // found by OwnOrders
+  static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
 
   // read by ProxyReader
   static final SettingKey<String> NO_PROXY = new SettingKey<>("no_proxy");

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.HubSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.LogLevel;
 import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.RemediationSetting;
@@ -409,6 +410,7 @@ public final class SettingsChoice {
 
   private RemediationSetting remediation(Path dataDir, String topicRoot) {
     FromMembers fromMembers = choose(SettingKey.FROM_MEMBERS);
+    choose(SettingKey.ACCEPT_ORDERS); // only for `config show`
     RemedyMode mode = choose(SettingKey.REMEDY_MODE);
     SortedMap<ActionName, SourcedValue<Action>> actions = new TreeMap<>();
     ActionCatalog.builtIn(Settings.ownTemp(dataDir).toString())
@@ -435,7 +437,8 @@ public final class SettingsChoice {
         actions.values().stream().map(SourcedValue::value).toList(),
         rules.stream().map(SourcedValue::value).toList(),
         fromMembers,
-        repairs());
+        repairs(),
+        file.get(SettingKey.ORDERS).map(SourcedValue::value).orElse(OrderSetting.USUAL));
   }
 
   /** Checked here because the swarm's name may come from an option. */

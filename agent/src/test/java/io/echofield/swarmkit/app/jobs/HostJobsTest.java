@@ -86,7 +86,8 @@ class HostJobsTest {
     long patience = TimeUnit.MILLISECONDS.toNanos(300);
     long limit = TimeUnit.SECONDS.toNanos(50);
     HostJobs jobs =
-        new HostJobs(checks, NO_ACTIONS, action -> Optional.empty(), patience, limit, limit);
+        new HostJobs(
+            checks, NO_ACTIONS, (action, order) -> Optional.empty(), patience, limit, limit);
     for (int cycle = 0; cycle < 3; cycle++) {
       jobs.start(new Job.RunChecks(), ended::add);
       Event.CheckFinished end = (Event.CheckFinished) end();
@@ -208,7 +209,7 @@ class HostJobsTest {
     return new HostJobs(
         checks,
         new ActionCatalog(actions),
-        action -> Optional.ofNullable(handlers.get(action.handler())),
+        (action, order) -> Optional.ofNullable(handlers.get(action.handler())),
         nanos,
         nanos,
         nanos);

@@ -18,9 +18,18 @@ class RootRequestTest {
   void aRequestIsReadAsItWasWritten() {
     RootRequest request =
         new RootRequest(
-            new ActionName("reset-modem"), new TreeMap<>(Map.of("port", "a=b ü", "speed", "")));
+            new ActionName("reset-modem"),
+            false,
+            new TreeMap<>(Map.of("port", "a=b ü", "speed", "")));
     assertThat(request.text()).isEqualTo("reset-modem\nport=a=b ü\nspeed=\n");
     assertThat(RootRequest.read(request.text())).isEqualTo(new Decoded.Accepted<>(request));
+  }
+
+  @Test
+  void anOrderSaysThatItIsOne() {
+    RootRequest order = new RootRequest(new ActionName("order"), true, new TreeMap<>());
+    assertThat(order.text()).isEqualTo("order order\n");
+    assertThat(RootRequest.read(order.text())).isEqualTo(new Decoded.Accepted<>(order));
   }
 
   @ParameterizedTest
@@ -29,6 +38,8 @@ class RootRequestTest {
         "",
         "\n",
         "/bin/sh\n",
+        "order ../maps\n",
+        "order \n",
         "reset",
         "reset\nport=a",
         "reset\nport\n",

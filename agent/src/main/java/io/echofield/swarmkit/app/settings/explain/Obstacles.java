@@ -119,6 +119,7 @@ public final class Obstacles {
     services.lines(settings).forEach((key, line) -> lines.add(at(loaded, key) + line));
     ProgramObstacles.lines(settings).forEach((key, line) -> lines.add(at(loaded, key) + line));
     lines.addAll(folders(loaded));
+    lines.addAll(OrderSentences.obstacles(settings));
     NoticeObstacles.ofDestinations(settings.notices(), loaded.file())
         .forEach(line -> lines.add(at(loaded, SettingKey.NOTICES_TO.name()) + line));
     NoticeObstacles.ofAlive(settings.notices())

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.RuleText;
@@ -205,6 +206,7 @@ final class RuleReader {
       String name = entry.key();
       if (!nameable.containsKey(name)
           && !HandlerForm.ALL.containsKey(name)
+          && !name.equals(Orders.SCRIPT)
           && !name.equals(RepairSetting.ALL)) {
         section.fault(
             entry.at(), section.name(name) + ": no such action or handler; " + nearest(name));

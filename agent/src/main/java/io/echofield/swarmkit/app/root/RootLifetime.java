@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.app.root;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ends the process with root's rights if a caller or an action hangs, so that it does not keep one
+ * of the few connections from repairs. The unit cannot do that: it must allow the longest script.
+ */
+final class RootLifetime implements AutoCloseable {
+  /** For the request and any action but a script. */
+  private static final long SECONDS_MAX = 90;
+
+  private final Thread thread = new Thread(this::watch, "lifetime");
+  private volatile long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+
+  private RootLifetime() {}
+
+  static RootLifetime start() {
+    RootLifetime lifetime = new RootLifetime();
+    lifetime.thread.setDaemon(true);
+    lifetime.thread.start();
+    return lifetime;
+  }
+
+  /** Allows so much more time. One thread. */
+  void extend(long nanos) {
+    long end = endNanos;
+    endNanos = end + nanos;
+  }
+
+  private void watch() {
+    try {
+      while (endNanos - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
+      }
+      Runtime.getRuntime().halt(1);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // it has answered
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,94 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.app.OrderSetting;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.Parameter;
+import io.echofield.swarmkit.remedy.RiskClass;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds the orders that a machine's own file allows. It sees that file alone, so settings from
+ * elsewhere can never add a service or a program to them.
+ */
+final class OwnOrders {
+  private static final String SERVICE = "service";
+
+  private final Layer own;
+
+  private OwnOrders(Layer own) {
+    this.own = own;
+  }
+
+  /** Adds {@link SettingKey#ORDERS} to what was read from this file, and returns that. */
+  static Layer addTo(Layer own, Path file) {
+    boolean accepted = own.get(SettingKey.ACCEPT_ORDERS).map(SourcedValue::value).orElse(false);
+    List<Action> actions = accepted ? new OwnOrders(own).orders() : List.of();
+    boolean installed = Path.of(Orders.FOLDER).getParent().equals(file.normalize().getParent());
+    own.put(SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
+    return own;
+  }
+
+  private List<Action> orders() {
+    List<Action> orders = new ArrayList<>();
+    order(Orders.REBOOT, List.of()).ifPresent(orders::add);
+    List<String> services = List.copyOf(services());
+    if (!services.isEmpty()) {
+      Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(services));
+      order(Orders.RESTART, List.of(service)).ifPresent(orders::add);
+    }
+    return orders;
+  }
+
+  /** An action of the file with that name is the order, unless it does something else. */
+  private Optional<Action> order(String name, List<Parameter> parameters) {
+    Action action =
+        actions()
+            .filter(written -> written.name().text().equals(name))
+            .findFirst()
+            .orElseGet(() -> Action.of(name, name, RiskClass.R2, Map.of(), parameters));
+    return action.handler().equals(name)
+        ? Optional.of(
+            Action.of(name, name, RiskClass.R2, action.fixed(), action.variable())
+                .withHelp(action.help()))
+        : Optional.empty();
+  }
+
+  /** Returns the services that the file checks or restarts. */
+  private Set<String> services() {
+    Set<String> services = new TreeSet<>();
+    values(SettingKey.CHECKS_NAMED)
+        .forEach(
+            check -> {
+              if (check.subject() instanceof LocalService local) {
+                services.add(local.service());
+              }
+            });
+    for (Action action : actions().filter(one -> one.handler().equals(Orders.RESTART)).toList()) {
+      Optional.ofNullable(action.fixed().get(SERVICE)).ifPresent(services::add);
+      for (Parameter parameter : action.variable()) {
+        if (parameter.kind() instanceof Parameter.OneOf choice) {
+          services.addAll(choice.words());
+        }
+      }
+    }
+    return services;
+  }
+
+  private Stream<Action> actions() {
+    return Stream.concat(values(SettingKey.ACTIONS), values(SettingKey.RULE_ACTIONS));
+  }
+
+  private <T> Stream<T> values(SettingKey<List<SourcedValue<T>>> key) {
+    return own.get(key).stream().flatMap(list -> list.value().stream()).map(SourcedValue::value);
+  }
+}

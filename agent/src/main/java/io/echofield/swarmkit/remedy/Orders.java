@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.remedy;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the owner of this machine lets operators order at the moment: its scripts, and with {@value
+ * #SETTING} also {@value #RESTART} and {@value #REBOOT}. Orders run in dry-run mode too, and beside
+ * repairs.
+ *
+ * @param accepted the value of {@value #SETTING}
+ * @param faults why a file among the scripts is not run, with what to do, by the name of the file
+ */
+public record Orders(boolean accepted, List<Action> actions, SortedMap<String, String> faults) {
+  public static final String SETTING = "accept.orders";
+  public static final String RESTART = "restart";
+  public static final String REBOOT = "reboot";
+
+  /** Name of the handler of all scripts. */
+  public static final String SCRIPT = "script";
+
+  /** Where an installed node has its scripts. */
+  public static final String FOLDER = "/etc/echofield/actions.d";
+
+  // Reasons of refused tasks. The ledger stores them, so their wording never changes.
+  public static final String NOT_ACCEPTED = "the setting " + SETTING + " is not true";
+  public static final String NO_SERVICE = "its configuration names no service";
+  public static final String BAD_SCRIPT = "its script is not run: ";
+
+  public static final Orders NONE = new Orders(false, List.of(), new TreeMap<>());
+
+  public Orders {
+    actions = List.copyOf(actions);
+    faults = Collections.unmodifiableSortedMap(new TreeMap<>(faults));
+  }
+
+  /** Whether this is an order that needs {@value #SETTING}. */
+  public static boolean isBuiltIn(String name) {
+    return name.equals(RESTART) || name.equals(REBOOT);
+  }
+
+  public Optional<Action> action(ActionName name) {
+    return actions.stream().filter(action -> action.name().equals(name)).findFirst();
+  }
+
+  /** Returns why a task fails that names an action which this node does not offer. */
+  String refusal(ActionName missing) {
+    String name = missing.text();
+    if (isBuiltIn(name) && !accepted) {
+      return NOT_ACCEPTED;
+    } else if (name.equals(RESTART)) {
+      return NO_SERVICE;
+    }
+    return fault(missing).map(BAD_SCRIPT::concat).orElse(ActionCatalog.UNSUPPORTED);
+  }
+
+  /** Returns why the script for an action is not run, also if its name has a suffix. */
+  public Optional<String> fault(ActionName action) {
+    return faults.entrySet().stream()
+        .filter(fault -> (fault.getKey() + ".").startsWith(action + "."))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+}

@@ -1,0 +1,166 @@
+package io.echofield.swarmkit.remedy.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.RootFiles;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.RiskClass;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A folder in which each executable is an action of its name.
+ *
+ * <p>In the folder of an installed node, only root may be able to change a script, the folder, the
+ * folders above it and whatever a link leads to. So nobody else can exchange a script between the
+ * check and its start. In any other folder, the node's user may change them too.
+ *
+ * @param path absolute
+ */
+public record ScriptFolder(Path path) {
+  /** As many as a node can report to others. Further files are not read. */
+  static final int FILES_MAX = 64;
+
+  private static final int NAME_BYTES_MAX = 64;
+  private static final int OTHERS_WRITE = 0022;
+  private static final int ANY_RUNS = 0111;
+
+  /** Hidden files, copies of editors, and remarks. */
+  private static final Pattern IGNORED = Pattern.compile("(?s)\\..*|.*~|README.*");
+
+  /**
+   * The content of the folder.
+   *
+   * @param faults see {@link Orders#faults}; that of the folder itself has an empty name
+   */
+  public record Found(List<Action> scripts, SortedMap<String, String> faults) {}
+
+  /**
+   * Reads the folder; a missing one is empty.
+   *
+   * @param taken whether another action has the name of this script
+   */
+  public Found read(Predicate<Path> taken) {
+    Found found = new Found(new ArrayList<>(), new TreeMap<>());
+    List<Path> files;
+    try {
+      files = files();
+    } catch (IOException | UncheckedIOException e) {
+      found.faults().put("", cannotRead(path));
+      return found;
+    }
+    if (files.size() > FILES_MAX) {
+      found.faults().put("", path + " has more than " + FILES_MAX + " files; remove some");
+    }
+    for (Path file : files.subList(0, Math.min(files.size(), FILES_MAX))) {
+      String name = OneLine.of(file.getFileName().toString(), NAME_BYTES_MAX);
+      try {
+        found.scripts().add(script(file, taken));
+      } catch (AccessDeniedException e) {
+        found.faults().put(name, OneLine.result(cannotRead(file)));
+      } catch (IOException e) {
+        found.faults().put(name, OneLine.result(String.valueOf(e.getMessage())));
+      }
+    }
+    return found;
+  }
+
+  private List<Path> files() throws IOException {
+    if (!path.toFile().exists()) {
+      return List.of(); // the usual case, which must cost no exception
+    }
+    try (Stream<Path> files = Files.list(path)) {
+      return files
+          .filter(file -> !IGNORED.matcher(file.getFileName().toString()).matches())
+          .sorted()
+          .toList();
+    }
+  }
+
+  private boolean isOfRoot() {
+    return path.toString().equals(Orders.FOLDER);
+  }
+
+  private static String cannotRead(Path file) {
+    return ThisUser.name() + " cannot read " + file + "; type: chmod a+rx " + file;
+  }
+
+  private Action script(Path file, Predicate<Path> taken) throws IOException {
+    String name = file.getFileName().toString();
+    if (!ActionName.isLegal(name)) {
+      throw new IOException(
+          file + ": a name has up to 32 letters a-z, digits and hyphens; rename it" + legal(name));
+    } else if (Orders.isBuiltIn(name) || taken.test(file)) {
+      throw new IOException(file + ": there is an action " + name + " already; rename the script");
+    }
+    checkRights(file);
+    ScriptHeader header = header(file);
+    Map<String, String> fixed = new TreeMap<>();
+    fixed.put(ScriptHandler.FILE, file.toString());
+    fixed.put(ScriptHandler.TIMEOUT, Long.toString(header.timeoutMillis()));
+    if (header.asRoot() && !isOfRoot() && !ThisUser.isRoot()) {
+      throw new IOException(
+          file + ": `# as: root` works only in " + Orders.FOLDER + "; remove that line");
+    } else if (header.asRoot()) {
+      fixed.put(CommandHandler.AS, CommandHandler.ROOT);
+    } else {
+      Program.check(file.toString());
+    }
+    return Action.of(name, Orders.SCRIPT, RiskClass.R2, fixed, List.of())
+        .withHelp(header.help().isEmpty() ? "runs a script" : header.help());
+  }
+
+  /** Suggests a name, if one is obvious. */
+  private static String legal(String name) {
+    String plain = name.replaceFirst("\\.[^.]*$", "").toLowerCase(Locale.ROOT);
+    String hyphens = plain.replaceAll("[_. ]+", "-");
+    return ActionName.isLegal(hyphens) ? " to " + hyphens : "";
+  }
+
+  private void checkRights(Path file) throws IOException {
+    if (isOfRoot()) {
+      RootFiles.check(file);
+    } else if ((mode(path) & OTHERS_WRITE) != 0) {
+      throw new IOException("others may change " + path + "; type: chmod go-w " + path);
+    }
+    // Reading a pipe would block for ever.
+    if (!Files.isRegularFile(file)) {
+      throw new IOException(file + " is no file; remove it");
+    } else if ((mode(file) & ANY_RUNS) == 0) {
+      throw new IOException(file + " is not executable; type: chmod a+rx " + file);
+    }
+  }
+
+  private static int mode(Path file) throws IOException {
+    return (Integer) Files.getAttribute(file, "unix:mode");
+  }
+
+  private static ScriptHeader header(Path file) throws IOException {
+    Decoded<ScriptHeader> header;
+    try (InputStream in = Files.newInputStream(file)) {
+      header = ScriptHeader.read(new String(in.readNBytes(ScriptHeader.BYTES_MAX), UTF_8));
+    }
+    if (header instanceof Decoded.Accepted<ScriptHeader> good) {
+      return good.value();
+    }
+    throw new IOException(file + ", " + header.fold(good -> "", reason -> reason));
+  }
+}

@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.remedy.host;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.remedy.TimeSpan;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the comments above the first command of a script say. Pure.
+ *
+ * @param help the first comment that is no setting; may be empty
+ * @param asRoot from {@code # as: root}
+ * @param timeoutMillis from {@code # timeout: 30m}
+ */
+record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
+  /** The rest of a file is not read. */
+  static final int BYTES_MAX = 8_192;
+
+  static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  /** The unit {@code echofield-root@.service} allows a little more. */
+  static final long TIMEOUT_MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
+
+  private static final long TIMEOUT_MILLIS_MIN = 1_000;
+
+  /** As long as messages to other nodes allow. */
+  private static final int HELP_BYTES_MAX = 100;
+
+  private static final Pattern SETTING = Pattern.compile("(?is)#+\\s*(as|timeout)\\s*:(.*)");
+
+  /** A setting in another form, which must not pass for a remark. */
+  private static final Pattern SLIP =
+      Pattern.compile("(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+[0-9]\\S*)");
+
+  /** Reads the beginning of a file; a compiled program has the defaults. */
+  static Decoded<ScriptHeader> read(String text) {
+    ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
+    List<String> lines = List.of(text.split("\n", -1));
+    if (text.startsWith("#!") && lines.get(0).endsWith("\r")) {
+      return new Decoded.Rejected<>("line 1: has the line end of Windows; save it with LF");
+    }
+    Set<String> given = new TreeSet<>();
+    boolean isAbove = true;
+    for (int i = text.startsWith("#!") ? 1 : 0; i < lines.size(); i++) {
+      String line = isAbove ? lines.get(i).strip() : lines.get(i).stripTrailing();
+      isAbove &= line.isEmpty() || line.startsWith("#");
+      Decoded<ScriptHeader> next = isAbove ? header.with(line, given) : header.below(line);
+      if (next instanceof Decoded.Rejected<ScriptHeader> fault) {
+        return new Decoded.Rejected<>("line " + (i + 1) + ": " + fault.reason());
+      }
+      header = ((Decoded.Accepted<ScriptHeader>) next).value();
+    }
+    return new Decoded.Accepted<>(header);
+  }
+
+  /** Takes a line above the first command. {@code given}: the settings so far. */
+  private Decoded<ScriptHeader> with(String line, Set<String> given) {
+    Matcher setting = SETTING.matcher(line);
+    if (!setting.matches()) {
+      String remark = OneLine.of(line.replaceFirst("^#+", "").strip(), HELP_BYTES_MAX).strip();
+      return SLIP.matcher(line).matches()
+          ? new Decoded.Rejected<>("is no setting; write `# as: root` or `# timeout: 30m`")
+          : new Decoded.Accepted<>(
+              new ScriptHeader(help.isEmpty() ? remark : help, asRoot, timeoutMillis));
+    }
+    String key = setting.group(1).toLowerCase(Locale.ROOT);
+    String value = setting.group(2).strip();
+    if (!given.add(key)) {
+      return new Decoded.Rejected<>(key + " is set twice; remove one");
+    } else if (key.equals(CommandHandler.AS)) {
+      return value.equals(CommandHandler.ROOT)
+          ? new Decoded.Accepted<>(new ScriptHeader(help, true, timeoutMillis))
+          : new Decoded.Rejected<>("write `# as: root`, or remove the line for the node's user");
+    }
+    OptionalLong millis = TimeSpan.millis(value);
+    return millis.orElse(0) >= TIMEOUT_MILLIS_MIN && millis.orElse(0) <= TIMEOUT_MILLIS_MAX
+        ? new Decoded.Accepted<>(new ScriptHeader(help, asRoot, millis.getAsLong()))
+        : new Decoded.Rejected<>("the timeout must be 1s to 12h; write `# timeout: 30m`");
+  }
+
+  /** A setting among the commands would be ignored without a word. */
+  private Decoded<ScriptHeader> below(String line) {
+    return SETTING.matcher(line).matches() && SLIP.matcher(line).matches()
+        ? new Decoded.Rejected<>("move this setting above the first command")
+        : new Decoded.Accepted<>(this);
+  }
+}

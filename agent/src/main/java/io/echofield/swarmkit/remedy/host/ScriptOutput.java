@@ -1,0 +1,43 @@
+package io.echofield.swarmkit.remedy.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.core.node.RepairNote;
+import java.util.regex.Pattern;
+
+/** Makes the end of what a script printed fit for a task's result. Pure. */
+final class ScriptOutput {
+  static final String NOTHING = "(no output)";
+
+  /** Colours and movements of a terminal's cursor. */
+  private static final Pattern ESCAPE = Pattern.compile("\\e\\[[0-?]{0,32}[ -/]?[@-~]");
+
+  private static final Pattern LINE_END = Pattern.compile("\\R");
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}&&[^\n]]");
+
+  private ScriptOutput() {}
+
+  /**
+   * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes, in whole characters. The line feed is
+   * the only control character in them.
+   */
+  static String end(String output) {
+    String lines = LINE_END.matcher(ESCAPE.matcher(output).replaceAll("")).replaceAll("\n");
+    String plain = UNPRINTABLE.matcher(lines.replace('\t', ' ')).replaceAll("?").stripTrailing();
+    String end = last(plain, OneLine.RESULT_BYTES_MAX);
+    // All nodes would report that the script has not run.
+    if (end.startsWith(RepairNote.DRY_RUN)) {
+      return " " + last(end, OneLine.RESULT_BYTES_MAX - 1);
+    }
+    return end.isEmpty() ? NOTHING : end;
+  }
+
+  private static String last(String text, int bytesMax) {
+    byte[] bytes = text.getBytes(UTF_8);
+    int from = Math.max(0, bytes.length - bytesMax);
+    while (from < bytes.length && ((bytes[from] & 0xc0) == 0x80 || bytes[from] == '\n')) {
+      from++; // the rest of a character, or an empty line
+    }
+    return new String(bytes, from, bytes.length - from, UTF_8);
+  }
+}

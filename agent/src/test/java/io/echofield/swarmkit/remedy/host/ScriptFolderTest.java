@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.remedy.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which files of a folder are actions. {@code MachinesIT} has the folder of an installed node. */
+class ScriptFolderTest {
+  @TempDir Path folder;
+
+  @Test
+  void eachFileIsAnActionOrHasAFaultThatSaysWhatToDo() throws Exception {
+    script("update-maps", "rwxr-xr-x", "# Fetches maps");
+    script("Back_Up.sh", "rwxr-xr-x", "");
+    script("notify", "rwxr-xr-x", "");
+    script("reboot", "rwxr-xr-x", "");
+    script("plain", "rw-r--r--", "");
+    script("loose", "rwxrwxr-x", "");
+    script("slow", "rwxr-xr-x", "# timeout: long");
+    Files.createDirectory(folder.resolve("old"));
+    Files.createSymbolicLink(folder.resolve("lost"), folder.resolve("nothing"));
+    for (String ignored : new String[] {".update-maps.swp", "update-maps~", "README.md"}) {
+      script(ignored, "rw-r--r--", "");
+    }
+
+    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> file.endsWith("notify"));
+
+    assertThat(found.scripts())
+        .extracting(one -> one.name() + ": " + one.help())
+        .containsExactly("update-maps: Fetches maps");
+    assertThat(found.faults())
+        .containsOnlyKeys(
+            "Back_Up.sh", "notify", "reboot", "plain", "loose", "slow", "old", "lost");
+    assertThat(found.faults().get("Back_Up.sh")).endsWith("rename it to back-up");
+    assertThat(found.faults().get("plain")).contains("chmod a+rx");
+    assertThat(found.faults().get("loose")).contains("chmod go-w");
+    assertThat(found.faults().get("slow")).contains("slow, line 2");
+  }
+
+  @Test
+  void nothingRunsFromAFolderThatOthersMayChange() throws Exception {
+    script("update-maps", "rwxr-xr-x", "");
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    assertThat(found.scripts()).isEmpty();
+    assertThat(found.faults().get("update-maps")).endsWith("chmod go-w " + folder);
+  }
+
+  @Test
+  void filesPastTheLimitAreReported() throws Exception {
+    for (int i = 0; i <= ScriptFolder.FILES_MAX; i++) {
+      script("script-" + i, "rwxr-xr-x", "");
+    }
+    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    assertThat(found.scripts()).hasSize(ScriptFolder.FILES_MAX);
+    assertThat(found.faults()).containsOnlyKeys("");
+  }
+
+  private void script(String name, String mode, String line) throws IOException {
+    Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + line + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+  }
+}
