@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
+import io.echofield.swarmkit.app.settings.explain.OrderSentences;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ final class ConfigCheckVerb implements Callable<Integer> {
     lines.addAll(
         Paragraph.lines(String.join(" ", NoticeSentences.of(loaded.settings().notices()))));
     lines.addAll(rules.lines());
+    OrderSentences.of(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
     // The worst comes last, where people look first.
     List<String> warnings = new ArrayList<>(obstacles);
     warnings.addAll(rules.warnings());

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
     customSynopsis = {
       "echofield task add ACTION [--on NODE | --any | --label KEY=VALUE...]",
       "                        [--param KEY=VALUE]... [--priority N] [--expires TIME]",
-      "                        [--after ID] [--idempotent | --exclusive] [--unchecked]"
+      "                        [--after ID] [--idempotent | --exclusive] [--unchecked]",
+      "                        [--wait]"
     },
     description = {
       "Adds a task. When the command returns, the task is stored on this node's disk.",
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
       "  echofield task add notify --param text=\"check the pump\"",
       "  echofield task add notify --on node-b --param text=hello --expires 2h",
       "  echofield task add notify --label site=north --param text=\"look at the mast\"",
+      "  echofield task add update-maps --on van-2 --wait",
       "  echofield task add collect-diagnostics --any --after 3f2a"
     })
 final class TaskAddVerb extends AgentVerb {
@@ -96,6 +98,11 @@ final class TaskAddVerb extends AgentVerb {
       description = "add it even if its node cannot run it or will refuse it")
   private boolean unchecked;
 
+  @Option(
+      names = "--wait",
+      description = "wait for its end and print its result; exit code 1 unless it is done")
+  private boolean waits;
+
   TaskAddVerb(Globals globals) {
     super(globals, "task.add");
   }
@@ -111,7 +118,19 @@ final class TaskAddVerb extends AgentVerb {
       throw new Failure(
           Exit.USAGE, "--idempotent and --exclusive contradict each other", "use one of them");
     }
-    return globals().isDryRun() ? check() : super.call();
+    return globals().isDryRun() ? check() : waits ? addAndWait() : super.call();
+  }
+
+  private int addAndWait() {
+    Map<String, Object> arguments = new LinkedHashMap<>();
+    arguments(arguments);
+    try (AgentCalls agent = globals().agent(Effort.RUNNING)) {
+      ApiAnswer answer = ask(agent, arguments);
+      Answers.check(answer);
+      Doc added = new Doc(answer.document());
+      Notes.print(globals(), lines(added, globals().paint(), Instant.now()));
+      return new TaskWait(globals(), agent, added.text("id")).untilEnd();
+    }
   }
 
   /** Lets the agent check the task without adding it, with the same errors. */

@@ -20,6 +20,7 @@ public final class ActionPage {
       about.add(
           name
               + Table.printable(help.isEmpty() ? "" : ": " + help)
+              + (action.flag("order") ? "; an order" : "")
               + (action.flag("operators") ? "; for operators only" : ""));
       for (Doc parameter : action.docs("parameters")) {
         about.add("  " + Table.printable(parameter(parameter)));
@@ -40,7 +41,10 @@ public final class ActionPage {
     return switch (answer.text("remediation")) {
       case "off" -> "; its remediation.mode is off, so nothing runs";
       case "dry-run" ->
-          "; its remediation.mode is dry-run, so repairs only report what they would do";
+          "; its remediation.mode is dry-run, so repairs only report what they would do"
+              + (answer.docs("actions").stream().anyMatch(action -> action.flag("order"))
+                  ? ", but orders run"
+                  : "");
       case "approve" -> "; actions that change something wait for echofield task approve";
       default -> "";
     };

@@ -214,11 +214,31 @@ public final class TaskPages {
   }
 
   private static List<String> remarks(Doc task, Paint paint) {
-    if (task.docs("remarks").isEmpty()) {
+    List<Doc> plain = task.docs("remarks").stream().filter(remark -> !isOutput(remark)).toList();
+    List<String> lines = new ArrayList<>(remarkTable(plain, paint));
+    for (Doc output : task.docs("remarks").stream().filter(TaskPages::isOutput).toList()) {
+      lines.add("");
+      lines.add(
+          Table.printable(output.text("author"))
+              + " reported at "
+              + TimeText.exact(output.text("time"))
+              + ":");
+      output.text("text").lines().forEach(line -> lines.add("  " + Table.printable(line)));
+    }
+    return lines;
+  }
+
+  /** What a script printed keeps its lines, which a table has no room for. */
+  private static boolean isOutput(Doc remark) {
+    return remark.text("kind").equals("result") && remark.text("text").contains("\n");
+  }
+
+  private static List<String> remarkTable(List<Doc> remarks, Paint paint) {
+    if (remarks.isEmpty()) {
       return List.of();
     }
     Table table = new Table(paint, "TIME", "AUTHOR", "KIND", "TEXT");
-    for (Doc remark : task.docs("remarks")) {
+    for (Doc remark : remarks) {
       table.row(
           TimeText.exact(remark.text("time")),
           remark.text("author"),
@@ -236,7 +256,7 @@ public final class TaskPages {
     Table table = new Table(paint, "TIME", "WHAT HAPPENED");
     for (Doc entry : answer.docs("entries")) {
       String note = entry.flag("proven") ? "" : " (not verified yet)";
-      table.row(TimeText.exact(entry.text("time")), sentence(entry) + note);
+      table.row(TimeText.exact(entry.text("time")), sentence(entry).replace("\n", " | ") + note);
     }
     List<String> lines = new ArrayList<>(table.lines());
     lines.addAll(Lists.more(answer));
