@@ -27,6 +27,8 @@ mkdir /etc/echofield
 printf 'node_id: station\ndata_dir: /var/lib/echofield/node\n' >/etc/echofield/echo_config.yaml
 dpkg -i "$packages"/echofield_*.deb "$packages"/echofield-broker_*.deb >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
 [[ -s /var/cache/echofield/classes.jsa ]] || fail 'no class archive'
+scripts=/etc/echofield/actions.d
+[[ $(stat -c '%U %a' $scripts) == 'root 755' ]] || fail 'no folder for scripts'
 for unit in /lib/systemd/system/echofield*; do
   said=$(systemd-analyze verify "$unit" 2>&1) || fail "$said"
   [[ -z $said ]] || fail "$said"
@@ -47,7 +49,7 @@ usermod -aG echofield ada
 fine as ada echofield status
 as ada echofield task add noop --param text=hers --unchecked
 
-step 'let it repair the web server'
+step 'let it repair the web server, while a script runs as root'
 printf '[Service]\nExecStart=/usr/bin/python3 -m http.server 8088 --bind 127.0.0.1 -d /srv\n' >/etc/systemd/system/web.service
 systemctl start web
 ip link add lte0 type veth peer name far
@@ -102,6 +104,10 @@ await reads mast_up 1
 await reads logger_up 1
 [[ $(echofield health run -c /etc/echofield/service.yaml -o json) == *'"name":"mast_up","value":1,'* ]] ||
   fail "root does not look as the service: $(echofield health run -c /etc/echofield/service.yaml)"
+script() { printf '%s\n' '#!/bin/sh' "${@:2}" | install -m 0755 /dev/stdin "$scripts/$1"; }
+script long '# as: root' 'echo began >>/run/long' 'until [ -e /run/enough ]; do sleep 0.2; done' 'echo ended >>/run/long'
+long=$(echofield task add long)
+await test -e /run/long
 before=$(systemctl show -P MainPID web)
 systemctl kill -s KILL web
 await systemctl is-active web
@@ -143,6 +149,32 @@ touch /srv/private/log/old
 answers clean 'done deleted 1 file*'
 [[ $(journalctl -u 'echofield-root@*') == *'asked: restart-ssh'* ]] || fail 'a call is not in the log'
 if caller=ada ask restart-web 2>/dev/null; then fail 'a member of the group reaches root'; fi
+
+step 'run as root only the scripts that root alone can change'
+script plain-script 'id'
+script loose '# as: root' 'id'
+chmod g+w $scripts/loose
+install -o echofield $scripts/long /srv/open/theirs
+ln -s /srv/open/theirs $scripts/linked
+answers 'order plain-script' 'untried refused: * has no order plain-script for root'
+answers 'order loose' "untried refused: root must not use $scripts/loose: others may change *"
+answers 'order linked' "untried refused: root must not use $scripts/linked: /srv/open belongs to user *"
+answers 'order reboot' 'untried refused: * has no order reboot for root'
+[[ $(echofield status -o json) == *'"code":"script-not-run"'* ]] || fail "$(echofield status)"
+rm $scripts/{loose,linked}
+
+step 'run a script once although the agent is killed, and the next one after it'
+systemctl kill -s KILL echofield
+systemctl stop echofield # or the start would wait for RestartSec
+systemctl start echofield
+task_has() { [[ $(echofield task show "${1#added }" -o json) == *"$2"* ]]; }
+await task_has "$long" '"status":"failed"'
+next=$(echofield task add plain-script)
+await task_has "$next" '"code":"wait-machine"'
+touch /run/enough
+await task_has "$next" '"status":"done"'
+[[ $(</run/long) == $'began\nended' ]] || fail "the script wrote $(</run/long)"
+rm $scripts/*
 
 step 'reboot up to the call, and not soon after a start'
 answers reboot-machine 'untried refused: this machine started * min ago; not before 10 min'
@@ -217,6 +249,48 @@ grep -q '^node_id: station' /etc/echofield/service.yaml || fail 'the upgrade cha
 fine echofield status
 [[ $(echofield status -o json) != *'"restored"'* ]] || fail 'the folder looks restored'
 [[ $(echofield task list -o jsonl | sort | grep -c noop) == $(grep -c noop <<<"$before") ]] || fail 'tasks are missing'
+
+step 'take orders that another machine gave while it was away'
+install -d -m 2775 -g echofield /srv/swarm
+cat >/etc/echofield/service.yaml <<'YAML'
+node_id: station
+data_dir: /var/lib/echofield/node
+links: [{name: folder, files: /srv/swarm}]
+sync: {interval: 1s}
+health: {checks: {service: {web: running}}}
+accept: {orders: true}
+YAML
+systemctl restart echofield
+as ada echofield agent run -n base --sync-path /srv/swarm --sync-interval 1s >/tmp/base.log 2>&1 &
+base() { as ada echofield "$@" -n base; }
+await grep -q 'base is running' /tmp/base.log
+base swarm create 'North Sea' --yes >/dev/null
+bash -c "$(base swarm invite station -q)" >/dev/null
+await base task actions station
+systemctl stop echofield
+is_away() { [[ $(base node list -o jsonl | grep '"node":"station"') == *'"state":"offline"'* ]]; }
+await is_away
+base task add update-maps --on station --wait >/tmp/maps 2>/tmp/maps.log &
+maps=$!
+await grep -q '^added' /tmp/maps.log
+base task add restart --on station --param service=web
+before=$(systemctl show -P MainPID web)
+script update-maps '# Fetches the maps' '# as: root' '# timeout: 30m' 'echo once >>/srv/maps' 'id -un' 'echo Küste'
+systemctl start echofield
+wait $maps || fail "$(cat /tmp/maps.log)"
+[[ $(</tmp/maps) == $'root\nKüste' ]] || fail "the task shows $(</tmp/maps)"
+script whoami '# Names its user' 'id -un'
+is_listed() { [[ $(base task actions station) == *'whoami: Names its user'* ]]; }
+await is_listed
+[[ $(base task add whoami --on station --wait) == echofield ]] || fail 'not the user of the service'
+[[ $(systemctl show -P MainPID web) != "$before" ]] || fail 'the web server was not restarted'
+[[ $(</srv/maps) == once ]] || fail "the script wrote $(</srv/maps)"
+answers restart 'untried refused: remediation.mode is dry-run *'
+answers $'order restart\nservice=logger' 'untried refused: parameter service must be one of web'
+echo 'remediation: {mode: off}' >>/etc/echofield/service.yaml
+answers 'order update-maps' 'untried refused: remediation.mode is off *'
+base agent stop
+rm $scripts/*
 
 step remove
 dpkg -r echofield-broker echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"

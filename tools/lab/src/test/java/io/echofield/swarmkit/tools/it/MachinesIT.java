@@ -43,6 +43,7 @@ class MachinesIT extends InLab {
     assertThat(again.exit()).as("two runs of tools/package: %s", again).isZero();
   }
 
+  /** Also: the service runs a script by an order that another node gave while it was away. */
   @Test
   void debianPackagesInstallRunUpgradeAndLeaveTheDataBehind() throws Exception {
     allStepsWork("package/debian.sh", "--systemd");
