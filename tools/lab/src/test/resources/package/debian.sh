@@ -279,10 +279,11 @@ script update-maps '# Fetches the maps' '# as: root' '# timeout: 30m' 'echo once
 systemctl start echofield
 wait $maps || fail "$(cat /tmp/maps.log)"
 [[ $(</tmp/maps) == $'root\nKüste' ]] || fail "the task shows $(</tmp/maps)"
-script whoami '# Names its user' 'id -un'
+script whoami '# Names its user' 'id -un' 'exit 3'
 is_listed() { [[ $(base task actions station) == *'whoami: Names its user'* ]]; }
 await is_listed
-[[ $(base task add whoami --on station --wait) == echofield ]] || fail 'not the user of the service'
+said=$(base task add whoami --on station --wait 2>/dev/null) && fail 'a failed task ends with 0'
+[[ $said == echofield ]] || fail "not the user of the service: $said"
 [[ $(systemctl show -P MainPID web) != "$before" ]] || fail 'the web server was not restarted'
 [[ $(</srv/maps) == once ]] || fail "the script wrote $(</srv/maps)"
 answers restart 'untried refused: remediation.mode is dry-run *'
