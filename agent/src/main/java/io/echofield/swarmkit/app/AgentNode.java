@@ -16,6 +16,7 @@ import io.echofield.swarmkit.app.events.CausesFile;
 import io.echofield.swarmkit.app.events.EventBook;
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HomeAssistant;
@@ -68,6 +69,7 @@ public final class AgentNode implements AutoCloseable {
   private final Fleet fleet;
   private final Authority authority;
   private final HealthHistory history;
+  private final HistoryExchange histories;
   private final CarryCalls carry;
   private final Inboxes inboxes;
   private final ActionCatalog catalog;
@@ -98,6 +100,7 @@ public final class AgentNode implements AutoCloseable {
     this.driver = injector.getInstance(NodeDriver.class);
     this.history = injector.getInstance(HealthHistory.class);
     this.catalog = injector.getInstance(ActionCatalog.class);
+    this.histories = injector.getInstance(HistoryExchange.class);
     AgentInfo info =
         new AgentInfo(
             settings.nodeId(),
@@ -153,6 +156,7 @@ public final class AgentNode implements AutoCloseable {
     AgentNode node = new AgentNode(settings, identity, fleet, injector, true, stop);
     try {
       parts.power().use(node.driver);
+      node.histories.start(node.driver);
       node.open(true);
       CausesFile causes = new CausesFile(folder.causes());
       FleetMemory.Kept earlier = causes.read();
@@ -271,6 +275,11 @@ public final class AgentNode implements AutoCloseable {
     return history;
   }
 
+  /** The past health of other nodes. */
+  public HistoryExchange histories() {
+    return histories;
+  }
+
   public Authority authority() {
     return authority;
   }
@@ -333,6 +342,7 @@ public final class AgentNode implements AutoCloseable {
     nearby.ifPresent(NearbyBrokers::close);
     doorman.ifPresent(Doorman::close);
     foldedTasks.ifPresent(FoldedTasksFile::close);
+    histories.close();
     hub.ifPresent(HubHost::close);
     // Before the node stops: it computes which entries a stick lacks.
     inboxes.finish(STOP_GRACE_MILLIS);

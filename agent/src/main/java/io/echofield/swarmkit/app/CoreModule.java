@@ -2,6 +2,8 @@ package io.echofield.swarmkit.app;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import io.echofield.swarmkit.app.history.HealthHistory;
+import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.ledger.SignatureScout;
 import io.echofield.swarmkit.app.links.FoundBrokers;
 import io.echofield.swarmkit.app.links.LinkModule;
@@ -21,6 +23,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.driver.Clocks;
+import io.echofield.swarmkit.driver.Companion;
 import io.echofield.swarmkit.driver.FrameScout;
 import io.echofield.swarmkit.driver.HealthText;
 import io.echofield.swarmkit.driver.Jobs;
@@ -40,6 +43,7 @@ import io.echofield.swarmkit.store.ContinuityKeeper;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
+import io.echofield.swarmkit.wire.HistoryWire;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.util.List;
@@ -64,7 +68,7 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  FrameCodec frameCodec(Identity identity, SwarmKeys keys, EntryCodec entries) {
+  FrameWire frameWire(Identity identity, SwarmKeys keys, EntryCodec entries) {
     FrameWire frames =
         new FrameWire(identity.hash(), keys, identity.signer().author(), entries).compressing();
     if (identity.swarm().open()) {
@@ -72,6 +76,23 @@ public final class CoreModule extends AbstractModule {
     }
     SwarmCredentials open = SwarmCredentials.open(identity.swarm().name());
     return frames.beside(new SwarmHash(open.swarmId()), open.frameKey());
+  }
+
+  @Provides
+  FrameCodec frameCodec(FrameWire frames) {
+    return frames;
+  }
+
+  @Provides
+  @Singleton
+  HistoryExchange historyExchange(
+      Settings settings, Identity identity, FrameWire frames, HealthHistory history) {
+    return new HistoryExchange(
+        new NodeFolders(settings.dataDir()).healthHistory().resolve("others"),
+        identity.signer().author(),
+        () -> new HistoryWire(identity.hash(), frames, identity.signer(), new Ed25519Verifier()),
+        history,
+        settings.maxAgeMillis());
   }
 
   @Provides
@@ -224,7 +245,13 @@ public final class CoreModule extends AbstractModule {
       HealthText healthText,
       EnrolmentDispatcher enrolment,
       Optional<RosterWatch> watch,
+      HistoryExchange histories,
       FrameScout scout) {
+    Companion companion =
+        (driver, node, now) -> {
+          histories.attend(node, now);
+          return watch.isPresent() ? watch.get().attend(driver, node, now) : Long.MAX_VALUE;
+        };
     return new NodeDriver(
         settings.nodeId(),
         store,
@@ -236,12 +263,17 @@ public final class CoreModule extends AbstractModule {
         new Clocks(),
         enrolment,
         scout,
-        watch.map(w -> w));
+        Optional.of(companion));
   }
 
   @Provides
   @Singleton
-  FrameScout scout(FrameCodec frames, Identity identity, AheadVerifier verifier) {
-    return new SignatureScout(frames, identity.hash(), verifier);
+  FrameScout scout(
+      FrameCodec frames, Identity identity, AheadVerifier verifier, HistoryExchange histories) {
+    SignatureScout signatures = new SignatureScout(frames, identity.hash(), verifier);
+    return (link, frame) -> {
+      signatures.coming(link, frame);
+      histories.coming(link, frame);
+    };
   }
 }

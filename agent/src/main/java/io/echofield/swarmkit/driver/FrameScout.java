@@ -1,11 +1,12 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.Incoming;
 
 /**
- * Port: examines frames that wait for the node's thread, to prepare work for it. Any thread;
- * returns immediately and changes no result.
+ * Port: examines frames that wait for the node's thread, to prepare work for it or to take what is
+ * not for the core. Any thread; returns immediately and changes no result of the core.
  */
 public interface FrameScout {
-  void coming(Bytes frame);
+  void coming(LinkName link, Incoming frame);
 }

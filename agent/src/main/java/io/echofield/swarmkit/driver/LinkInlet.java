@@ -68,7 +68,7 @@ final class LinkInlet implements LinkEvents {
       enrolment.received(link.name(), incoming.payload());
       return inbox.offerFrame(new WakeItem());
     }
-    scout.coming(incoming.payload());
+    scout.coming(link.name(), incoming);
     return inbox.offerFrame(
         new FrameItem(
             now ->

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.node.Event;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.store.ContinuityKeeper;
 import io.echofield.swarmkit.store.NodeStore;
@@ -174,7 +175,12 @@ public final class NodeDriver {
    * if the link does not exist or refuses it, so the sender repeats it until an answer comes.
    */
   public void post(LinkName link, Bytes message) {
-    inbox.put(l -> l.afterwards(() -> links.post(link, message)));
+    inbox.put(l -> l.afterwards(() -> links.post(link, Channel.SYNC, message)));
+  }
+
+  /** Sends frames that the core did not make; they may be lost like an enrolment message. */
+  public void post(LinkName link, Channel channel, List<Bytes> frames) {
+    inbox.put(l -> l.afterwards(() -> frames.forEach(frame -> links.post(link, channel, frame))));
   }
 
   /** Sends an enrolment message over every link; see {@link #post(LinkName, Bytes)}. */

@@ -93,19 +93,19 @@ final class NodeLinks {
         });
   }
 
-  /** Sends an enrolment message over one link, if it exists. */
-  void post(LinkName name, Bytes message) {
-    find(name).ifPresent(link -> post(link, message));
+  /** Sends a payload that the core did not make over one link, if it exists. */
+  void post(LinkName name, Channel channel, Bytes message) {
+    find(name).ifPresent(link -> post(link, channel, message));
   }
 
   /** Sends an enrolment message over every link. */
   void postAll(Bytes message) {
-    links.forEach(link -> post(link, message));
+    links.forEach(link -> post(link, Channel.SYNC, message));
   }
 
-  private static void post(Link link, Bytes message) {
-    if (!link.offer(new Outgoing(Channel.SYNC, 0, message))) {
-      LOG.debug("link={} enrolment=not-sent bytes={}", link.name(), message.size());
+  private static void post(Link link, Channel channel, Bytes message) {
+    if (!link.offer(new Outgoing(channel, 0, message))) {
+      LOG.debug("link={} payload=not-sent bytes={}", link.name(), message.size());
     }
   }
 

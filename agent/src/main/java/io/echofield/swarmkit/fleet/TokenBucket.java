@@ -1,20 +1,20 @@
 package io.echofield.swarmkit.fleet;
 
 /** Limits the work that other machines can cause, with tokens that return over time. One thread. */
-final class TokenBucket {
+public final class TokenBucket {
   private final double max;
   private final double perMilli;
   private double left;
   private long filledMono;
 
-  TokenBucket(int max, int perSecond) {
+  public TokenBucket(int max, int perSecond) {
     this.max = max;
     this.perMilli = perSecond / 1_000.0;
     this.left = max;
   }
 
   /** Takes this many tokens; returns false and takes none if there are fewer. */
-  boolean take(int tokens, long nowMono) {
+  public boolean take(int tokens, long nowMono) {
     left = Math.min(max, left + (nowMono - filledMono) * perMilli);
     filledMono = nowMono;
     if (left < tokens) {

@@ -22,6 +22,7 @@ record FrameEnvelope(
   static final int VERSION = 1;
   static final int VERSION_FIELD = 1;
   static final int SENDER_FIELD = 2;
+  static final int HISTORY_FIELD = 13;
   static final int SIGNATURE_FIELD = 14;
   static final int MAC_FIELD = 15;
 

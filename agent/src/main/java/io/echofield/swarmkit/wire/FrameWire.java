@@ -48,6 +48,12 @@ public final class FrameWire implements FrameCodec {
 
   private static final int FRAME_BYTES_MIN = 2 + FrameEnvelope.MAC_FIELD_BYTES;
 
+  /** Version 2, sender 8. */
+  private static final int BODY_OFFSET = 10;
+
+  /** An empty ENTRIES, and the tag of the field {@code history}. */
+  private static final Bytes HISTORY_MARK = Bytes.ofHex("3a006a");
+
   private final SwarmHash hash;
   private final FrameKeySource keys;
   private final Author self;
@@ -123,6 +129,21 @@ public final class FrameWire implements FrameCodec {
           "a frame has at most " + FRAME_BYTES_MAX + " bytes but this would have " + frame.size());
     }
     return frame;
+  }
+
+  /** Returns a frame with an encoded part of a message about past health. */
+  Bytes withHistory(byte[] part) {
+    Bytes covered =
+        unsigned(
+            new FrameBodies.Body(FrameBodies.ENTRIES, Bytes.EMPTY),
+            new FrameBodies.Body(FrameEnvelope.HISTORY_FIELD, part));
+    return covered.concat(macField(keys.get().current(), covered));
+  }
+
+  /** Whether a payload begins like a frame with a part of a message about past health. */
+  public static boolean hasHistory(Bytes payload) {
+    int end = BODY_OFFSET + HISTORY_MARK.size();
+    return payload.size() > end && payload.slice(BODY_OFFSET, end).equals(HISTORY_MARK);
   }
 
   @Override
@@ -244,13 +265,15 @@ public final class FrameWire implements FrameCodec {
     return others.stream().anyMatch(key -> macField(key, covered).equals(field));
   }
 
-  private Bytes unsigned(FrameBodies.Body body) {
+  private Bytes unsigned(FrameBodies.Body... fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     try {
       out.writeUInt32(FrameEnvelope.VERSION_FIELD, FrameEnvelope.VERSION);
       out.writeByteArray(FrameEnvelope.SENDER_FIELD, self.bytes().toArray());
-      out.writeByteArray(body.kind(), body.bytes().toArray());
+      for (FrameBodies.Body field : fields) {
+        out.writeByteArray(field.kind(), field.bytes().toArray());
+      }
       out.flush();
     } catch (IOException e) {
       throw new IllegalStateException("an array gives no I/O failure", e);

@@ -15,9 +15,14 @@ final class TestAgents {
 
   /** A fast agent without a broker, with these links. */
   static Agent start(Path folder, String name, String... links) throws AgentException {
+    return start(folder, name, AgentFlags.none(), links);
+  }
+
+  /** The same with further flags. */
+  static Agent start(Path folder, String name, AgentFlags more, String... links)
+      throws AgentException {
     AgentFlags flags =
-        AgentFlags.none()
-            .with(Flag.NODE_ID, name)
+        more.with(Flag.NODE_ID, name)
             .with(Flag.DATA_DIR, folder.resolve(name).toString())
             .with(Flag.HEALTH_INTERVAL, "1s")
             .with(Flag.SYNC_INTERVAL, "500ms");

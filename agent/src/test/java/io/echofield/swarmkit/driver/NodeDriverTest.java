@@ -489,7 +489,7 @@ class NodeDriverTest {
             (link, m) -> taken.add(m),
             new TreeMap<>(),
             (session, report) -> Bytes.EMPTY,
-            frame -> {});
+            (link, frame) -> {});
     assertThat(inlet.received(new Incoming(Channel.SYNC, Optional.empty(), true, message)))
         .isTrue();
     assertThat(taken).containsExactly(message);
@@ -519,7 +519,7 @@ class NodeDriverTest {
         },
         () -> new Now(1_800_000_000_000L + clock.get(), clock.get()),
         (link, message) -> {},
-        frame -> {},
+        (link, frame) -> {},
         Optional.empty());
   }
 

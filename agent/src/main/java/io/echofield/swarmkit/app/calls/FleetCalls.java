@@ -84,7 +84,8 @@ public final class FleetCalls implements AgentCalls {
     verbs.put("sync.inbox", sync::inbox);
     verbs.put("sync.inboxes", sync::inboxes);
     verbs.put("sync.now", sync::now);
-    verbs.put("health.history", history::answer);
+    verbs.put("health.history", given -> history.answer(given, false));
+    verbs.put("health.fetch", given -> history.answer(given, true));
     verbs.put("log.list", this::log);
     verbs.put("config.show", this::config);
     verbs.put("page.link", new PageCalls(agent)::link);

@@ -7,7 +7,9 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.history.HistoryReport;
+import io.echofield.swarmkit.app.history.Samples;
 import io.echofield.swarmkit.app.settings.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,10 +21,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Answers calls about the past health of this node. */
+/** Answers calls about the past health of this node and of others. */
 final class HistoryCalls {
   private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
   private static final int POINTS_MAX = 1_000;
+
+  /** Wait for another node: long enough for three requests, shorter than a command's timeout. */
+  private static final long WAIT_SECONDS = 7;
+
+  private static final long WAIT_SECONDS_MAX = 40;
 
   /** Shorter gaps do not count as an absence: the node may have been busy. */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
@@ -33,13 +40,25 @@ final class HistoryCalls {
     this.agent = agent;
   }
 
-  Map<String, Object> answer(Arguments arguments) throws AgentException, IOException {
+  /** {@code paid}: whether the history of another node may come over metered links. */
+  Map<String, Object> answer(Arguments arguments, boolean paid) throws AgentException, IOException {
     AgentNode node = agent.node();
-    long seconds = arguments.number("since_s", TimeUnit.DAYS.toSeconds(1), 1, YEAR_SECONDS);
-    HistoryReport report = report(node);
+    if (paid && arguments.optionalText("node").isEmpty()) {
+      throw new AgentException(
+          Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE", null);
+    }
+    Optional<OtherHistory> other = OtherHistory.find(node, arguments.optionalText("node"));
+    long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
+    long seconds = arguments.number("since_s", usual / 1_000, 1, YEAR_SECONDS);
     Map<String, Object> document = Documents.of("health.history");
-    document.put("node", node.settings().nodeId().text());
+    document.put("node", other.map(OtherHistory::name).orElse(node.settings().nodeId().text()));
     document.put("since_s", seconds);
+    long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
+    HistoryReport report =
+        report(
+            other.isPresent()
+                ? other.get().fetch(seconds, paid, waitSeconds, document)
+                : node.history());
     Optional<String> reading = arguments.optionalText("reading");
     if (reading.isEmpty()) {
       report.periods(seconds * 1_000, document);
@@ -48,16 +67,19 @@ final class HistoryCalls {
     int points = (int) arguments.number("points", POINTS_MAX, 1, POINTS_MAX);
     Optional<SortedSet<String>> others =
         report.points(reading.get(), seconds * 1_000, points, document);
-    if (others.isPresent()) {
-      throw unknown(reading.get(), others.get());
+    if (others.isPresent() && other.isEmpty()) {
+      throw unknown("this node has never had", reading.get(), "", others.get());
+    } else if (others.isPresent() && !others.get().isEmpty()) {
+      String name = other.get().name();
+      throw unknown(name + " has not sent", reading.get(), " --on " + name, others.get());
     }
     return document;
   }
 
-  private HistoryReport report(AgentNode node) {
-    long interval = node.settings().healthIntervalMillis();
+  private HistoryReport report(Samples history) {
+    long interval = agent.node().settings().healthIntervalMillis();
     return new HistoryReport(
-        node.history(),
+        history,
         agent.isLive(),
         System.currentTimeMillis(),
         Math.max(GAP_MILLIS_MIN, 4 * interval));
@@ -67,7 +89,7 @@ final class HistoryCalls {
   Map<String, Object> withSince(ApiAnswer answer) {
     Map<String, Object> since = new TreeMap<>();
     try {
-      since.putAll(report(agent.node()).lasting(TimeUnit.DAYS.toMillis(1)));
+      since.putAll(report(agent.node().history()).lasting(TimeUnit.DAYS.toMillis(1)));
     } catch (IOException e) {
       return answer.document(); // the reasons are useful without a time
     }
@@ -82,16 +104,17 @@ final class HistoryCalls {
     return document;
   }
 
-  private static AgentException unknown(String name, SortedSet<String> there) {
+  private static AgentException unknown(
+      String lacks, String name, String option, SortedSet<String> there) {
     return new AgentException(
         Exit.FAILED,
         there.isEmpty()
             ? "there is no health history yet"
-            : "this node has never had a reading " + Wording.shown(name),
+            : lacks + " a reading " + Wording.shown(name),
         there.isEmpty()
             ? "start the node: echofield agent run"
             : Wording.misspelt(name, there)
-                .map(near -> "type: echofield health history " + near)
+                .map(near -> "type: echofield health history " + near + option)
                 .orElse("there are " + String.join(", ", there)),
         null);
   }

@@ -46,6 +46,10 @@ final class Gatherer {
     return Math.floorDiv(sample.fromMillis(), millis);
   }
 
+  Optional<Sample> begun() {
+    return begun;
+  }
+
   List<Sample> whole() {
     return List.copyOf(whole);
   }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any thread. Only its own thread uses the files, and a health cycle never waits for it.
  */
-public final class HealthHistory implements AutoCloseable {
+public final class HealthHistory extends Samples implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthHistory.class);
 
   /** How long cycles wait until they are written. A crash loses this much. */
@@ -182,11 +182,8 @@ public final class HealthHistory implements AutoCloseable {
     return newest[0];
   }
 
-  /**
-   * Calls a reader on the thread that uses the files.
-   *
-   * @throws IOException if the disk does not answer
-   */
+  /** Calls a reader on the thread that uses the files. */
+  @Override
   <T> T read(Callable<T> reader) throws IOException {
     if (thread.isShutdown()) {
       throw new IOException("the node is stopping");
@@ -205,9 +202,21 @@ public final class HealthHistory implements AutoCloseable {
   }
 
   /**
-   * Passes on all samples in the order of time, for each time the finest ones. Only from {@link
-   * #read}.
+   * Passes on the summaries of ten minutes, and last the one that grows. Only from {@link #read}.
    */
+  void forEachSummary(Consumer<Sample> use) throws IOException {
+    load();
+    each(minutes, tens.whole(), Long.MAX_VALUE, new long[1], use);
+    tens.begun().ifPresent(use);
+  }
+
+  /** Only from {@link #read}. */
+  boolean isOfThisProcess(Sample sample) {
+    return sample.run() == run;
+  }
+
+  /** Passes on the finest samples of each time. */
+  @Override
   void forEach(Consumer<Sample> use) throws IOException {
     load();
     long firstCycle = first(cycles, waiting);

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 public final class HistoryReport {
   private static final int PERIODS_MAX = 200;
 
-  private final HealthHistory history;
+  private final Samples history;
   private final boolean live;
   private final long nowMillis;
   private final long gapMillis;
@@ -26,7 +26,7 @@ public final class HistoryReport {
    * @param live whether the node is running, so that present problems continue
    * @param gapMillis a longer time without a cycle is an absence of the node
    */
-  public HistoryReport(HealthHistory history, boolean live, long nowMillis, long gapMillis) {
+  public HistoryReport(Samples history, boolean live, long nowMillis, long gapMillis) {
     this.history = history;
     this.live = live;
     this.nowMillis = nowMillis;
@@ -42,7 +42,13 @@ public final class HistoryReport {
             () -> {
               Times times = new Times();
               history.forEach(times::learn);
-              Periods found = new Periods(times, nowMillis - spanMillis, gapMillis, PERIODS_MAX);
+              Periods found =
+                  new Periods(
+                      times,
+                      nowMillis - spanMillis,
+                      gapMillis,
+                      history.pauseMillis(gapMillis),
+                      PERIODS_MAX);
               history.forEach(found::add);
               return found;
             });

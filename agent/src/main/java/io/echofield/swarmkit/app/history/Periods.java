@@ -13,6 +13,7 @@ final class Periods {
   private final Times times;
   private final long sinceMillis;
   private final long gapMillis;
+  private final long pauseMillis;
   private final int max;
 
   /** Ended and lasting periods, by their beginning; of too many the newest. */
@@ -27,21 +28,28 @@ final class Periods {
    *
    * @param sinceMillis periods that ended before are left out
    * @param gapMillis a longer time without a sample is an absence of the node
+   * @param pauseMillis the same between two samples of one process
    */
-  Periods(Times times, long sinceMillis, long gapMillis, int max) {
+  Periods(Times times, long sinceMillis, long gapMillis, long pauseMillis, int max) {
     this.times = times;
     this.sinceMillis = sinceMillis;
     this.gapMillis = gapMillis;
+    this.pauseMillis = pauseMillis;
     this.max = max;
   }
 
   void add(Sample sample) {
     long from = times.from(sample);
     long last = before.map(times::to).orElse(Times.UNKNOWN);
-    boolean gap = last != Times.UNKNOWN && from != Times.UNKNOWN && from - last > gapMillis;
-    if (gap) {
-      open.clear();
-      keep(new Period("", last, from));
+    if (last != Times.UNKNOWN && from != Times.UNKNOWN) {
+      // If cycles are missing in between, the node ran, and nothing is known of that time.
+      boolean follows = sample.first() <= before.get().number() + 1;
+      if (from - last > (follows && sample.run() == before.get().run() ? pauseMillis : gapMillis)) {
+        open.clear();
+        if (follows) {
+          keep(new Period("", last, from));
+        }
+      }
     }
     Map<String, Span> spans = new TreeMap<>();
     sample.spans().forEach(span -> spans.put(span.name(), span));

@@ -59,6 +59,12 @@ record Sample(
     return new Sample(number, number, run, wallMillis, wallMillis, monoMillis, all, reasons);
   }
 
+  /** Returns a copy that begins at another time. */
+  Sample at(long millis) {
+    long to = millis + toMillis - fromMillis;
+    return new Sample(first, number, run, millis, to, monoMillis, spans, reasons);
+  }
+
   /**
    * Joins this sample with a later one. Of two reasons it keeps that of the worse state, or the
    * newer one.

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.history;
 
 import io.echofield.swarmkit.core.health.HealthState;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -35,6 +34,9 @@ final class SampleCodec {
 
   /** More elements than any node writes in one block. */
   private static final int COUNT_MAX = 1 << 20;
+
+  /** More than the cycles that wait for a failing disk, with all readings. */
+  private static final int INFLATED_BYTES_MAX = 64 << 20;
 
   private static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
 
@@ -103,10 +105,15 @@ final class SampleCodec {
    * @throws IOException if it is something else
    */
   static List<Sample> decoded(byte[] bytes) throws IOException {
+    return decoded(bytes, INFLATED_BYTES_MAX);
+  }
+
+  /** The same, if the content ends within so many bytes when it is inflated. */
+  static List<Sample> decoded(byte[] bytes, int inflatedBytesMax) throws IOException {
     Inflater inflater = new Inflater(true);
-    InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater);
-    // The inflater is slow for single bytes.
-    try (DataInputStream in = new DataInputStream(new BufferedInputStream(packed))) {
+    try (InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater)) {
+      DataInputStream in =
+          new DataInputStream(new ByteArrayInputStream(packed.readNBytes(inflatedBytesMax)));
       String[] texts = new String[count(in)];
       for (int i = 0; i < texts.length; i++) {
         texts[i] = in.readUTF();

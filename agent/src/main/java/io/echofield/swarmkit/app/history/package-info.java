@@ -1,2 +1,2 @@
-/** What a node's health was, on its own disk, in bounded files. */
+/** What the health of this node and of others was, in bounded files, and how nodes exchange it. */
 package io.echofield.swarmkit.app.history;

@@ -2,12 +2,14 @@ package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.driver.FrameScout;
+import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.security.AheadVerifier;
 import java.util.List;
 
@@ -27,7 +29,8 @@ public final class SignatureScout implements FrameScout {
   }
 
   @Override
-  public void coming(Bytes frame) {
+  public void coming(LinkName link, Incoming incoming) {
+    Bytes frame = incoming.payload();
     if (frame.size() >= FRAME_BYTES_MIN && verifier.isOfUse()) {
       verifier.prepare(() -> look(frame));
     }

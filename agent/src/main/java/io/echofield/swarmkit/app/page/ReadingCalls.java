@@ -14,7 +14,7 @@ final class ReadingCalls {
           Map.entry("overview", Set.of()),
           Map.entry("log.list", Set.of("after", "limit")),
           Map.entry("health.show", Set.of()),
-          Map.entry("health.history", Set.of("since_s", "points")),
+          Map.entry("health.history", Set.of("since_s", "points", "wait_s")),
           Map.entry("why.health", Set.of()),
           Map.entry("task.list", Set.of("limit")),
           Map.entry("task.show", Set.of()),

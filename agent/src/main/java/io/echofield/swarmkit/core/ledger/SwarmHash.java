@@ -29,6 +29,7 @@ public final class SwarmHash {
   private static final String FRAME = "echofield frame v1";
   private static final String FINGERPRINT = "echofield fingerprint v1";
   private static final String BUNDLE = "echofield bundle v1";
+  private static final String HISTORY = "echofield history v1";
   private static final String RANK = "echofield rank v1";
 
   private final Bytes swarmId;
@@ -75,6 +76,11 @@ public final class SwarmHash {
    */
   public Bytes bundleSignInput(Bytes digest) {
     return input(BUNDLE, digest);
+  }
+
+  /** Returns the bytes that the author of a message about past health signs. */
+  public Bytes historySignInput(Bytes message) {
+    return input(HISTORY, message);
   }
 
   /** Returns the first 8 bytes of the frame's HMAC-SHA256, big-endian. */

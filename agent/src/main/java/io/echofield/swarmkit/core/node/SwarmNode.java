@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.PendingEntries;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
@@ -216,6 +217,16 @@ public final class SwarmNode {
   /** Whether this node sends members with metered links all that they need on a link. */
   public boolean feeds(LinkName link) {
     return core.engine.feeds(link);
+  }
+
+  /** {@link SyncEngine#hopTo(LinkName, Author, long)}. */
+  public Optional<Hop> hopTo(LinkName link, Author member) {
+    return core.engine.hopTo(link, member, core.now.monoMillis());
+  }
+
+  /** {@link SyncEngine#hopTo(Author, long)}. */
+  public Optional<Hop> hopTo(Author member) {
+    return core.engine.hopTo(member, core.now.monoMillis());
   }
 
   /** Whether a link is a radio that is up. */

@@ -40,14 +40,14 @@ class HistoryFuzzTest {
     return samples;
   }
 
-  private static byte[] inflated(byte[] bytes) throws IOException {
+  static byte[] inflated(byte[] bytes) throws IOException {
     try (InflaterInputStream in =
         new InflaterInputStream(new ByteArrayInputStream(bytes), new Inflater(true))) {
       return in.readAllBytes();
     }
   }
 
-  private static byte[] deflated(byte[] bytes) throws IOException {
+  static byte[] deflated(byte[] bytes) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
     try (DeflaterOutputStream packed = new DeflaterOutputStream(out, deflater)) {

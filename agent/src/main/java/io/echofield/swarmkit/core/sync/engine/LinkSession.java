@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
@@ -16,6 +17,7 @@ import io.echofield.swarmkit.core.sync.pace.ChannelShare;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
 import java.util.List;
+import java.util.Map;
 
 /**
  * State of one link, and its duties in the order of urgency. Mutable, one thread; times are
@@ -318,6 +320,25 @@ public final class LinkSession {
     return rarely
         ? peers.heardSince(member, nowMono - silenceMillisMax())
         : peers.hears(member, context.settings().beaconMillis(), nowMono);
+  }
+
+  /** Returns how a frame reaches a member here. */
+  Hop hopTo(Author member, long nowMono) {
+    boolean fed = peers.needsFeed(member);
+    Hop.Cost cost =
+        limits.radio()
+            ? Hop.Cost.AIRTIME
+            : fed || limits.metered() ? Hop.Cost.MONEY : Hop.Cost.NONE;
+    if (fed && feeds()) {
+      return new Hop(name, Channel.FEED, member, limits.frameBytesMax(), cost);
+    }
+    Author next =
+        peers.feeders(context.settings().beaconMillis(), nowMono).entrySet().stream()
+            .filter(feeder -> fed && feeder.getValue())
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse(member);
+    return new Hop(name, Channel.DELTA, next, limits.frameBytesMax(), cost);
   }
 
   long backoffMaxMillis() {

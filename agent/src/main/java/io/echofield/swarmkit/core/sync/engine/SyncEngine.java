@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.HeadsIndex;
+import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.Message;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.peers.ConfirmedEntries;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -438,6 +440,21 @@ public final class SyncEngine {
   public boolean hears(LinkName name, Author member, long nowMono) {
     LinkSession link = links.get(name);
     return link != null && link.hears(member, nowMono);
+  }
+
+  /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
+  public Optional<Hop> hopTo(Author member, long nowMono) {
+    return links.values().stream()
+        .filter(link -> link.up && link.hears(member, nowMono))
+        .map(link -> link.hopTo(member, nowMono))
+        .min(Comparator.comparing(Hop::cost));
+  }
+
+  /** Returns the way to a member on one link, reachable or not; empty if the link is not up. */
+  public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
+    return Optional.ofNullable(links.get(name))
+        .filter(link -> link.up)
+        .map(link -> link.hopTo(member, nowMono));
   }
 
   /** Returns whether each byte on a link costs money. */

@@ -30,6 +30,11 @@ abstract class AgentVerb implements Callable<Integer> {
     this(globals, name, "");
   }
 
+  /** Returns the name of the call, which may depend on options. */
+  String callName() {
+    return name;
+  }
+
   /** Adds the arguments of the call. */
   void arguments(Map<String, Object> arguments) {}
 
@@ -79,6 +84,6 @@ abstract class AgentVerb implements Callable<Integer> {
   }
 
   final ApiAnswer ask(AgentCalls agent, Map<String, Object> arguments) {
-    return Progress.call(globals, agent, name, arguments, doing());
+    return Progress.call(globals, agent, callName(), arguments, doing());
   }
 }

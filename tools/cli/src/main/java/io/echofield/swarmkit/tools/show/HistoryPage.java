@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Formats the history of a node's health. */
@@ -10,16 +11,55 @@ public final class HistoryPage {
   private HistoryPage() {}
 
   public static List<String> lines(Doc answer, Paint paint) {
-    return answer.has("reading") ? points(answer, paint) : periods(answer, paint);
+    List<String> lines =
+        new ArrayList<>(answer.has("reading") ? points(answer, paint) : periods(answer, paint));
+    lines.addAll(missing(answer));
+    return lines;
+  }
+
+  /** Lists the times of which another node's history is unknown, each reason once. */
+  private static List<String> missing(Doc answer) {
+    List<String> lines = new ArrayList<>();
+    List<Doc> missing = answer.docs("missing");
+    for (int i = 0; i < missing.size(); i++) {
+      Doc row = missing.get(i);
+      if (i == 0 || !missing.get(i - 1).text("code").equals(row.text("code"))) {
+        lines.add("");
+      }
+      lines.add(
+          "Missing: %s to %s (%s)"
+              .formatted(
+                  time(row, "from"), time(row, "to"), TimeText.seconds(row.number("seconds"))));
+      if (i + 1 == missing.size() || !missing.get(i + 1).text("code").equals(row.text("code"))) {
+        for (String sentence : row.text("why").split("(?<=\\.) ", -1)) {
+          lines.add("  " + Table.printable(sentence));
+        }
+        if (row.has("command")) {
+          lines.add("    " + Table.printable(row.text("command")));
+        }
+      }
+    }
+    return lines;
   }
 
   private static List<String> periods(Doc answer, Paint paint) {
     String span = TimeText.seconds(answer.number("since_s"));
-    if (answer.docs("periods").isEmpty()) {
-      return List.of("no problem is on record for the last " + span);
+    List<Doc> periods = new ArrayList<>(answer.docs("periods"));
+    if (!answer.docs("away").isEmpty()) {
+      periods.addAll(answer.docs("away"));
+      periods.sort(Comparator.comparing((Doc period) -> time(period, "from")).reversed());
+    }
+    if (periods.isEmpty()) {
+      return List.of(
+          answer.has("missing") && !answer.flag("known")
+              ? "nothing is known here about the last "
+                  + span
+                  + " of "
+                  + Table.printable(answer.text("node"))
+              : "no problem is on record for the last " + span);
     }
     Table table = new Table(paint, "SINCE", ">FOR", "READING", "STATE", "WHY");
-    for (Doc period : answer.docs("periods")) {
+    for (Doc period : periods) {
       boolean absent = !period.has("reading");
       String value = period.text("value");
       String why = period.text("why");
@@ -27,9 +67,9 @@ public final class HistoryPage {
           time(period, "from"),
           period.has("seconds") ? TimeText.seconds(period.number("seconds")) : "-",
           absent ? "-" : period.text("reading"),
-          period.text("state"),
+          period.has("state") ? period.text("state") : "away",
           absent
-              ? "the node was not running"
+              ? (period.has("state") ? "the node was not running" : "no contact with it")
               : (why.isEmpty() ? value : why) + (period.flag("lasting") ? ", still" : ""));
     }
     List<String> lines = new ArrayList<>(table.lines());
@@ -48,7 +88,7 @@ public final class HistoryPage {
               + Table.printable(answer.text("reading"))
               + " in the last "
               + TimeText.seconds(answer.number("since_s"))
-              + "; look further back with --since");
+              + (answer.docs("missing").isEmpty() ? "; look further back with --since" : ""));
     }
     double least = points.stream().mapToDouble(point -> point.real("low")).min().orElse(0);
     double most = points.stream().mapToDouble(point -> point.real("high")).max().orElse(0);

@@ -1,0 +1,158 @@
+package io.echofield.swarmkit.wire;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.wire.v1.Frame;
+import io.echofield.swarmkit.wire.v1.History;
+import io.echofield.swarmkit.wire.v1.HistoryPart;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Encodes messages about past health, and the frames that carry them. Immutable, any thread. */
+public final class HistoryWire {
+  /** Largest message with its signature. */
+  public static final int MESSAGE_BYTES_MAX = 32_768;
+
+  /** How many nodes may pass a message on. */
+  public static final int HOPS_MAX = 8;
+
+  /** Version 2, sender 8, ENTRIES 2, tag and length 4, fields of the part 22, MAC 9. */
+  private static final int OVERHEAD_BYTES = 47;
+
+  private static final int PUBLIC_KEY_BYTES = 32;
+  private static final long SECONDS_MAX = 1L << 40;
+
+  private final SwarmHash hash;
+  private final FrameWire frames;
+  private final Signer signer;
+  private final Verifier verifier;
+
+  /** A part of a message, as {@code sender} sent it on a link. */
+  public record Part(Author sender, Author next, int hops, int total, int offset, Bytes bytes) {}
+
+  /** A message whose signature is still to be checked; {@code bytes}: all of it. */
+  public record Signed(HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
+
+  public HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
+    this.hash = hash;
+    this.frames = frames;
+    this.signer = signer;
+    this.verifier = verifier;
+  }
+
+  /** Returns a message of this node with its signature. */
+  public Bytes sign(HistoryMessage message) {
+    Bytes content =
+        Bytes.copyOf(
+            History.newBuilder()
+                .setKind(History.Kind.valueOf(message.kind().name()))
+                .setPublicKey(Limits.proto(signer.publicKey()))
+                .setTo(Limits.proto(message.to().bytes()))
+                .setAbout(Limits.proto(message.about().bytes()))
+                .setPaid(message.paid())
+                .setClockSeconds(message.clockMillis() / 1_000)
+                .setFromSeconds(message.fromMillis() / 1_000)
+                .setUntilSeconds(message.untilMillis() / 1_000)
+                .setSummaries(Limits.proto(message.summaries()))
+                .build()
+                .toByteArray());
+    return content.concat(signer.sign(hash.historySignInput(content)));
+  }
+
+  /** Reads the result of {@link #sign}, of any node. */
+  public Decoded<Signed> decode(Bytes bytes) {
+    try {
+      Limits.require(bytes.size() > FrameEnvelope.SIGNATURE_BYTES, "history message too short");
+      History read = History.parseFrom(content(bytes).toArray());
+      History.Kind kind = read.getKind();
+      Limits.require(
+          kind != History.Kind.KIND_OTHER && kind != History.Kind.UNRECOGNIZED, "kind unknown");
+      long clock = read.getClockSeconds();
+      long from = read.getFromSeconds();
+      long until = read.getUntilSeconds();
+      Limits.require(
+          0 <= from && from < until && until <= clock && clock < SECONDS_MAX, "time out of range");
+      Bytes key = Limits.exactly(read.getPublicKey(), PUBLIC_KEY_BYTES, "public key");
+      Author author = verifier.author(key);
+      Author to = Limits.author(read.getTo(), "addressee");
+      Author about = Limits.author(read.getAbout(), "subject");
+      Limits.require(kind != History.Kind.REQUEST || about.equals(to), "request about another");
+      Limits.require(kind != History.Kind.ANSWER || about.equals(author), "answer about another");
+      HistoryMessage message =
+          new HistoryMessage(
+              HistoryMessage.Kind.valueOf(kind.name()),
+              to,
+              about,
+              read.getPaid(),
+              clock * 1_000,
+              from * 1_000,
+              until * 1_000,
+              Limits.bytes(read.getSummaries()));
+      return new Decoded.Accepted<>(new Signed(message, author, key, bytes));
+    } catch (InvalidProtocolBufferException e) {
+      return new Decoded.Rejected<>("history message malformed");
+    } catch (Refusal refusal) {
+      return new Decoded.Rejected<>(refusal.getMessage());
+    }
+  }
+
+  /** Whether its author signed a message for this swarm. */
+  public boolean isValid(Signed signed) {
+    Bytes content = content(signed.bytes());
+    Bytes signature = signed.bytes().slice(content.size(), signed.bytes().size());
+    return verifier.verify(signed.publicKey(), hash.historySignInput(content), signature);
+  }
+
+  private static Bytes content(Bytes message) {
+    return message.slice(0, message.size() - FrameEnvelope.SIGNATURE_BYTES);
+  }
+
+  /** Splits a signed message into frames of at most this size. */
+  public List<Bytes> frames(Bytes message, Author next, int hops, int frameBytesMax) {
+    List<Bytes> all = new ArrayList<>();
+    int room = frameBytesMax - OVERHEAD_BYTES;
+    for (int at = 0; at < message.size(); at += room) {
+      HistoryPart part =
+          HistoryPart.newBuilder()
+              .setNext(Limits.proto(next.bytes()))
+              .setHops(hops)
+              .setTotal(message.size())
+              .setOffset(at)
+              .setBytes(Limits.proto(message.slice(at, Math.min(message.size(), at + room))))
+              .build();
+      all.add(frames.withHistory(part.toByteArray()));
+    }
+    return all;
+  }
+
+  /** Reads a frame that {@link FrameWire#hasHistory}; checks its MAC first. */
+  public Decoded<Part> part(Bytes frame) {
+    try {
+      if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
+        throw new Refusal(rejected.reason());
+      }
+      Frame read = Frame.parseFrom(frame.toArray());
+      HistoryPart part = read.getHistory();
+      int total = Limits.between(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
+      int offset = Limits.between(part.getOffset(), 0, total - 1, "offset");
+      Limits.between(part.getBytes().size(), 1, total - offset, "part");
+      return new Decoded.Accepted<>(
+          new Part(
+              Limits.author(read.getSender(), "sender"),
+              Limits.author(part.getNext(), "next node"),
+              Limits.between(part.getHops(), 0, HOPS_MAX, "hops"),
+              total,
+              offset,
+              Limits.bytes(part.getBytes())));
+    } catch (InvalidProtocolBufferException e) {
+      return new Decoded.Rejected<>("history part malformed");
+    } catch (Refusal refusal) {
+      return new Decoded.Rejected<>(refusal.getMessage());
+    }
+  }
+}
