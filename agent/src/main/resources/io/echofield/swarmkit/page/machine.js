@@ -1,5 +1,6 @@
 // One machine: its problems and its last repair, then its readings, links and tasks.
 import { Refusal, ask } from './api.js';
+import { daysOf, pastDays } from './days.js';
 import { drawChart, pastOf, spanOf, sparkline } from './past.js';
 import { html, webAddress } from './html.js';
 import { unbroken, whole } from './names.js';
@@ -40,19 +41,20 @@ export async function load({ item, query }, overview) {
     throw new Refusal(404, 'No machine with this name or key is known.');
   }
   const who = node.self ? undefined : node.key;
-  const [health, list] = await Promise.all([
+  const [health, list, days] = await Promise.all([
     node.key ? ask('health.show', { node: who }) : {}, // without a key it has never reported
     ask('task.list', { node: node.node, limit: TASKS_ASKED }).catch(() => ({ tasks: [] })),
+    daysOf(node),
   ]);
   const readings = [...(health.readings || []), ...(health.details || [])].sort(
     (a, b) => rank(a) - rank(b),
   );
   const [past, repaired] = await Promise.all([
-    pastOf(readings, node),
+    pastOf(readings, node, days),
     lastRepair(list.tasks, node),
   ]);
   const tasks = list.tasks.slice(0, TASKS_MAX);
-  return { node, health, readings, tasks, past, repaired, chosen: query.reading };
+  return { node, health, readings, tasks, past, days, repaired, chosen: query.reading };
 }
 
 /** The worst first; unknown states count as well. */
@@ -61,10 +63,10 @@ const rank = ({ state }) => STATES.indexOf(STATES.includes(state) ? state : 'ok'
 /** @param {import('./app.js').Page} page */
 export function show(page) {
   const { overview, data, answered, events } = page;
-  const { node, health, readings, tasks, past, repaired, chosen } = data;
+  const { node, health, readings, tasks, past, days, repaired, chosen } = data;
   const stories = events.filter((event) => (event.nodes || []).includes(node.node));
   const problems = overview.problems.filter((problem) => (problem.nodes || []).includes(node.node));
-  const rows = 2 + [repaired, problems.length, node.self].filter(Boolean).length;
+  const rows = 2 + [repaired, problems.length, node.self, days].filter(Boolean).length;
   const about = html`<p class="facts">${facts(node, overview, answered)}</p>`;
   return html`<section class="${stories.length > 0 ? 'two' : ''}" style="--rows:${rows}">
     <div class="head">${faults(node, problems, page)}${problems.length === 0 && about}</div>
@@ -76,6 +78,7 @@ export function show(page) {
         ${about}
       </div>`
     }
+    ${days && pastDays(days, overview.time)}
     <div data-key="readings">
       <h2>
         Readings

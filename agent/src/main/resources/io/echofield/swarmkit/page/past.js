@@ -1,10 +1,11 @@
-// The readings of the last day: small lines in a table, and one large chart.
+// The readings of the last day, or days of another machine: small lines in a table, and one large chart.
 import { ask } from './api.js';
 import { html } from './html.js';
 import { now } from './time.js';
 import { valued } from './readings.js';
 
 const DAY_SECONDS = 86400;
+const DAY_STEPS = [1, 2, 4, 7].map((days) => days * DAY_SECONDS);
 const POINTS = 144;
 const FRESH_SECONDS = 60;
 const READINGS_MAX = 16;
@@ -20,22 +21,31 @@ const GAP_MILLIS = 30 * 60 * 1000;
 
 const kept = new Map();
 
+/** This node's key, or the answer about another machine that the readings belong to. */
+let keptOf;
+
 /**
  * Asks for the past of readings, each at most once a minute.
  *
  * @param {{name: string}[]} readings
  * @param {any} node whose readings they are
+ * @param {any} [days] what is known of the past of another machine
  * @returns {Promise<Map<string, any[]>>} points by reading; none where the past is not known
  */
-export async function pastOf(readings, node) {
+export async function pastOf(readings, node, days) {
   const found = new Map();
-  if (!node.self) {
-    return found; // a node only stores the history of its own readings
+  if (!node.self && !(days && days.known)) {
+    return found;
   }
+  if (keptOf !== (days || node.key)) {
+    keptOf = days || node.key;
+    kept.clear();
+  }
+  const whose = node.self ? { since_s: DAY_SECONDS } : { node: node.key, wait_s: 0 };
   const asked = readings.filter(({ name }) => !NOT_KEPT.has(name)).slice(0, READINGS_MAX);
   const wanted = asked.map(async ({ name }) => {
     if (!kept.has(name) || now() - kept.get(name).at > FRESH_SECONDS) {
-      const query = { reading: name, points: POINTS, since_s: DAY_SECONDS };
+      const query = { reading: name, points: POINTS, ...whose };
       const answer = await ask('health.history', query).catch(() => ({ points: [] }));
       kept.set(name, { at: now(), points: answer.points });
     }
@@ -65,7 +75,7 @@ function withGaps(points) {
 }
 
 /**
- * How far back the longest past goes, in seconds; at most a day.
+ * How far back the longest past goes, in seconds.
  *
  * @param {Map<string, any[]>} past
  */
@@ -73,7 +83,7 @@ export function spanOf(past) {
   const spans = [...past.values()].map(
     (points) => Date.parse(points[points.length - 1].to) - Date.parse(points[0].from),
   );
-  return Math.min(DAY_SECONDS, Math.max(0, ...spans) / 1000);
+  return Math.max(0, ...spans) / 1000;
 }
 
 /**
@@ -127,6 +137,7 @@ export async function drawChart(element, reading, points) {
   addStyle('vendor/uplot.css');
   const { default: Plot } = await import('./vendor/uplot.js');
   const rows = withGaps(points);
+  const isLong = rows[rows.length - 1].time - rows[0].time > 2000 * DAY_SECONDS;
   const axis = {
     stroke: color('--dim'),
     grid: { stroke: color('--line'), width: 1 },
@@ -139,7 +150,7 @@ export async function drawChart(element, reading, points) {
     cursor: { drag: { setScale: false, x: false, y: false } },
     series: [{}, { stroke: color('--act'), width: 2, points: { show: false } }],
     axes: [
-      { ...axis, values: '{HH}:{mm}' },
+      { ...axis, values: isLong ? '{D} {MMM}' : '{HH}:{mm}', ...(isLong && { incrs: DAY_STEPS }) },
       { ...axis, size: 80, values: (_, values) => values.map((value) => valued(reading, value)) },
     ],
   };

@@ -1,0 +1,104 @@
+// The last days of another machine: when it was away, its faults, and which time is missing.
+import { ask } from './api.js';
+import { html } from './html.js';
+import { unbroken } from './names.js';
+import { margin, sign, typed } from './parts.js';
+import { label, valued } from './readings.js';
+import { sentence } from './text.js';
+import { moment, now, words } from './time.js';
+
+const FRESH_SECONDS = 60;
+const ROWS_MAX = 8;
+
+/** The view waits this long for the other machine; a later answer shows with the next look. */
+const PATIENCE_MILLIS = 800;
+
+/** Of the machine that was shown last. */
+let kept = {};
+
+/**
+ * Asks for the past of another machine, at most once a minute. The node fetches what it lacks, if
+ * that costs nothing.
+ *
+ * @param {any} node
+ * @returns {Promise<any>} the answer of health.history; nothing if there is none
+ */
+export async function daysOf(node) {
+  if (node.self || !node.key) {
+    return undefined;
+  }
+  if (kept.key !== node.key || now() - kept.at > FRESH_SECONDS || kept.again) {
+    const entry = { key: node.key, at: now(), days: kept.key === node.key ? kept.days : undefined };
+    kept = entry;
+    const look = async (query) => {
+      entry.days = await ask('health.history', { node: node.key, ...query }).catch(() => entry.days);
+      return isComing(entry.days);
+    };
+    if (await look({ wait_s: 0 })) {
+      const fetched = look().then((coming) => (entry.again = coming));
+      await Promise.race([fetched, new Promise((go) => setTimeout(go, PATIENCE_MILLIS))]);
+    }
+    return entry.days;
+  }
+  return kept.days;
+}
+
+const isComing = (days) => Boolean(days) && days.missing.some(({ code }) => code === 'asking');
+
+/**
+ * One list, newest first.
+ *
+ * @param {any} days an answer of health.history about another machine
+ * @param {string} today
+ */
+export function pastDays(days, today) {
+  const faults = days.periods.map((period) => ({ ...period, ...fault(period) }));
+  const away = days.away.map((period) => ({
+    ...period,
+    state: 'silent',
+    text: html`<b>Out of contact for ${words(period.seconds)}</b>, until ${moment(period.to, today)}.`,
+  }));
+  const items = [...faults, ...away]
+    .sort((a, b) => Date.parse(b.from) - Date.parse(a.from))
+    .map(
+      ({ state, from, text }) =>
+        html`<li class="${sign(state)}">
+          ${margin(from, today)}
+          <p>${text}</p>
+        </li>`,
+    );
+  const rest = items.splice(items.length > ROWS_MAX + 1 ? ROWS_MAX : items.length);
+  return html`<div class="days" data-key="days">
+    <h2>Last ${words(days.since_s)}</h2>
+    ${days.known && faults.length === 0 && html`<p>No problem is on record.</p>`}
+    ${items.length > 0 && html`<ol class="log tight">${items}</ol>`}
+    ${
+      rest.length > 0 &&
+      html`<details>
+        <summary>${rest.length} earlier</summary>
+        <ol class="log tight">${rest}</ol>
+      </details>`
+    }
+    ${days.missing.map((row, i) => missing(row, days.missing[i + 1], today))}
+  </div>`;
+}
+
+function fault({ reading, state, value, why, seconds, lasting }) {
+  if (!reading) {
+    return { state: 'offline', text: `Its node did not run for ${words(seconds)}.` };
+  }
+  const time = lasting ? 'since then' : seconds > 0 ? `for ${words(seconds)}` : 'briefly';
+  return {
+    text: html`<b>${unbroken(sentence(label(reading)).slice(0, -1))}</b>: ${state} ${time}.
+      ${unbroken(sentence(why || valued(reading, value)))}`,
+  };
+}
+
+/** The last of several times with the same reason says it. */
+function missing(row, next, today) {
+  const says = !next || next.code !== row.code;
+  return html`<p class="${row.code === 'not_kept' && 'small'}">
+      Missing: ${moment(row.from, today)} to ${moment(row.to, today)}. ${says && unbroken(row.why)}
+    </p>
+    ${says && row.command && typed(row.command)}`;
+}
