@@ -35,10 +35,7 @@ record Excerpt(Window window, Bytes summaries) {
     List<Sample> found = history.read(() -> newest(history, asked, clockMillis, nowMillis));
     int count = Math.min(found.size(), SUMMARIES_MAX);
     while (true) {
-      long from =
-          count == found.size()
-              ? asked.from()
-              : found.get(found.size() - count - 1).fromMillis() / 1_000 * 1_000 + 1_000;
+      long from = count == found.size() ? asked.from() : cut(found, found.size() - count);
       // The period shrinks to a second at most, so that each answer is progress.
       Window window = new Window(Math.min(from, asked.until() - 1_000), asked.until());
       List<Sample> part = found.subList(found.size() - count, found.size());
@@ -52,6 +49,16 @@ record Excerpt(Window window, Bytes summaries) {
           (int)
               Math.min(count - 1L, Math.max(1, count * 9L * Math.min(size, bytesMax) / 10 / size));
     }
+  }
+
+  /**
+   * Returns the second from which an excerpt has the summaries from an index on. It must not claim
+   * the time before the first of them, which the summary before covers.
+   */
+  private static long cut(List<Sample> found, int index) {
+    long after = found.get(index - 1).fromMillis() + 1_000;
+    long first = index < found.size() ? found.get(index).fromMillis() : after;
+    return Math.max(after, first) / 1_000 * 1_000;
   }
 
   /** Returns the newest summaries of a period, and one more than an excerpt can have. */

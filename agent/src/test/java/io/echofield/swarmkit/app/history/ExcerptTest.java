@@ -107,6 +107,13 @@ class ExcerptTest {
   }
 
   @Test
+  void aShortenedExcerptBeginsWithItsFirstSummary() throws IOException {
+    PastDays.feed(history, 1, NOW);
+    assertThat(Excerpt.of(history, WEEK, NOW, NOW, 1).window())
+        .isEqualTo(new Window(NOW - 600_000, NOW));
+  }
+
+  @Test
   void aCopyThatCameByAClockFarAheadIsFetchedAgain() throws IOException {
     fetch(NOW, 16_384);
     copy.forgetIfAfter(NOW);
