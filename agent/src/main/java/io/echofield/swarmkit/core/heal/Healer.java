@@ -82,6 +82,11 @@ public final class Healer {
     known.values().forEach(state -> state.task().ifPresent(orphans::add));
   }
 
+  /** Whether a task belongs to a rule that is no longer configured, and was not taken yet. */
+  public boolean isOrphan(TaskKey task) {
+    return orphans.contains(task);
+  }
+
   /** Returns the open tasks of rules that are no longer configured, each of them once. */
   public List<TaskKey> takeOrphans() {
     List<TaskKey> taken = List.copyOf(orphans);

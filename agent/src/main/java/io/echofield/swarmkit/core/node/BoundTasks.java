@@ -44,6 +44,10 @@ final class BoundTasks {
    * @param runs whether this task's action runs here
    */
   NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
+    if (healing.healer().isOrphan(task.id().key())) {
+      // The next health cycle cancels it. Without its rule it would run outside of all limits.
+      return new NextStep.Rests();
+    }
     Optional<Episode> episode = healing.episode(task);
     if (task.status() == TaskStatus.RUNNING) {
       return runs || episode.filter(rule -> healing.verifies(rule, now)).isPresent()
