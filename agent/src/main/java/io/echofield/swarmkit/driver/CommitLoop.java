@@ -52,16 +52,19 @@ final class CommitLoop implements NodeLoop {
   // fixed
   private final StoreGuard store;
   private final ContinuityKeeper keeper;
-  private final NodeFactory factory;
   private final NodeLinks links;
-  private final Jobs jobs;
   private final Supplier<Now> clocks;
   private final ToLongBiFunction<SwarmNode, Now> companion;
   private final Inbox inbox;
 
   private final Batch batch = new Batch();
+  private final List<Runnable> refits = new ArrayList<>();
   private final RunningJobs runningJobs = new RunningJobs();
   private final SortedMap<Long, CompletableFuture<Reply.Result>> waiting = new TreeMap<>();
+  // until the settings change
+  private NodeFactory factory;
+  private Jobs jobs;
+
   private SwarmNode node;
   private Optional<ReadOnly> reported = Optional.empty();
   private Optional<ContinuityBreak> lastBreak = Optional.empty();
@@ -163,6 +166,10 @@ final class CommitLoop implements NodeLoop {
       apply(Event.Tick::new);
     }
     commitAll();
+    while (!refits.isEmpty()) {
+      refits.remove(0).run();
+      commitAll();
+    }
     if (!store.isDown()) {
       try {
         companionMono = companion.applyAsLong(node, clocks.get());
@@ -300,7 +307,53 @@ final class CommitLoop implements NodeLoop {
 
   private void begin(Job job) {
     runningJobs.begun(job);
-    jobs.start(job, event -> inbox.put(loop -> runningJobs.ended(job, event)));
+    Jobs runner = jobs;
+    runner.start(
+        job,
+        event ->
+            inbox.put(
+                loop -> {
+                  // What the checks of earlier settings found is void.
+                  if (runner == jobs) {
+                    runningJobs.ended(job, event);
+                  }
+                }));
+  }
+
+  /** Returns what runs the checks and actions now. */
+  Jobs jobs() {
+    return jobs;
+  }
+
+  /** Whether an action runs, or its end is not durable yet. */
+  boolean acts() {
+    return !runningJobs.running().isEmpty();
+  }
+
+  /** See {@link NodeDriver#refit}. */
+  void refit(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
+    refits.add(() -> done.complete(refitNow(otherFactory, otherJobs)));
+  }
+
+  /** Call when everything is committed. */
+  private boolean refitNow(NodeFactory otherFactory, Jobs otherJobs) {
+    if (acts() || store.readOnly().isPresent()) {
+      return false;
+    }
+    SwarmNode next;
+    try {
+      next = otherFactory.create(store.restored(), store.reader(), keeper.look());
+      // Otherwise it would compute every task again.
+      long unused = next.ledger().recall(node.ledger().remember());
+    } catch (UncheckedIOException e) {
+      batch.breakOff(e);
+      return false;
+    }
+    factory = otherFactory;
+    jobs = otherJobs;
+    runningJobs.forgetChecks();
+    continueWith(next);
+    return true;
   }
 
   /**
@@ -342,13 +395,16 @@ final class CommitLoop implements NodeLoop {
   }
 
   private void rebuild(Restored restored) {
-    SwarmNode earlier = node;
     try {
-      node = factory.create(restored, store.reader(), keeper.look());
+      continueWith(factory.create(restored, store.reader(), keeper.look()));
     } catch (UncheckedIOException e) {
       batch.breakOff(e);
-      return;
     }
+  }
+
+  private void continueWith(SwarmNode next) {
+    SwarmNode earlier = node;
+    node = next;
     node.resume(earlier, runningJobs.running());
     if (store.readOnly().isPresent()) {
       reported = Optional.empty();

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.store.ContinuityKeeper;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,6 @@ public final class NodeDriver {
   // fixed
   private final NodeId name;
   private final StoreGuard store;
-  private final Jobs jobs;
   private final Inbox inbox = new Inbox();
   private final Promises promises = new Promises();
   private final NodeLinks links;
@@ -49,6 +49,7 @@ public final class NodeDriver {
 
   // owned by the node's thread
   private boolean stopping;
+  private final List<Companion> companions = new ArrayList<>();
 
   /**
    * Creates a node that does not run yet.
@@ -70,19 +71,39 @@ public final class NodeDriver {
       Optional<Companion> companion) {
     this.name = name;
     this.store = new StoreGuard(store);
-    this.jobs = jobs;
+    companion.ifPresent(companions::add);
     this.links = new NodeLinks(name, links, inbox, healthText, enrolment, scout);
     this.loop =
-        new CommitLoop(
-            this.store,
-            keeper,
-            factory,
-            this.links,
-            jobs,
-            clocks,
-            (node, now) ->
-                companion.isPresent() ? companion.get().attend(this, node, now) : Long.MAX_VALUE,
-            inbox);
+        new CommitLoop(this.store, keeper, factory, this.links, jobs, clocks, this::attend, inbox);
+  }
+
+  private long attend(SwarmNode node, Now now) {
+    long wakeMono = Long.MAX_VALUE;
+    for (Companion companion : companions) {
+      wakeMono = Math.min(wakeMono, companion.attend(this, node, now));
+    }
+    return wakeMono;
+  }
+
+  /** Adds something that is called after each batch. Any thread; returns immediately. */
+  public void accompany(Companion companion) {
+    inbox.put(l -> companions.add(companion));
+  }
+
+  /** Completes with whether an action runs. */
+  public CompletableFuture<Boolean> acts() {
+    return query(node -> loop.acts());
+  }
+
+  /**
+   * Rebuilds the core from the store with other settings, while the links stay up. The limits of
+   * repairs are in the store, so they continue. Completes with false, and changes nothing, while an
+   * action runs or the store takes no writes. The caller stops the jobs that are no longer used.
+   */
+  public CompletableFuture<Boolean> refit(NodeFactory factory, Jobs jobs) {
+    CompletableFuture<Boolean> done = promises.make();
+    inbox.put(l -> loop.refit(factory, jobs, done));
+    return done;
   }
 
   /** Returns what an operator should know about the store, oldest first. Any thread. */
@@ -275,7 +296,7 @@ public final class NodeDriver {
   }
 
   private void shutDown(boolean byFault) {
-    quietly("jobs", () -> jobs.stop(STOP_GRACE_MILLIS));
+    quietly("jobs", () -> loop.jobs().stop(STOP_GRACE_MILLIS));
     links.stopAll(byFault);
     quietly("store", store::close);
   }

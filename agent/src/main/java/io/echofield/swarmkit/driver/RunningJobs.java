@@ -47,6 +47,11 @@ final class RunningJobs {
     return due.stream().map(Ended::event).toList();
   }
 
+  /** Drops the results of health checks that were not applied yet. */
+  void forgetChecks() {
+    waiting.removeIf(end -> !end.ofRemedy());
+  }
+
   /** Call when the applied results are durable. */
   void committed() {
     applied.forEach(end -> running.removeIf(end.job()::equals));

@@ -80,6 +80,11 @@ final class StoreGuard {
     return store.open();
   }
 
+  /** See {@link NodeStore#restored}. */
+  Restored restored() {
+    return store.restored();
+  }
+
   LedgerReader reader() {
     return store.reader();
   }

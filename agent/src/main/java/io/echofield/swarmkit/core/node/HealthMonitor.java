@@ -53,6 +53,7 @@ final class HealthMonitor {
   private List<String> faults = List.of();
   private final PeerClocks clocks = new PeerClocks();
   private boolean checking;
+  private boolean hasChecked;
   private boolean complete = true;
   private long begunMono;
   private long dueMono;
@@ -123,6 +124,11 @@ final class HealthMonitor {
         old.peers());
   }
 
+  /** Whether a cycle has ended. */
+  boolean hasChecked() {
+    return hasChecked;
+  }
+
   /** Whether a check is running, in a cycle or after it. */
   boolean checking() {
     return checking || !complete;
@@ -154,6 +160,7 @@ final class HealthMonitor {
   void checked(Event.CheckFinished checked, long uptimeSeconds) {
     checking &= checked.late();
     complete = checked.complete();
+    hasChecked = true;
     faults = checked.faults();
     Findings own = clocks.found(checked.now());
     found = checked.findings().and(own);

@@ -298,6 +298,11 @@ public final class SwarmNode {
     return core.health.report();
   }
 
+  /** Whether a health cycle has ended since this core was built. */
+  public boolean hasChecked() {
+    return core.health.hasChecked();
+  }
+
   /** Returns what the checks found in the newest cycle, with reasons and details for this node. */
   public Findings found() {
     return core.health.found();
