@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -80,7 +81,8 @@ class SettingsLawsTest {
       int until = random.nextBoolean() ? at : Math.min(text.length(), at + random.nextInt(20));
       text.replace(at, until, PIECES.get(random.nextInt(PIECES.size())));
     }
-    return text.toString();
+    // An edit may have split a pair of surrogates, which no file can hold.
+    return new String(text.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
   /** Removing a letter from any key of the sample is told, and the true key is proposed. */
