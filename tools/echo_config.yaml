@@ -85,6 +85,11 @@ accept:
   from_members: harmless
   # true: operators may order a reboot, and a restart of the services that this file names, also in dry-run mode.
   orders: false
+  # Whether checks and rules that operators share ("echofield config share") may run programs and delete files here.
+  shared_programs: false
+
+# Settings of this file that shared ones do not change.
+#keep: [health.checks.memory, remediation.limits]
 
 # What a node does about its health. Mode: off; dry-run (only reports what it would do); approve
 # (each action waits for `echofield task approve`); auto.

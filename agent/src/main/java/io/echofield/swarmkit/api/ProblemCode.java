@@ -72,6 +72,7 @@ public enum ProblemCode implements Reason.Code {
   BROKER_FAILED(YOU, "critical"),
   NOTICES_WAIT(YOU),
   NOTICES_REFUSED(YOU),
+  SHARED_SETTINGS_REFUSED(OPERATOR),
   FOLDER_RESTORED(NOBODY, "degraded"),
   FOLDER_COPIED(YOU),
   STORE_PARTS_LOST(YOU),

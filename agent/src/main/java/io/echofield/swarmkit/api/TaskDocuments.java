@@ -2,6 +2,8 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskPlace;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -48,6 +50,9 @@ final class TaskDocuments {
           .task(place.task())
           .filter(filter::fits)
           .filter(task -> !isByRemoved(task))
+          .filter(
+              task ->
+                  filter.action().isPresent() || !task.body().action().equals(SettingsTasks.PART))
           .map(this::row)
           .ifPresent(rows::add);
     }

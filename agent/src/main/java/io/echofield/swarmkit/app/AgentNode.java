@@ -30,6 +30,9 @@ import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.app.pause.Pauses;
 import io.echofield.swarmkit.app.pause.SwarmPauseEnd;
 import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.app.shared.SharedDuty;
+import io.echofield.swarmkit.app.shared.SharedFile;
 import io.echofield.swarmkit.app.swarm.Authority;
 import io.echofield.swarmkit.app.swarm.Doorman;
 import io.echofield.swarmkit.app.swarm.Fleet;
@@ -62,7 +65,6 @@ public final class AgentNode implements AutoCloseable {
   private static final Key<Optional<BrokerFactory>> BROKERS = new Key<>() {};
   private static final long STOP_GRACE_MILLIS = 3_000;
 
-  private final Settings settings;
   private final Identity identity;
   private final NodeDriver driver;
   private final AgentApi api;
@@ -85,7 +87,11 @@ public final class AgentNode implements AutoCloseable {
   private Optional<NoticeOffice> notices = Optional.empty();
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private volatile Optional<TrafficCounter> traffic = Optional.empty();
+  private Optional<SharedDuty> shared = Optional.empty();
   private boolean running;
+
+  /** Other ones once shared settings change its checks and rules. */
+  private volatile Settings settings;
 
   private AgentNode(
       Settings settings,
@@ -142,7 +148,9 @@ public final class AgentNode implements AutoCloseable {
   static AgentNode start(Settings configured, Optional<BrokerFactory> brokers, Runnable stop)
       throws AgentException {
     NodeFolders folder = new NodeFolders(configured.dataDir());
-    Settings settings = KeptSettings.read(folder).over(configured);
+    Settings own = KeptSettings.read(folder).over(configured);
+    SharedFile stored = SharedFile.read(folder.root());
+    Settings settings = stored.over(own);
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Fleet fleet = Fleet.load(folder.keys(), settings.topicRoot());
     Plugins plugins = Plugins.find();
@@ -213,11 +221,33 @@ public final class AgentNode implements AutoCloseable {
       if (settings.hub().address().isPresent()) {
         node.hub = Optional.of(HubHost.start(settings, identity, fleet.invitations(), node.driver));
       }
+      if (identity.closed().isPresent()) {
+        Refit refit = new Refit(parts);
+        node.shared =
+            Optional.of(new SharedDuty(own, stored, node.driver, next -> node.use(next, refit)));
+        node.shared.get().start();
+      }
       return node;
     } catch (AgentException | RuntimeException e) {
       node.close();
       throw e;
     }
+  }
+
+  /** See {@link SharedDuty.Node#use}. */
+  private boolean use(Settings next, Refit refit) {
+    boolean used = next.equals(settings) || refit.to(next);
+    if (used) {
+      settings = next;
+    }
+    return used;
+  }
+
+  /** Returns the shared settings with which the node runs or would start, the last on top. */
+  public List<SharedText> sharedTexts() {
+    return shared
+        .map(SharedDuty::texts)
+        .orElseGet(() -> SharedFile.read(settings.dataDir()).texts());
   }
 
   /** Over TLS a broker knows members by their keys; an open swarm has none. */
@@ -238,7 +268,8 @@ public final class AgentNode implements AutoCloseable {
    */
   static AgentNode offline(Settings configured, Runnable stop) throws AgentException {
     NodeFolders folder = new NodeFolders(configured.dataDir());
-    Settings settings = KeptSettings.read(folder).over(configured);
+    Settings settings =
+        SharedFile.read(folder.root()).over(KeptSettings.read(folder).over(configured));
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Injector injector = NodeParts.offline(settings, identity);
     Fleet fleet = Fleet.load(folder.keys(), settings.topicRoot());
@@ -253,7 +284,7 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** The configuration together with the settings that commands keep in the data folder. */
+  /** The configuration with the settings that commands keep in the data folder, and shared ones. */
   public Settings settings() {
     return settings;
   }
@@ -334,6 +365,7 @@ public final class AgentNode implements AutoCloseable {
   /** Sends the shutdown notice, flushes and releases everything. Idempotent. */
   @Override
   public void close() {
+    shared.ifPresent(SharedDuty::close);
     events.ifPresent(EventBook::close);
     alarms.ifPresent(AlarmDuty::close);
     pauseEnd.ifPresent(SwarmPauseEnd::close);
@@ -445,6 +477,7 @@ public final class AgentNode implements AutoCloseable {
     }
     problems.addAll(ConfiguredRehearsals.problems(settings));
     problems.addAll(OrderBook.problems(catalog.orders()));
+    shared.map(SharedDuty::problems).ifPresent(problems::addAll);
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);
     notices.map(NoticeOffice::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
     return problems;

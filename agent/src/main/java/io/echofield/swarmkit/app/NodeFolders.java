@@ -74,6 +74,11 @@ public record NodeFolders(Path root) {
     return root.resolve("fleet.yaml");
   }
 
+  /** The shared settings with which the node starts; may be removed while it does not run. */
+  public Path shared() {
+    return root.resolve("shared-settings.json");
+  }
+
   public Path temp() {
     return Settings.ownTemp(root);
   }

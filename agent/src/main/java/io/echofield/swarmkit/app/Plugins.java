@@ -284,7 +284,8 @@ public final class Plugins {
     broken.put(jar, reason(why));
   }
 
-  private static String reason(Throwable thrown) {
+  /** Returns one short line about a failure, also about one that Guice reports. */
+  public static String reason(Throwable thrown) {
     String text;
     if (thrown instanceof CreationException guice) {
       text = guice.getErrorMessages().iterator().next().getMessage();

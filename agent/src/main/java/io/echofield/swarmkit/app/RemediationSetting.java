@@ -14,6 +14,7 @@ import java.util.List;
  * @param fromMembers what members that are no operators may cause here
  * @param repairs how careful rules are
  * @param orders what operators may order here
+ * @param sharing what the machine takes of shared settings
  */
 public record RemediationSetting(
     RemedyMode mode,
@@ -21,7 +22,8 @@ public record RemediationSetting(
     List<Rule> rules,
     FromMembers fromMembers,
     RepairSetting repairs,
-    OrderSetting orders) {
+    OrderSetting orders,
+    SharingSetting sharing) {
   public RemediationSetting {
     actions = List.copyOf(actions);
     // A program made for an earlier version adds rules of that version.
@@ -29,14 +31,20 @@ public record RemediationSetting(
     rules = given.stream().map(Rule::of).toList();
   }
 
-  /** Accepts no orders but the scripts in the data folder. */
+  /** Accepts no orders but the scripts in the data folder, and no shared programs. */
   public RemediationSetting(
       RemedyMode mode,
       List<Action> actions,
       List<Rule> rules,
       FromMembers fromMembers,
       RepairSetting repairs) {
-    this(mode, actions, rules, fromMembers, repairs, OrderSetting.USUAL);
+    this(mode, actions, rules, fromMembers, repairs, OrderSetting.USUAL, SharingSetting.USUAL);
+  }
+
+  /** Returns these settings with what shared ones have changed. */
+  public RemediationSetting with(
+      List<Action> all, List<Rule> allRules, RepairSetting care, SharingSetting shared) {
+    return new RemediationSetting(mode, all, allRules, fromMembers, care, orders, shared);
   }
 
   /** Takes harmless actions from all members. */

@@ -248,6 +248,38 @@ public record Settings(
         logLevel);
   }
 
+  /** These settings with other checks and rules. */
+  public Settings with(CheckSettings otherChecks, RemediationSetting otherRemediation) {
+    return new Settings(
+        nodeId,
+        dataDir,
+        unprotectedData,
+        labels,
+        topicRoot,
+        cell,
+        broker,
+        links,
+        mdns,
+        otherChecks.cycleMillis(),
+        otherChecks,
+        syncIntervalMillis,
+        maxAgeMillis,
+        leaseMillis,
+        peers,
+        otherRemediation,
+        http,
+        hub,
+        tools,
+        notices,
+        proxy,
+        logLevel);
+  }
+
+  /** Returns the settings of the machine itself, without those that operators have shared. */
+  public Settings own() {
+    return remediation.sharing().own().orElse(this);
+  }
+
   /** The node's own folder for temporary files, which {@code clean-own-temp} cleans. */
   public Path ownTemp() {
     return ownTemp(dataDir);

@@ -3,8 +3,11 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,13 +22,15 @@ public final class ConfigDocument {
   /**
    * Returns the document.
    *
+   * @param shared the texts that apply on top
    * @param effective whether it has the defaults too
    * @throws AgentException if the settings in the data folder cannot be read
    */
-  public static Map<String, Object> of(SettingsResult.Loaded loaded, boolean effective)
+  public static Map<String, Object> of(
+      SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective)
       throws AgentException {
     List<Object> settings = new ArrayList<>();
-    inForce(loaded)
+    inForce(SharedLayers.over(loaded, shared))
         .forEach(
             (key, chosen) -> {
               Origin.Kind kind = chosen.origin().kind();
@@ -40,6 +45,17 @@ public final class ConfigDocument {
     Map<String, Object> document = Documents.of("config.show");
     document.put("file", loaded.file().map(Path::toString).orElse(""));
     document.put("settings", settings);
+    document.put("shared", shared.stream().map(SharedText::document).toList());
+    return document;
+  }
+
+  /** Returns a mistake in a file as a document. */
+  public static Map<String, Object> of(Fault fault) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("source", fault.at().source());
+    document.put("line", fault.at().line());
+    document.put("column", fault.at().column());
+    document.put("message", fault.message());
     return document;
   }
 

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.ReadingLimits;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.shared.ShareCalls;
 import io.echofield.swarmkit.app.swarm.OwnerAdvice;
 import io.echofield.swarmkit.app.swarm.SwarmCreation;
 import io.echofield.swarmkit.app.swarm.SwarmInvite;
@@ -88,6 +89,9 @@ public final class FleetCalls implements AgentCalls {
     verbs.put("health.fetch", given -> history.answer(given, true));
     verbs.put("log.list", this::log);
     verbs.put("config.show", this::config);
+    ShareCalls sharing = new ShareCalls(agent);
+    verbs.put("config.share", sharing::share);
+    verbs.put("config.shared", sharing::shared);
     verbs.put("page.link", new PageCalls(agent)::link);
     NoticeCalls notices = new NoticeCalls(agent);
     verbs.put("notices.list", notices::list);
@@ -165,7 +169,7 @@ public final class FleetCalls implements AgentCalls {
                         "another program started this node, without a configuration file",
                         "",
                         null));
-    return ConfigDocument.of(loaded, arguments.flag("effective"));
+    return ConfigDocument.of(loaded, agent.node().sharedTexts(), arguments.flag("effective"));
   }
 
   /** Removes a link that {@code join} has stored. */

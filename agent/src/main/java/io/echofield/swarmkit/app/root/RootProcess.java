@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.jobs.MachineBusy;
 import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Care;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -141,7 +142,7 @@ public final class RootProcess {
   private static Action action(RootRequest request, Settings settings) throws RemedyException {
     ActionName name = request.action();
     if (!request.order()) {
-      return new ActionCatalog(settings.remediation().actions())
+      return new ActionCatalog(OwnServices.withRestarts(settings))
           .action(name)
           .filter(RootActions::needsRoot)
           .orElseThrow(() -> refused(CONFIG + " has no action " + name + " for root"));

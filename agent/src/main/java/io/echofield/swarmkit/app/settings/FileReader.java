@@ -66,6 +66,7 @@ final class FileReader {
     section("remediation")
         .ifPresent(remediation -> RemediationReader.read(remediation, this::path, layer));
     section("notices").ifPresent(notices -> NoticeReader.read(notices, this::path, layer));
+    KeepReader.read(root, layer);
     refuseKeysOfOtherVersions();
     sections.values().forEach(section -> section.ifPresent(Section::finish));
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.Origin;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +18,18 @@ public final class Layer {
     value.ifPresent(present -> given.put(key, present));
   }
 
-  <T> Optional<SourcedValue<T>> get(SettingKey<T> key) {
+  public void remove(SettingKey<?> key) {
+    given.remove(key);
+  }
+
+  /** Whether it has no value, and no item in a list or a map. */
+  public boolean isEmpty() {
+    return given.values().stream()
+        .map(SourcedValue::value)
+        .allMatch(value -> value.equals(List.of()) || value.equals(Map.of()));
+  }
+
+  public <T> Optional<SourcedValue<T>> get(SettingKey<T> key) {
     return Optional.ofNullable(given.get(key)).map(key::cast);
   }
 }

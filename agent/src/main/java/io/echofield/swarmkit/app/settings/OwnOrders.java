@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings;
 
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.check.host.LocalService;
@@ -41,7 +42,7 @@ final class OwnOrders {
   private List<Action> orders() {
     List<Action> orders = new ArrayList<>();
     order(Orders.REBOOT, List.of()).ifPresent(orders::add);
-    List<String> services = List.copyOf(services());
+    List<String> services = List.copyOf(OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList()));
     if (!services.isEmpty()) {
       Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(services));
       order(Orders.RESTART, List.of(service)).ifPresent(orders::add);
@@ -61,27 +62,6 @@ final class OwnOrders {
             Action.of(name, name, RiskClass.R2, action.fixed(), action.variable())
                 .withHelp(action.help()))
         : Optional.empty();
-  }
-
-  /** Returns the services that the file checks or restarts. */
-  private Set<String> services() {
-    Set<String> services = new TreeSet<>();
-    values(SettingKey.CHECKS_NAMED)
-        .forEach(
-            check -> {
-              if (check.subject() instanceof LocalService local) {
-                services.add(local.service());
-              }
-            });
-    for (Action action : actions().filter(one -> one.handler().equals(Orders.RESTART)).toList()) {
-      Optional.ofNullable(action.fixed().get(SERVICE)).ifPresent(services::add);
-      for (Parameter parameter : action.variable()) {
-        if (parameter.kind() instanceof Parameter.OneOf choice) {
-          services.addAll(choice.words());
-        }
-      }
-    }
-    return services;
   }
 
   private Stream<Action> actions() {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.check.host.Limit;
@@ -66,7 +67,7 @@ public class SettingKey<T> {
 
   static final Value<Boolean> BROKER_INSECURE = truth("broker.insecure", false);
   static final Value<Boolean> MDNS = truth("discovery.mdns", false);
-  static final Value<Long> HEALTH_INTERVAL = interval("health.interval", 30_000);
+  public static final Value<Long> HEALTH_INTERVAL = interval("health.interval", 30_000);
   static final Value<Long> SYNC_INTERVAL = interval("sync.interval", 10_000);
   static final Value<Long> MAX_AGE =
       span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
@@ -75,12 +76,13 @@ public class SettingKey<T> {
   static final Value<Long> LEASE =
       span("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
 
+  static final Value<Boolean> SHARED_PROGRAMS = truth(SharingSetting.PROGRAMS, false);
   static final Value<FromMembers> FROM_MEMBERS =
       word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
   static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
   static final Value<RemedyMode> REMEDY_MODE =
       word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
-  static final Value<Long> VERIFY =
+  public static final Value<Long> VERIFY =
       span("remediation.verify", RepairSetting.USUAL.verifyMillis(), 1_000, 86_400_000);
   static final Value<String> HTTP_BIND = text("http.bind", "127.0.0.1", ValueReader::loopback);
   static final Value<Integer> HTTP_PORT = port("http.port");
@@ -121,6 +123,9 @@ public class SettingKey<T> {
 
   // found by OwnOrders
   static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
+
+  // read by KeepReader
+  static final SettingKey<List<String>> KEEP = new SettingKey<>("keep");
 
   // read by ProxyReader
   static final SettingKey<String> NO_PROXY = new SettingKey<>("no_proxy");
@@ -200,7 +205,7 @@ public class SettingKey<T> {
     }
 
     /** The value that a text means, or why it means none. */
-    Decoded<T> read(String written, Function<String, Decoded<Path>> paths) {
+    public Decoded<T> read(String written, Function<String, Decoded<Path>> paths) {
       return form.read(written, paths);
     }
 

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.ToolSetting;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
@@ -365,14 +366,15 @@ public final class SettingsChoice {
   }
 
   private Limit limit(SettingKey<Limit> key, Limit usual) {
-    return choose(
-        key,
-        usual,
-        limit ->
-            "degraded "
-                + Reading.decimal(limit.degradedMilli())
-                + ", critical "
-                + Reading.decimal(limit.criticalMilli()));
+    return choose(key, usual, SettingsChoice::text);
+  }
+
+  /** Returns a limit as {@code config show} prints it. */
+  public static String text(Limit limit) {
+    return "degraded "
+        + Reading.decimal(limit.degradedMilli())
+        + ", critical "
+        + Reading.decimal(limit.criticalMilli());
   }
 
   /** A lease must outlast a few lost beacons. */
@@ -438,7 +440,20 @@ public final class SettingsChoice {
         rules.stream().map(SourcedValue::value).toList(),
         fromMembers,
         repairs(),
-        file.get(SettingKey.ORDERS).map(SourcedValue::value).orElse(OrderSetting.USUAL));
+        file.get(SettingKey.ORDERS).map(SourcedValue::value).orElse(OrderSetting.USUAL),
+        sharing());
+  }
+
+  private SharingSetting sharing() {
+    boolean programs = choose(SettingKey.SHARED_PROGRAMS);
+    List<String> keep =
+        new ArrayList<>(
+            choose(SettingKey.KEEP, List.<String>of(), keys -> String.join(", ", keys)));
+    // Options win over shared settings too.
+    flags
+        .get(SettingKey.HEALTH_INTERVAL)
+        .ifPresent(any -> keep.add(SettingKey.HEALTH_INTERVAL.name()));
+    return new SharingSetting(programs, keep, Optional.empty());
   }
 
   /** Checked here because the swarm's name may come from an option. */
@@ -470,14 +485,15 @@ public final class SettingsChoice {
         file.get(SettingKey.RULE_MODES).map(SourcedValue::value).orElse(usual.modes()));
   }
 
-  private static String text(SortedMap<String, List<Allowance>> limits) {
+  /** Returns the limits of repairs as {@code config show} prints them. */
+  public static String text(SortedMap<String, List<Allowance>> limits) {
     return limits.entrySet().stream()
         .map(limit -> limit.getKey() + ": " + limit.getValue().get(0).text())
         .collect(Collectors.joining(", ", "{", "}"));
   }
 
   /** The handler, its fixed parameters, and the names of variable ones. */
-  private static String text(Action action) {
+  public static String text(Action action) {
     StringBuilder text = new StringBuilder(action.handler());
     action
         .fixed()

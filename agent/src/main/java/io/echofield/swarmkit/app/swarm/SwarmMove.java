@@ -146,6 +146,7 @@ public final class SwarmMove {
         move(folders.continuity(), past.continuity());
         move(folders.foldedTasks(), past.foldedTasks());
         move(folders.kept(), past.kept());
+        move(folders.shared(), past.shared());
         move(folders.entered(), past.entered());
         moveKeys(folders, past);
         if (Files.exists(nodeKey(new NodeFolders(decided)))) {

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.text.Texts;
@@ -131,6 +132,11 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result reopenTask(Command.ReopenTask reopen) {
+    if (ledger.task(reopen.task()).filter(t -> SettingsTasks.has(t.body().action())).isPresent()) {
+      return new Reply.Refused(
+          Reply.Refused.Kind.NOT_LEGAL,
+          "this task only carries shared settings; to change them: echofield config share");
+    }
     return govern(
         reopen.task(),
         "reopen",

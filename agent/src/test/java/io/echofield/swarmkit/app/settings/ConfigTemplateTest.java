@@ -108,6 +108,7 @@ class ConfigTemplateTest {
             "peers",
             "proxy",
             "no_proxy",
+            "keep",
             "sync.lease",
             "broker.in_process",
             "notices.to",

@@ -90,7 +90,8 @@ final class InlineAction {
     return open.isEmpty();
   }
 
-  private static Action named(Action action, SortedMap<String, Optional<Action>> known) {
+  /** Returns the action with a name that no different one has. */
+  static Action named(Action action, SortedMap<String, Optional<Action>> known) {
     String base = base(action);
     for (int number = 1; ; number++) {
       String end = number == 1 ? "" : "-" + number;

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads the actions of a node and the rules that run them. */
 public final class RemediationReader {
@@ -44,7 +45,27 @@ public final class RemediationReader {
           reader.actions(section);
           layer.put(SettingKey.ACTIONS, reader.actions, section.at());
         });
-    RuleReader rules = new RuleReader(remediation, reader.nameable);
+    rules(remediation, reader.nameable, name -> false, layer);
+    remediation
+        .items("hold", Bounds.HOLDS_MAX)
+        .ifPresent(
+            files ->
+                layer.put(
+                    SettingKey.HOLD, paths(remediation, files.value(), path), files.origin()));
+  }
+
+  /**
+   * Reads the rules and their limits.
+   *
+   * @param nameable the actions that rules may name; receives those that are written in them
+   * @param elsewhere whether they may name an action that is not known here
+   */
+  public static void rules(
+      Section remediation,
+      SortedMap<String, Optional<Action>> nameable,
+      Predicate<String> elsewhere,
+      Layer layer) {
+    RuleReader rules = new RuleReader(remediation, nameable, elsewhere);
     remediation
         .items("rules", Bounds.RULES_MAX)
         .ifPresent(
@@ -54,12 +75,6 @@ public final class RemediationReader {
     remediation
         .section("limits")
         .ifPresent(limits -> layer.put(SettingKey.LIMITS, rules.limits(limits), limits.at()));
-    remediation
-        .items("hold", Bounds.HOLDS_MAX)
-        .ifPresent(
-            files ->
-                layer.put(
-                    SettingKey.HOLD, paths(remediation, files.value(), path), files.origin()));
   }
 
   private static List<Path> paths(

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,7 @@ final class RuleReader {
       Map.of("minute", "1m", "hour", "1h", "day", "1d", "week", "7d");
 
   private final Section remediation;
+  private final Predicate<String> elsewhere;
 
   /** Actions that rules may name; those with a fault too, so that it is reported once. */
   private final SortedMap<String, Optional<Action>> nameable;
@@ -52,8 +54,13 @@ final class RuleReader {
    * A reader.
    *
    * @param nameable the actions of the configuration; the built-in ones are added
+   * @param elsewhere whether rules and limits may name an action that is not known here
    */
-  RuleReader(Section remediation, SortedMap<String, Optional<Action>> nameable) {
+  RuleReader(
+      Section remediation,
+      SortedMap<String, Optional<Action>> nameable,
+      Predicate<String> elsewhere) {
+    this.elsewhere = elsewhere;
     this.remediation = remediation;
     this.nameable = nameable;
     ActionCatalog.builtIn("/")
@@ -158,7 +165,9 @@ final class RuleReader {
       }
     }
     Optional<Action> action = nameable.get(text);
-    if (action == null) {
+    if (action == null && elsewhere.test(text)) {
+      return new Decoded.Accepted<>(new ActionName(text));
+    } else if (action == null) {
       return new Decoded.Rejected<>("no action " + Wording.shown(text) + "; " + nearest(text));
     }
     Optional<Parameter> open =
@@ -207,6 +216,7 @@ final class RuleReader {
       if (!nameable.containsKey(name)
           && !HandlerForm.ALL.containsKey(name)
           && !name.equals(Orders.SCRIPT)
+          && !elsewhere.test(name)
           && !name.equals(RepairSetting.ALL)) {
         section.fault(
             entry.at(), section.name(name) + ": no such action or handler; " + nearest(name));

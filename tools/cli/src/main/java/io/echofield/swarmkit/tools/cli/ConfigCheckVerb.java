@@ -5,14 +5,17 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.calls.ConfigDocument;
 import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -62,8 +65,16 @@ final class ConfigCheckVerb implements Callable<Integer> {
     return Configured.read(flags).fold(this::right, this::wrong);
   }
 
-  private int right(SettingsResult.Loaded loaded) {
-    loaded.file().ifPresent(OwnerProcess::judge);
+  /** Returns the shared texts of the node that uses the file. A draft has no node. */
+  private List<SharedText> shared(SettingsResult.Loaded own) {
+    boolean isDraft = file != null && own.chosen().get("data_dir").origin().equals(Origin.DEFAULT);
+    return LatestReadings.shared(own)
+        .orElseGet(() -> isDraft ? List.of() : SettingsInForce.stored(own));
+  }
+
+  private int right(SettingsResult.Loaded own) {
+    own.file().ifPresent(OwnerProcess::judge);
+    SettingsResult.Loaded loaded = SharedLayers.over(own, shared(own));
     List<String> obstacles = loaded.obstacles();
     RulesReport rules = new RulesReport(loaded, readings(loaded), obstacles);
     String read = loaded.file().map(Path::toString).orElse("");
@@ -128,16 +139,7 @@ final class ConfigCheckVerb implements Callable<Integer> {
     Map<String, Object> document = Answers.document("config.check");
     document.put("file", read);
     document.put("ok", faults.isEmpty());
-    document.put("faults", faults.stream().map(ConfigCheckVerb::document).toList());
-    return document;
-  }
-
-  private static Map<String, Object> document(Fault fault) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("source", fault.at().source());
-    document.put("line", fault.at().line());
-    document.put("column", fault.at().column());
-    document.put("message", fault.message());
+    document.put("faults", faults.stream().map(ConfigDocument::of).toList());
     return document;
   }
 }

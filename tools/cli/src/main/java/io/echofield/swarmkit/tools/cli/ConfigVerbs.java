@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -90,7 +91,7 @@ final class ConfigVerbs {
       customSynopsis = "echofield config show [--effective] [-n NODE] [-c FILE] [-o json|jsonl]",
       description = {
         "Shows the settings that differ from the defaults, and where each comes from.",
-        "For a running node: the settings it started with. With -c: those of that file."
+        "For a running node: the settings it runs with. With -c: those of that file."
       },
       footerHeading = "%nExamples%n",
       footer = {
@@ -115,7 +116,7 @@ final class ConfigVerbs {
                   ? Optional.<RunningAgent>empty()
                   : SettingsInForce.running(globals))
               .flatMap(running -> SettingsInForce.ofAgent(globals, running, effective))
-              .orElseGet(() -> SettingsInForce.ofFiles(AgentChoice.chosen(globals), effective));
+              .orElseGet(() -> ofFiles(AgentChoice.chosen(globals)));
       return Answers.print(
           globals,
           new ApiAnswer(Exit.OK, document),
@@ -129,6 +130,12 @@ final class ConfigVerbs {
                 ? List.of("no setting differs from the defaults")
                 : table.lines();
           });
+    }
+
+    private Map<String, Object> ofFiles(SettingsResult.Loaded loaded) {
+      return globals.config().isPresent()
+          ? SettingsInForce.ofFiles(loaded, List.of(), effective)
+          : SettingsInForce.ofFiles(loaded, effective);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.shared.SharedFile;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.tools.show.HealthPage;
@@ -44,8 +45,9 @@ final class HealthRunVerb implements Callable<Integer> {
   public Integer call() {
     SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
     loaded.file().ifPresent(OwnerProcess::judge);
-    Settings settings = loaded.settings();
     RunningAgent agent = AgentChoice.running(globals).orElse(null);
+    Path data = agent == null ? loaded.settings().dataDir() : agent.dataDir();
+    Settings settings = SharedFile.read(data).over(loaded.settings());
     // The future data folder will be on the disk of its nearest existing parent.
     Path folder = agent == null ? NodeFolders.nearest(settings.dataDir()) : agent.dataDir();
     String node = agent == null ? settings.nodeId().text() : agent.node().text();

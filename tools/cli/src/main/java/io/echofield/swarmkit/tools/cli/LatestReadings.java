@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.explain.RuleNow;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -68,6 +69,21 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
 
   /** Asks the running agent that uses the same file. Runs no check. */
   static LatestReadings ofAgent(SettingsResult.Loaded loaded) {
+    return fromAgent(loaded, (calls, settings) -> readings(calls, settings, loaded)).orElse(NONE);
+  }
+
+  /** Returns the shared texts of the running agent that uses the same file; empty if none does. */
+  static Optional<List<SharedText>> shared(SettingsResult.Loaded loaded) {
+    return fromAgent(
+        loaded, (calls, settings) -> Optional.of(SharedText.of(settings.document().get("shared"))));
+  }
+
+  /** Asks an agent, whose answer to {@code config.show} is known. */
+  private interface Question<T> {
+    Optional<T> ask(AgentCalls calls, ApiAnswer settings);
+  }
+
+  private static <T> Optional<T> fromAgent(SettingsResult.Loaded loaded, Question<T> question) {
     RunningAgents known = RunningAgents.of(Surroundings.ofThisProcess());
     Set<RunningAgent> agents =
         new LinkedHashSet<>(known.find(Optional.empty(), Optional.of(loaded.settings().dataDir())));
@@ -78,25 +94,26 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
     long begun = System.nanoTime();
     return agents.stream()
         .takeWhile(agent -> System.nanoTime() - begun < NANOS_MAX)
-        .flatMap(agent -> ask(agent, loaded).stream())
-        .findFirst()
-        .orElse(NONE);
+        .flatMap(agent -> ask(agent, loaded, question).stream())
+        .findFirst();
   }
 
-  private static Optional<LatestReadings> ask(RunningAgent agent, SettingsResult.Loaded loaded) {
+  /** Empty if the agent uses another file. */
+  private static <T> Optional<T> ask(
+      RunningAgent agent, SettingsResult.Loaded loaded, Question<T> question) {
     try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
-      return ask(calls, loaded);
+      ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
+      return settings.isError() || !isSame(loaded.file(), new Doc(settings.document()).text("file"))
+          ? Optional.empty()
+          : question.ask(calls, settings);
     } catch (IOException e) {
       return Optional.empty(); // it has just ended, or does not answer this user
     }
   }
 
-  /** Empty if the agent uses another file, or has no readings yet. */
-  private static Optional<LatestReadings> ask(AgentCalls calls, SettingsResult.Loaded loaded) {
-    ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
-    if (settings.isError() || !isSame(loaded.file(), new Doc(settings.document()).text("file"))) {
-      return Optional.empty();
-    }
+  /** Empty if the agent has no readings yet. */
+  private static Optional<LatestReadings> readings(
+      AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
     ApiAnswer answer = calls.call("health.show", Map.of());
     Doc health = new Doc(answer.document());
     if (answer.isError() || !health.has("time")) {

@@ -7,6 +7,9 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.calls.ConfigDocument;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.app.shared.SharedFile;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,10 +29,21 @@ final class SettingsInForce {
     }
   }
 
+  /** Returns the shared texts with which the node of these settings would start. */
+  static List<SharedText> stored(SettingsResult.Loaded loaded) {
+    return SharedFile.read(loaded.settings().dataDir()).texts();
+  }
+
   /** Returns the settings that an agent would read here. */
   static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
+    return ofFiles(loaded, stored(loaded), effective);
+  }
+
+  /** Returns the settings of a file with these shared texts over them. */
+  static Map<String, Object> ofFiles(
+      SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective) {
     try {
-      return ConfigDocument.of(loaded, effective);
+      return ConfigDocument.of(loaded, shared, effective);
     } catch (AgentException e) {
       throw new Failure(e);
     }

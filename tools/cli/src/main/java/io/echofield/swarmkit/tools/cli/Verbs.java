@@ -136,11 +136,13 @@ final class Verbs {
                   Verb.of("remove", AccountVerbs.Remove::new))),
           Verb.group(
               "config",
-              "config init|check|show",
-              "Writes, checks and shows the configuration.",
+              "config init|check|show|share|shared",
+              "Writes, checks and shows the configuration; shares it with all machines.",
               Verb.of("init", ConfigVerbs.Init::new),
               Verb.of("check", ConfigCheckVerb::new),
-              Verb.of("show", ConfigVerbs.Show::new)),
+              Verb.of("show", ConfigVerbs.Show::new),
+              Verb.of("share", ShareVerbs.Share::new),
+              Verb.of("shared", ShareVerbs.Shared::new)),
           Verb.group(
               "keys",
               "keys init",

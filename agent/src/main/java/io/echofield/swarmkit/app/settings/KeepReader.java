@@ -1,0 +1,48 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.core.id.Decoded;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads {@code keep}: the settings of a file that shared settings do not change. */
+final class KeepReader {
+  private static final int KEYS_MAX = 128;
+  private static final String RULE = SettingKey.RULES.name() + ".";
+
+  /** No shared text has {@code remediation.mode}, but people expect that they can keep it. */
+  private static final Pattern KEY =
+      Pattern.compile(
+          "health(\\.interval|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
+              + "|remediation(\\.mode|\\.verify|\\.(rules|limits)(\\.[a-z0-9-]+)?)?");
+
+  private KeepReader() {}
+
+  /** Call when the rules of the file are in the layer. */
+  static void read(Section root, Layer layer) {
+    List<String> rules =
+        layer.get(SettingKey.RULES).map(SourcedValue::value).stream()
+            .flatMap(List::stream)
+            .map(rule -> rule.value().name())
+            .toList();
+    List<String> names = rules.isEmpty() ? List.of(SettingsChoice.RULE.name()) : rules;
+    layer.put(SettingKey.KEEP, root.texts("keep", KEYS_MAX, text -> key(text, names)));
+  }
+
+  private static Decoded<String> key(String text, List<String> rules) {
+    if (!KEY.matcher(text).matches()) {
+      return new Decoded.Rejected<>(
+          Wording.shown(text)
+              + " is nothing that operators can share; write keys like health.checks.web,"
+              + " health.interval, remediation.rules or remediation.limits");
+    } else if (text.startsWith(RULE) && !rules.contains(text.substring(RULE.length()))) {
+      return new Decoded.Rejected<>(
+          "this file has no rule "
+              + Wording.shown(text.substring(RULE.length()))
+              + "; its rules are "
+              + String.join(", ", rules));
+    }
+    // Checks have the names of their readings.
+    return new Decoded.Accepted<>(text.startsWith("health.") ? text.replace('-', '_') : text);
+  }
+}

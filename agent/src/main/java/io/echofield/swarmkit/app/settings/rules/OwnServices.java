@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.app.settings.rules;
+
+import io.echofield.swarmkit.app.RemediationSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.SettingKey;
+import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Parameter;
+import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The services that a machine's own file names. Shared rules and orders restart only these. */
+public final class OwnServices {
+  private static final String SERVICE = "service";
+
+  private OwnServices() {}
+
+  /** Returns those that the file checks or restarts, whatever shared settings add. */
+  public static NavigableSet<String> names(Settings settings) {
+    return names(settings.own().checks().named(), settings.own().remediation().actions());
+  }
+
+  /** Returns those that these checks look at or these actions restart. */
+  public static NavigableSet<String> names(List<NamedCheck> checks, List<Action> actions) {
+    NavigableSet<String> names = new TreeSet<>();
+    for (NamedCheck check : checks) {
+      if (check.subject() instanceof LocalService local) {
+        names.add(local.service());
+      }
+    }
+    for (Action action : actions) {
+      if (action.handler().equals(RestartHandler.NAME)) {
+        Optional.ofNullable(action.fixed().get(SERVICE)).ifPresent(names::add);
+        for (Parameter parameter : action.variable()) {
+          if (parameter.kind() instanceof Parameter.OneOf listed) {
+            names.addAll(listed.words());
+          }
+        }
+      }
+    }
+    return names;
+  }
+
+  /**
+   * Returns the actions of the file, and {@code {restart: SERVICE}} for each of its services unless
+   * it keeps out all shared rules. Their names depend only on the file, so the agent and the
+   * process with root's rights agree on them.
+   */
+  public static List<Action> withRestarts(Settings settings) {
+    RemediationSetting own = settings.own().remediation();
+    SortedMap<String, Optional<Action>> all = new TreeMap<>();
+    own.actions().forEach(action -> all.put(action.name().text(), Optional.of(action)));
+    if (!own.sharing().keeps(SettingKey.RULES.name())) {
+      for (String service : names(settings)) {
+        String handler = RestartHandler.NAME;
+        RiskClass risk = HandlerForm.ALL.get(handler).risk();
+        Action restart =
+            InlineAction.named(
+                Action.of(handler, handler, risk, Map.of(SERVICE, service), List.of()), all);
+        all.put(restart.name().text(), Optional.of(restart));
+      }
+    }
+    return all.values().stream().flatMap(Optional::stream).toList();
+  }
+}

@@ -1,0 +1,419 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.RemediationSetting;
+import io.echofield.swarmkit.app.RepairSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.SharingSetting;
+import io.echofield.swarmkit.app.root.RootProcess;
+import io.echofield.swarmkit.app.settings.Bounds;
+import io.echofield.swarmkit.app.settings.Faults;
+import io.echofield.swarmkit.app.settings.Layer;
+import io.echofield.swarmkit.app.settings.SettingKey;
+import io.echofield.swarmkit.app.settings.SettingsChoice;
+import io.echofield.swarmkit.app.settings.SourcedValue;
+import io.echofield.swarmkit.app.settings.explain.RuleSentences;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.check.host.CheckSettings;
+import io.echofield.swarmkit.check.host.HostThresholds;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.Plugin;
+import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
+import io.echofield.swarmkit.remedy.host.CleanableFolder;
+import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
+import io.echofield.swarmkit.remedy.host.CommandHandler;
+import io.echofield.swarmkit.remedy.host.NotifyHandler;
+import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Puts shared texts over the settings of one machine, the last text on top. What the machine keeps
+ * or does not allow is left out, and the rest of the text still counts. One thread.
+ */
+public final class SharedLayers {
+  private static final String CHECKS = "health.checks.";
+  private static final String RULES = SettingKey.RULES.name() + ".";
+  private static final String ACTIONS = SettingKey.ACTIONS.name() + ".";
+
+  // fixed
+  private final Settings own;
+  private final SharingSetting sharing;
+  private final SortedMap<ActionName, Action> known = new TreeMap<>();
+
+  // with the texts so far
+  private final Map<String, EffectiveSetting> chosen;
+  private final Map<String, NamedCheck> checks = new LinkedHashMap<>();
+  private final List<Rule> rules;
+  private final SortedMap<String, RemedyMode> modes;
+  private final SortedMap<String, List<Allowance>> limits;
+  private final Map<Rule, SharedText> sources = new LinkedHashMap<>();
+  private final Map<String, List<String>> remarks = new LinkedHashMap<>();
+  private HostThresholds thresholds;
+  private List<String> ignored;
+  private long intervalMillis;
+  private long verifyMillis;
+
+  // of the text at hand
+  private List<String> said = new ArrayList<>();
+  private Layer layer = new Layer();
+
+  /**
+   * Merges the texts; one with a fault is skipped.
+   *
+   * @param chosen the sources of the machine's own settings, as far as they are known
+   */
+  public SharedLayers(Settings own, Map<String, EffectiveSetting> chosen, List<SharedText> texts) {
+    this.own = own;
+    this.chosen = new LinkedHashMap<>(chosen);
+    RemediationSetting remediation = own.remediation();
+    sharing = remediation.sharing();
+    OwnServices.withRestarts(own).forEach(action -> known.put(action.name(), action));
+    own.checks().named().forEach(check -> checks.put(check.name(), check));
+    rules = new ArrayList<>(remediation.rules());
+    modes = new TreeMap<>(remediation.repairs().modes());
+    limits = new TreeMap<>(remediation.repairs().limits());
+    thresholds = own.checks().thresholds();
+    ignored = own.checks().ignoredSensors();
+    intervalMillis = own.healthIntervalMillis();
+    verifyMillis = remediation.repairs().verifyMillis();
+    texts.forEach(this::add);
+  }
+
+  /** Returns a configuration with these texts over it; the same one if there are none. */
+  public static SettingsResult.Loaded over(SettingsResult.Loaded own, List<SharedText> texts) {
+    if (texts.isEmpty()) {
+      return own;
+    }
+    SharedLayers layers = new SharedLayers(own.settings(), own.chosen(), texts);
+    Settings settings = layers.settings();
+    Set<String> used = new TreeSet<>();
+    settings.remediation().actions().forEach(action -> used.add(ACTIONS + action.name()));
+    layers.chosen.keySet().removeIf(key -> key.startsWith(ACTIONS) && !used.contains(key));
+    List<String> notices = new ArrayList<>(own.notices());
+    for (SharedText text : texts) {
+      String which = "Shared " + text.source();
+      notices.add(which + " apply on top of this machine's own.");
+      layers.remarks.get(text.id()).forEach(remark -> notices.add(which + ": " + remark + "."));
+    }
+    return new SettingsResult.Loaded(settings, notices, grouped(own, layers.chosen), own.file());
+  }
+
+  /** Moves each added key to the end of its section. */
+  private static Map<String, EffectiveSetting> grouped(
+      SettingsResult.Loaded own, Map<String, EffectiveSetting> all) {
+    Function<String, String> section = key -> key.replaceFirst("\\..*", "");
+    List<String> order = own.chosen().keySet().stream().map(section).toList();
+    Map<String, EffectiveSetting> grouped = new LinkedHashMap<>();
+    all.keySet().stream()
+        .sorted(Comparator.comparing(key -> order.indexOf(section.apply(key))))
+        .forEach(key -> grouped.put(key, all.get(key)));
+    return grouped;
+  }
+
+  /** Returns the first fault of a text, whatever machine reads it. */
+  public static Optional<String> fault(SharedText text) {
+    Faults faults = new Faults();
+    SharedReader.Read unused =
+        SharedReader.read(text.source(), text.yaml(), List.of(), ActionName::isLegal, faults);
+    return faults.inOrder().stream().findFirst().map(Fault::line);
+  }
+
+  /** Returns the settings of the machine with the texts. */
+  public Settings settings() {
+    RemediationSetting before = own.remediation();
+    Set<ActionName> used = new TreeSet<>();
+    rules.forEach(rule -> used.addAll(rule.steps()));
+    List<Action> actions =
+        known.values().stream()
+            .filter(action -> !action.ownRulesOnly() || used.contains(action.name()))
+            .toList();
+    return own.with(
+        new CheckSettings(thresholds, ignored, ordered(), intervalMillis),
+        before.with(
+            actions,
+            rules,
+            new RepairSetting(verifyMillis, limits, before.repairs().hold(), modes),
+            new SharingSetting(sharing.programs(), sharing.keep(), Optional.of(own))));
+  }
+
+  /** Returns what the operator should know about a text on this machine, in phrases. */
+  public List<String> remarks(SharedText text) {
+    List<String> all = new ArrayList<>(remarks.get(text.id()));
+    List<RuleSentences.Told> told = new RuleSentences(settings()).rules();
+    for (int i = 0; i < rules.size(); i++) {
+      if (text.equals(sources.get(rules.get(i)))) {
+        all.addAll(told.get(i).warnings());
+      }
+    }
+    return all;
+  }
+
+  private void add(SharedText text) {
+    said = new ArrayList<>();
+    remarks.put(text.id(), said);
+    Faults faults = new Faults();
+    SharedReader.Read read =
+        SharedReader.read(text.source(), text.yaml(), known.values(), ActionName::isLegal, faults);
+    if (!faults.isEmpty()) {
+      said.add("all is left out: " + faults.inOrder().get(0).line());
+      return;
+    }
+    layer = read.layer();
+    values();
+    read.checks().forEach(this::check);
+    // The rules of one text do not replace each other.
+    List<SourcedValue<Rule>> taken = read.rules().stream().filter(one -> fits(one, read)).toList();
+    taken.forEach(rule -> List.copyOf(rules).forEach(other -> replace(other, rule.value())));
+    taken.forEach(rule -> rule(rule, read, text));
+    layer.get(SettingKey.LIMITS).ifPresent(this::limits);
+  }
+
+  private void values() {
+    if (layer.get(SettingKey.HEALTH_INTERVAL).filter(this::isTooRare).isPresent()) {
+      said.add("health.interval is left out: it is not below sync.max_age");
+    } else {
+      intervalMillis = value(SettingKey.HEALTH_INTERVAL, intervalMillis, Spans::text);
+    }
+    verifyMillis = value(SettingKey.VERIFY, verifyMillis, Spans::text);
+    ignored = value(SettingKey.CHECK_SENSORS_IGNORED, ignored, names -> String.join(", ", names));
+    thresholds =
+        new HostThresholds(
+            value(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsChoice::text),
+            value(SettingKey.CHECK_MEMORY, thresholds.memoryPct(), SettingsChoice::text),
+            value(SettingKey.CHECK_LOAD, thresholds.loadPerCore(), SettingsChoice::text),
+            value(SettingKey.CHECK_TEMPERATURE, thresholds.temperatureC(), SettingsChoice::text),
+            value(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsChoice::text));
+  }
+
+  /** The machine would look silent between two reports. */
+  private boolean isTooRare(SourcedValue<Long> interval) {
+    return interval.value() >= own.maxAgeMillis();
+  }
+
+  private <T> T value(SettingKey<T> key, T before, Function<T, String> text) {
+    Optional<SourcedValue<T>> given = layer.get(key).filter(value -> !isKept(key.name()));
+    given.ifPresent(value -> note(key.name(), text.apply(value.value()), value.origin()));
+    return given.map(SourcedValue::value).orElse(before);
+  }
+
+  /** Whether the machine keeps its own setting, which is then reported. */
+  private boolean isKept(String key, String... otherNames) {
+    if (!sharing.keeps(key) && Stream.of(otherNames).noneMatch(sharing::keeps)) {
+      return false;
+    }
+    String remark = "keeps its own " + key;
+    if (!said.contains(remark)) {
+      said.add(remark);
+    }
+    chosen.computeIfPresent(
+        key,
+        (name, setting) ->
+            setting.origin().line() == 0
+                ? setting
+                : new EffectiveSetting(
+                    setting.value(), Origin.file(setting.origin().text() + ", kept")));
+    return true;
+  }
+
+  private void check(SourcedValue<NamedCheck> given) {
+    NamedCheck check = given.value();
+    String before = key(checks.getOrDefault(check.name(), check));
+    if (isKept(before, CHECKS + check.name())) {
+      return;
+    } else if (check.subject() instanceof Plugin && !sharing.programs()) {
+      said.add("the check " + check.name() + " is left out: " + needsConsent("runs a program"));
+      return;
+    }
+    chosen.remove(before);
+    checks.put(check.name(), check);
+    note(key(check), check.text(), given.origin());
+  }
+
+  private static String key(NamedCheck check) {
+    return CHECKS + check.subject().kind() + "." + check.name();
+  }
+
+  /** Returns the checks, each behind the one that it comes after. */
+  private List<NamedCheck> ordered() {
+    Map<String, NamedCheck> left = new LinkedHashMap<>(checks);
+    List<NamedCheck> ordered = new ArrayList<>();
+    checks.keySet().forEach(name -> place(name, left, ordered));
+    return ordered;
+  }
+
+  private static void place(String name, Map<String, NamedCheck> left, List<NamedCheck> ordered) {
+    NamedCheck check = left.remove(name);
+    if (check != null) {
+      check.after().ifPresent(other -> place(other, left, ordered));
+      ordered.add(check);
+    }
+  }
+
+  /** A rule counts as a whole or not at all: without a mild step, a harsh one would come first. */
+  private boolean fits(SourcedValue<Rule> given, SharedReader.Read read) {
+    Rule rule = given.value();
+    boolean kept =
+        own.remediation().rules().stream()
+            .anyMatch(other -> isAboutSame(other, rule) && isKept(RULES + other.name()));
+    if (kept || isKept(SettingKey.RULES.name())) {
+      return false;
+    }
+    Optional<String> why =
+        rule.steps().stream()
+            .map(
+                step ->
+                    read.actions()
+                        .getOrDefault(step.text(), Optional.empty())
+                        .map(this::forbidden)
+                        .orElseGet(() -> Optional.of("this machine has no action " + step)))
+            .flatMap(Optional::stream)
+            .findFirst();
+    why.ifPresent(text -> said.add("the rule in line " + line(given) + " is left out: " + text));
+    return why.isEmpty();
+  }
+
+  private static int line(SourcedValue<Rule> rule) {
+    return rule.origin().line();
+  }
+
+  /** Returns why a shared rule must not run an action here. */
+  private Optional<String> forbidden(Action action) {
+    Map<String, String> fixed = action.fixed();
+    if (!action.ownRulesOnly()) {
+      return Optional.empty(); // the owner offers it to the operators' tasks
+    } else if (fixed.containsKey(CommandHandler.AS)
+        || fixed.containsKey(CleanableFolder.SURE)
+        || !action.variable().isEmpty()) {
+      return Optional.of(action.name() + " is only for this machine's own rules");
+    }
+    return switch (action.handler()) {
+      case NotifyHandler.NAME, CollectDiagnosticsHandler.NAME -> Optional.empty();
+      case RestartHandler.NAME ->
+          Optional.of(fixed.get("service"))
+              .filter(service -> !OwnServices.names(own).contains(service))
+              .map(service -> "this machine's own file names no service " + service);
+      case CleanDirectoryHandler.NAME -> consent("deletes files");
+      case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
+          (fixed.isEmpty() ? Optional.<String>empty() : consent("runs a program"))
+              .or(() -> refusedByRoot(action));
+      default -> consent("runs a program");
+    };
+  }
+
+  private Optional<String> consent(String what) {
+    return sharing.programs() ? Optional.empty() : Optional.of(needsConsent(what));
+  }
+
+  private static String needsConsent(String what) {
+    return "it "
+        + what
+        + ", which needs "
+        + SharingSetting.PROGRAMS
+        + ": true in this machine's file";
+  }
+
+  /** The process with root's rights knows only the actions of the service's own file. */
+  private Optional<String> refusedByRoot(Action action) {
+    return ThisUser.name().equals(RootProcess.CALLER)
+            && !own.remediation().actions().contains(action)
+        ? Optional.of(
+            action.handler() + " needs root, and this machine's own file does not name it")
+        : Optional.empty();
+  }
+
+  private static boolean isAboutSame(Rule one, Rule other) {
+    return one.trouble().reading().equals(other.trouble().reading());
+  }
+
+  private void replace(Rule earlier, Rule by) {
+    if (isAboutSame(earlier, by)) {
+      rules.remove(earlier);
+      modes.remove(earlier.name());
+      chosen.remove(RULES + earlier.name());
+      if (sources.remove(earlier) == null && !earlier.text().equals(by.text())) {
+        said.add("replaces its own rule " + earlier.name());
+      }
+    }
+  }
+
+  private void rule(SourcedValue<Rule> given, SharedReader.Read read, SharedText text) {
+    Rule written = given.value();
+    if (rules.size() >= Bounds.RULES_MAX) {
+      said.add("the rule in line " + line(given) + " is left out: there are too many rules");
+      return;
+    }
+    List<String> names = rules.stream().map(Rule::name).toList();
+    String name = written.name();
+    for (int number = 2; names.contains(name); number++) {
+      name = written.steps().get(0) + "-" + number;
+    }
+    Rule rule = new Rule(name, written.terms(), written.steps());
+    rules.add(rule);
+    sources.put(rule, text);
+    note(RULES + name, rule.text(), given.origin());
+    for (ActionName step : rule.steps()) {
+      Action action = read.actions().get(step.text()).orElseThrow();
+      if (action.ownRulesOnly()) {
+        known.put(step, action);
+        chosen.putIfAbsent(
+            ACTIONS + step, new EffectiveSetting(SettingsChoice.text(action), given.origin()));
+      }
+    }
+    RemedyMode machine = own.remediation().mode();
+    RemedyMode wanted =
+        layer
+            .get(SettingKey.RULE_MODES)
+            .orElseThrow()
+            .value()
+            .getOrDefault(written.name(), machine);
+    if (wanted.moreCareful(machine) != machine) {
+      modes.put(name, wanted);
+    } else if (wanted != machine) {
+      said.add("the rule in line " + line(given) + " has this machine's mode, " + machine.word());
+    }
+  }
+
+  private void limits(SourcedValue<SortedMap<String, List<Allowance>>> given) {
+    String key = SettingKey.LIMITS.name();
+    given
+        .value()
+        .forEach(
+            (name, limit) -> {
+              if (!isKept(key + "." + name)) {
+                limits.put(name, limit);
+                note(key + "." + name, limit.get(0).text(), given.origin());
+              }
+            });
+    // The line of the machine's own limits shows only those that still hold.
+    SortedMap<String, List<Allowance>> left = new TreeMap<>(own.remediation().repairs().limits());
+    left.keySet().removeIf(name -> chosen.containsKey(key + "." + name));
+    chosen.computeIfPresent(
+        key, (name, before) -> new EffectiveSetting(SettingsChoice.text(left), before.origin()));
+  }
+
+  private void note(String key, String value, Origin origin) {
+    chosen.put(key, new EffectiveSetting(value, origin));
+  }
+}

@@ -1,0 +1,213 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.Faults;
+import io.echofield.swarmkit.app.settings.Layer;
+import io.echofield.swarmkit.app.settings.PathText;
+import io.echofield.swarmkit.app.settings.SettingKey;
+import io.echofield.swarmkit.app.settings.SourcedValue;
+import io.echofield.swarmkit.app.settings.checks.ChecksReader;
+import io.echofield.swarmkit.app.settings.rules.RemediationReader;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.Yaml;
+import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.CleanableFolder;
+import io.echofield.swarmkit.remedy.host.CommandHandler;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads a shared text: checks, limits and rules in the form of a configuration file. All else is a
+ * fault. The operator's node reads a text before it sends it, and each machine reads it again.
+ */
+public final class SharedReader {
+  /** Each check has a thread in every health cycle. */
+  private static final int CHECKS_MAX = 64;
+
+  private static final String OWN =
+      ": is not shared; write it into each machine's own file, and share only checks, limits and rules";
+
+  private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
+  private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, CommandHandler.AS);
+
+  /** Keys of a configuration file that the table of single values does not have. */
+  private static final Set<String> LISTS =
+      Set.of("labels", "links", "peers", "no_proxy", "keep", "sync_path", "remediation.hold");
+
+  /** Passwords in addresses, and values of parameters and options with telling names. */
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"
+              + "|(?:password|passwd|secret|token|api[_-]?key|(?<=[?&])(?:key|auth|pass))=[^\\s&]"
+              + "|--(?:password|secret|token|authpair|authorization)[ =]\\S");
+
+  private SharedReader() {}
+
+  /**
+   * What a text gives.
+   *
+   * @param actions by name: the known ones, those written in its rules, and those of plugins
+   */
+  public record Read(Layer layer, SortedMap<String, Optional<Action>> actions) {
+    public List<SourcedValue<NamedCheck>> checks() {
+      return layer.get(SettingKey.CHECKS_NAMED).map(SourcedValue::value).orElse(List.of());
+    }
+
+    public List<SourcedValue<Rule>> rules() {
+      return layer.get(SettingKey.RULES).map(SourcedValue::value).orElse(List.of());
+    }
+  }
+
+  /**
+   * Reads a text; the result is useless if it adds a fault.
+   *
+   * @param known the actions of this machine
+   * @param elsewhere whether rules may name an action that this machine does not have
+   */
+  public static Read read(
+      String source,
+      String yaml,
+      Collection<Action> known,
+      Predicate<String> elsewhere,
+      Faults faults) {
+    Read read = new Read(new Layer(), new TreeMap<>());
+    known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
+    refuseSecrets(source, yaml, faults);
+    Optional<Yaml.Mapping> content = YamlReader.read(source, yaml, faults);
+    if (content.isEmpty()) {
+      return read;
+    }
+    Section root = new Section("", content.get(), faults);
+    root.section("health").ifPresent(health -> health(health, read));
+    root.section("remediation")
+        .ifPresent(
+            remediation -> {
+              value(remediation, "verify", SettingKey.VERIFY, read.layer());
+              RemediationReader.rules(remediation, read.actions(), elsewhere, read.layer());
+              refuseInRules(remediation);
+              finish(remediation, SettingKey.VERIFY.name());
+            });
+    finish(root, "health", "remediation");
+    return read;
+  }
+
+  private static void health(Section health, Read read) {
+    value(health, "interval", SettingKey.HEALTH_INTERVAL, read.layer());
+    health.section("checks").ifPresent(checks -> checks(checks, read));
+    finish(health, SettingKey.HEALTH_INTERVAL.name());
+  }
+
+  private static void checks(Section checks, Read read) {
+    Path home = Path.of(System.getProperty("user.home")).toAbsolutePath();
+    ChecksReader.read(checks, read.layer(), text -> PathText.read(text, home, home));
+    // A further disk, or a sensor to ignore, must not reset the machine's own limits.
+    if (!hasLimit(checks, "disk")) {
+      read.layer().remove(SettingKey.CHECK_DISK);
+    }
+    if (!hasLimit(checks, "temperature")) {
+      read.layer().remove(SettingKey.CHECK_TEMPERATURE);
+    }
+    if (read.checks().size() > CHECKS_MAX) {
+      checks.fault(checks.at(), "health.checks: more than " + CHECKS_MAX + "; remove some");
+    }
+  }
+
+  private static boolean hasLimit(Section checks, String name) {
+    return below(checks.entry(name).stream().map(Yaml.Entry::value))
+        .anyMatch(entry -> entry.key().equals("degraded") || entry.key().equals("critical"));
+  }
+
+  private static <T> void value(
+      Section section, String key, SettingKey.Value<T> setting, Layer to) {
+    to.put(setting, section.value(key, text -> setting.read(text, Decoded.Rejected::new)));
+  }
+
+  /** Returns the entries of mappings, also of those in lists. */
+  private static Stream<Yaml.Entry> below(Stream<Yaml> values) {
+    return values
+        .flatMap(
+            value -> value instanceof Yaml.Items list ? list.items().stream() : Stream.of(value))
+        .flatMap(
+            value -> value instanceof Yaml.Mapping keys ? keys.entries().stream() : Stream.empty());
+  }
+
+  private static void refuseInRules(Section remediation) {
+    Stream<Yaml> steps =
+        below(remediation.entry("rules").stream().map(Yaml.Entry::value))
+            .filter(entry -> entry.key().equals("do"))
+            .map(Yaml.Entry::value);
+    below(steps)
+        .forEach(
+            entry ->
+                refusal(entry)
+                    .ifPresent(why -> remediation.fault(entry.at(), entry.key() + ": " + why)));
+  }
+
+  private static Optional<String> refusal(Yaml.Entry parameter) {
+    if (ADDRESSES.contains(parameter.key())) {
+      return Optional.of(
+          "addresses for messages are not shared; remove it, and write notices.to into a"
+              + " machine's own file");
+    } else if (RIGHTS.contains(parameter.key())) {
+      return Optional.of("counts only in a machine's own file; remove it");
+    }
+    return parameter.value() instanceof Yaml.Mapping
+        ? Optional.of("a shared rule has no choices; write one value")
+        : Optional.empty();
+  }
+
+  /** Refuses the keys of a machine's own file, and those that no file has. */
+  private static void finish(Section section, String... shared) {
+    for (Yaml.Entry entry : section.entries()) {
+      String key = section.name(entry.key());
+      Optional<String> why = List.of(shared).contains(key) ? Optional.empty() : notShared(key);
+      why.ifPresent(
+          text -> {
+            Optional<Yaml.Entry> unused = section.entry(entry.key()); // so it is not unknown too
+            section.fault(entry.at(), key + text);
+          });
+    }
+    section.finish();
+  }
+
+  private static Optional<String> notShared(String key) {
+    if (key.equals("remediation.mode")) {
+      return Optional.of(
+          ": each machine's own file sets it; remove it, or give single rules a more careful mode");
+    } else if (key.equals(SettingKey.ACTIONS.name())) {
+      return Optional.of(
+          ": is not shared; write the action into its rule, like do: {restart: web}");
+    }
+    boolean own =
+        Stream.concat(SettingKey.values().stream().map(SettingKey::name), LISTS.stream())
+            .anyMatch(name -> name.equals(key) || name.startsWith(key + "."));
+    return own ? Optional.of(OWN) : Optional.empty();
+  }
+
+  /** Comments are searched too, because they travel with the text. */
+  private static void refuseSecrets(String source, String yaml, Faults faults) {
+    List<String> lines = yaml.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher secret = SECRET.matcher(lines.get(i));
+      if (secret.find()) {
+        faults.add(
+            Origin.file(source, i + 1, secret.start() + 1),
+            "this looks like a secret, and brokers and all members can read shared settings for"
+                + " ever; write this line into each machine's own file");
+      }
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.ActionName;
+
+/** The actions of the finished tasks in which shared settings travel. No node runs them. */
+public final class SettingsTasks {
+  /** Announces a text and lists its parts. */
+  public static final ActionName HEAD = new ActionName("swarm-settings");
+
+  /** A part of a text, which means nothing to people. */
+  public static final ActionName PART = new ActionName("swarm-settings-part");
+
+  private SettingsTasks() {}
+
+  public static boolean has(ActionName action) {
+    return action.equals(HEAD) || action.equals(PART);
+  }
+}

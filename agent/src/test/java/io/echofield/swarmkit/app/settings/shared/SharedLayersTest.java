@@ -1,0 +1,288 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsLoader;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.settings.Faults;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.Plugin;
+import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a shared text may have, and what a machine takes of it. */
+class SharedLayersTest {
+  private static final String OWN =
+      """
+      health:
+        checks:
+          memory: {degraded: 70, critical: 80}
+          disk: {degraded: 30, critical: 20}
+          service: {web: running, db: {after: web}}
+      remediation:
+        mode: approve
+        actions:
+          flush: {handler: command, command: /bin/sync}
+        rules:
+          - {when: web down, do: {notify: web}}
+          - {when: temp_c > 90, do: {command: /bin/cool, as: root}}
+        limits: {restart: 1 per day, reboot: 1 per day}
+      """;
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "links: [{files: /srv}] | 1",
+        "notices: {to: 'ntfy://example.org/a'} | 1",
+        "accept: {shared_programs: true} | 1",
+        "keep: [health] | 1",
+        "sync_path: /srv | 1",
+        "helth: {interval: 1m} | 1",
+        "remediation: {mode: auto} | 15",
+        "remediation: {hold: [/run/a]} | 15",
+        "remediation: {actions: {a: {handler: reboot}}} | 15",
+        "remediation: {rules: [{when: a down, do: {notify: x, webhook: 'http://a/b'}}]} | 54",
+        "remediation: {rules: [{when: a down, do: [{notify: x, mail: /bin/mail}]}]} | 55",
+        "remediation: {rules: [{when: a down, do: {notify: x, topic: a/b}}]} | 54",
+        "remediation: {rules: [{when: a down, do: {command: /bin/a, as: root}}]} | 60",
+        "remediation: {rules: [{when: a down, do: {sure: yes, clean-directory: /a, older_than: 1d}}]} | 43",
+        "remediation: {rules: [{when: a down, do: {restart: {one_of: [ssh], default: ssh}}}]} | 43",
+        "remediation: {rules: [{when: a down, do: reboto}]} | 42",
+        "health: {checks: {reach: {a: 'http://a/b?token=1'}}} | 42",
+        "health: {checks: {plugin: {a: '/bin/a mqtt://me:pw@b'}}} | 46",
+        "health: {interval: 1m} # password=1 | 26"
+      })
+  void refusesWithLineAndColumn(String line, int column) {
+    Faults faults = new Faults();
+    SharedReader.Read unused =
+        SharedReader.read("a.yaml", "\n" + line, List.of(), name -> false, faults);
+
+    assertThat(faults.inOrder())
+        .extracting(Fault::at)
+        .containsExactly(Origin.file("a.yaml", 2, column));
+  }
+
+  @Test
+  void laterTextsWinAndEachValueNamesItsSource() throws IOException {
+    SettingsResult.Loaded merged =
+        over(
+            OWN,
+            """
+            health:
+              interval: 1m
+              checks: {memory: {degraded: 50}, disk: {video: /srv}, reach: {web: 192.0.2.1}}
+            remediation:
+              rules: [{when: web down, do: {restart: web}}]
+              limits: {restart: 2 per hour}
+            """,
+            "health: {interval: 2m}");
+
+    Settings settings = merged.settings();
+    assertThat(settings.healthIntervalMillis()).isEqualTo(120_000);
+    assertThat(settings.checks().thresholds().memoryPct().degradedMilli()).isEqualTo(50_000);
+    assertThat(settings.checks().thresholds().diskFreePct().degradedMilli()).isEqualTo(30_000);
+    assertThat(settings.checks().named())
+        .extracting(NamedCheck::name)
+        .containsExactly("web", "db", "video");
+    assertThat(rules(merged)).containsExactly("cool", "restart-web");
+    assertThat(settings.remediation().repairs().limits())
+        .containsEntry("restart", List.of(new Allowance(2, 3_600_000)))
+        .containsKey("reboot");
+    assertThat(from(merged, "health.interval")).isEqualTo("settings 2 (base):1:20");
+    assertThat(from(merged, "health.checks.reach.web")).startsWith("settings 1 (base):3:");
+    assertThat(from(merged, "health.checks.service.db")).startsWith("own.yaml:5:");
+    assertThat(merged.chosen().get("remediation.limits").value()).doesNotContain("restart");
+    assertThat(merged.chosen())
+        .doesNotContainKeys(
+            "health.checks.service.web",
+            "remediation.rules.notify-web",
+            "remediation.actions.notify-web");
+  }
+
+  @Test
+  void aMachineKeepsWhatItsFileLists() throws IOException {
+    String keep =
+        "keep: [health.checks.memory, health.checks.web, remediation.rules.notify-web, remediation.limits.restart]\n";
+    SettingsResult.Loaded merged =
+        over(
+            OWN + keep,
+            """
+            health: {checks: {memory: {degraded: 50}, reach: {web: 192.0.2.1}}}
+            remediation:
+              rules: [{when: web down, do: {restart: web}}, {when: db down, do: {restart: db}}]
+              limits: {restart: 2 per hour}
+            """);
+
+    Settings own = merged.settings().own();
+    assertThat(merged.settings().checks()).isEqualTo(own.checks());
+    assertThat(merged.settings().remediation().repairs()).isEqualTo(own.remediation().repairs());
+    assertThat(rules(merged)).containsExactly("notify-web", "cool", "restart-db");
+    assertThat(from(merged, "health.checks.memory")).isEqualTo("own.yaml:3:13, kept");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"links", "health.check", "remediation.rules.restart-web"})
+  void keepRefusesWhatIsNoSetting(String key) throws IOException {
+    assertThat(load(OWN + "keep: [" + key + "]\n"))
+        .isInstanceOfSatisfying(
+            SettingsResult.Faulty.class,
+            faulty ->
+                assertThat(faulty.faults())
+                    .extracting(Fault::at)
+                    .containsExactly(Origin.file("own.yaml", 14, 8)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{notify: hello} | true | true",
+        "{restart: web} | true | true",
+        "reboot | true | true",
+        "flush | true | true",
+        "clean-own-temp | true | true",
+        "{command: /bin/true} | false | true",
+        "{reboot: /bin/true} | false | true",
+        "{poweroff: /bin/true} | false | true",
+        "{clean-directory: /tmp/a, older_than: 1d} | false | true",
+        "[{restart: ssh}, reboot] | false | false",
+        "cool | false | false",
+        "of-another-machine | false | false"
+      })
+  void aRuleCountsOnlyWithTheOwnersConsent(String action, boolean always, boolean allowed)
+      throws IOException {
+    String text =
+        "health: {checks: {service: {ssh: running}}}\nremediation: {rules: [{when: ssh down, do: "
+            + action
+            + "}]}";
+
+    assertThat(rules(over(OWN, text))).hasSize(always ? 3 : 2);
+    assertThat(rules(over(OWN + "accept: {shared_programs: true}\n", text)))
+        .hasSize(allowed ? 3 : 2);
+  }
+
+  @Test
+  void aCheckRunsAProgramOnlyWithTheOwnersConsent() throws IOException {
+    String text = "health: {checks: {plugin: {a: /bin/true, b: {command: /bin/true}}}}";
+
+    assertThat(over("", text).settings().checks().named()).isEmpty();
+    assertThat(over("accept: {shared_programs: true}", text).settings().checks().named())
+        .hasSize(2);
+  }
+
+  @Test
+  void aRuleIsNeverBolderThanItsMachine() throws IOException {
+    String text =
+        """
+        remediation:
+          rules:
+            - {when: web down, do: {restart: web}, mode: auto}
+            - {when: db down, do: {restart: db}, mode: dry-run}
+        """;
+
+    assertThat(over(OWN, text).settings().remediation().repairs().modes())
+        .isEqualTo(Map.of("restart-db", RemedyMode.DRY_RUN));
+  }
+
+  @Test
+  void rootKnowsASharedRestartFromTheOwnFileAlone() throws IOException {
+    String own =
+        """
+        health: {checks: {service: {web: running}}}
+        remediation: {actions: {restart-web: {handler: command, command: /bin/true}}}
+        """;
+    Settings merged =
+        over(
+                own,
+                "health: {checks: {service: {ssh: running}}}\nremediation: {rules: [{when: web down, do: {restart: web}}]}")
+            .settings();
+
+    ActionName step = merged.remediation().rules().get(1).steps().get(0);
+    Action ofRoot =
+        new ActionCatalog(OwnServices.withRestarts(merged.own())).action(step).orElseThrow();
+    assertThat(ofRoot.fixed()).isEqualTo(Map.of("service", "web"));
+    assertThat(merged.remediation().actions()).contains(ofRoot);
+    assertThat(OwnServices.names(merged)).containsExactly("web");
+    Settings keeps = over(own + "keep: [remediation.rules]").settings();
+    assertThat(OwnServices.withRestarts(keeps)).isEqualTo(keeps.remediation().actions());
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3})
+  void noDamagedTextThrowsOrRunsAProgram(long seed) throws IOException {
+    Random random = new Random(seed);
+    SettingsResult.Loaded own = over(OWN);
+    String[] words =
+        """
+        health: { interval: 1m , checks: { plugin: { a: /bin/evil } , service: { web: { after: b } , b: running } } }
+        remediation: { limits: { all: 1 per day } , rules: [ { when: a down , do: [ { restart: web } , reboot ] , mode: off } ,
+          { when: b down , do: { command: /bin/evil } } , { when: web down , do: { reboot: /bin/evil } } ] }
+        """
+            .split(" ", -1);
+    int applied = 0;
+    for (int round = 0; round < 300; round++) {
+      String[] changed = words.clone();
+      changed[random.nextInt(words.length)] = words[random.nextInt(words.length)];
+      SharedText text = new SharedText("1", 1, "", "base", String.join(" ", changed));
+      Settings merged = SharedLayers.over(own, List.of(text)).settings();
+
+      assertThat(merged.checks().named()).noneMatch(check -> check.subject() instanceof Plugin);
+      assertThat(merged.remediation().actions())
+          .noneMatch(
+              action ->
+                  !action.handler().equals("notify") && action.fixed().containsValue("/bin/evil"));
+      applied += SharedLayers.fault(text).isEmpty() ? 1 : 0;
+    }
+    assertThat(applied).isPositive();
+  }
+
+  private static List<String> rules(SettingsResult.Loaded loaded) {
+    return loaded.settings().remediation().rules().stream().map(Rule::name).toList();
+  }
+
+  private static String from(SettingsResult.Loaded loaded, String key) {
+    return loaded.chosen().get(key).origin().text();
+  }
+
+  private SettingsResult.Loaded over(String own, String... shared) throws IOException {
+    List<SharedText> texts = new ArrayList<>();
+    for (String yaml : shared) {
+      SharedText text = new SharedText("id" + texts.size(), texts.size() + 1L, "", "base", yaml);
+      assertThat(SharedLayers.fault(text)).isEmpty();
+      texts.add(text);
+    }
+    return SharedLayers.over((SettingsResult.Loaded) load(own), texts);
+  }
+
+  private SettingsResult load(String own) throws IOException {
+    Files.writeString(folder.resolve("own.yaml"), own);
+    Surroundings here = new Surroundings(Map.of(), folder, folder, "van", folder.resolve("none"));
+    return new SettingsLoader(here).load(AgentFlags.none().with(Flag.CONFIG, "own.yaml"));
+  }
+}

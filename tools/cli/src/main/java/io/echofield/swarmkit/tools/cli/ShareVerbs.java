@@ -1,0 +1,145 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.Reasons;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.app.settings.yaml.FileText;
+import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.SharedPages;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands about the settings that operators share with all machines. */
+final class ShareVerbs {
+  private ShareVerbs() {}
+
+  @Command(
+      name = "share",
+      customSynopsis = "echofield config share FILE | --previous | --stop [--label KEY=VALUE]",
+      description = {
+        "Gives the checks, limits and rules of a file to all machines of a closed swarm.",
+        "They apply them without a restart, those that are away when they return.",
+        "The file replaces what was shared for the same machines. Only for operators."
+      },
+      footerHeading =
+          "%nExit code 78 if the file has a mistake; nothing is shared then.%n%nExamples%n",
+      footer = {
+        "  echofield config share checks.yaml",
+        "  echofield config share north.yaml --label site=north",
+        "  echofield config share --stop --label site=north"
+      })
+  static final class Share extends AgentVerb {
+    @Parameters(
+        paramLabel = "FILE",
+        arity = "0..1",
+        description = "health and remediation, as in a configuration file")
+    private Path file;
+
+    @Option(
+        names = "--label",
+        paramLabel = "KEY=VALUE",
+        description = "only for machines with this label; node=NAME is one machine")
+    private String label;
+
+    @Option(names = "--previous", description = "share again what was shared before")
+    private boolean previous;
+
+    @Option(names = "--stop", description = "take the shared settings back")
+    private boolean stop;
+
+    Share(Globals globals) {
+      super(globals, "config.share", "faults");
+    }
+
+    @Override
+    void arguments(Map<String, Object> arguments) {
+      if (Stream.of(file != null, previous, stop).filter(given -> given).count() != 1) {
+        throw new Failure(
+            Exit.USAGE,
+            "give one of FILE, --previous and --stop",
+            "for example: echofield config share checks.yaml");
+      }
+      if (file != null) {
+        arguments.put("file", file.toString());
+        arguments.put("text", text());
+      }
+      if (label != null) {
+        arguments.put("label", label);
+      }
+      arguments.put("previous", previous);
+      arguments.put("stop", stop);
+      arguments.put("check", globals().isDryRun());
+    }
+
+    private String text() {
+      try (InputStream in = Files.newInputStream(file)) {
+        byte[] bytes = in.readNBytes(SharedText.BYTES_MAX + 1);
+        if (bytes.length > SharedText.BYTES_MAX) {
+          throw new Failure(Exit.CONFIG, file + " has more than 32 kB", "remove comments");
+        }
+        return FileText.decode(bytes);
+      } catch (FileText.NoTextException e) {
+        throw new Failure(Exit.CONFIG, e.in(file.toString()).text() + ": " + e.getMessage(), "", e);
+      } catch (IOException e) {
+        throw new Failure(
+            Exit.USAGE, "cannot read " + file + ": " + Reasons.of(e), "check the path", e);
+      }
+    }
+
+    @Override
+    ApiAnswer judge(ApiAnswer answer) {
+      return new Doc(answer.document()).docs("faults").isEmpty()
+          ? answer
+          : new ApiAnswer(Exit.CONFIG, answer.document());
+    }
+
+    @Override
+    List<String> lines(Doc answer, Paint paint, Instant now) {
+      return SharedPages.share(answer, paint);
+    }
+  }
+
+  @Command(
+      name = "shared",
+      customSynopsis = "echofield config shared [--text] [-o json]",
+      description = {
+        "Shows the shared settings, and which machines have applied them.",
+        "Names the machines that are away, left something out or refused them, and why."
+      },
+      footerHeading = "%nExit code 2 if a machine has refused them.%n%nExamples%n",
+      footer = {"  echofield config shared", "  echofield config shared --text"})
+  static final class Shared extends AgentVerb {
+    @Option(names = "--text", description = "print the shared files instead")
+    private boolean text;
+
+    Shared(Globals globals) {
+      super(globals, "config.shared", "settings");
+    }
+
+    @Override
+    ApiAnswer judge(ApiAnswer answer) {
+      boolean refused =
+          new Doc(answer.document())
+              .docs("settings").stream()
+                  .flatMap(settings -> settings.docs("nodes").stream())
+                  .anyMatch(node -> node.text("state").equals("refused"));
+      return refused && !text ? new ApiAnswer(Exit.DEGRADED, answer.document()) : answer;
+    }
+
+    @Override
+    List<String> lines(Doc answer, Paint paint, Instant now) {
+      return text ? SharedPages.texts(answer) : SharedPages.shared(answer, paint, now);
+    }
+  }
+}
