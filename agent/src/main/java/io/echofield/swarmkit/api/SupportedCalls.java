@@ -10,6 +10,14 @@ public final class SupportedCalls {
       text("id", "of the task; its first 4 or more digits are enough");
   private static final Argument LIMIT = number("limit", "most rows, 1 to 1000 (default)");
 
+  private static final Argument[] OF_HISTORY = {
+    text("node", "default: this one"),
+    text("reading", "name of one reading"),
+    number("since_s", "seconds to look back (default: a day)"),
+    number("points", "most points, 1 to 1000"),
+    number("wait_s", "longest wait for the other node's answer")
+  };
+
   /** The only call that refuses unknown arguments: its mistakes stay in every ledger. */
   public static final CallForm TASK_ADD =
       call(
@@ -75,11 +83,13 @@ public final class SupportedCalls {
               text("node", "default: this one")),
           call(
               "health.history",
-              "`periods` with a fault; for a reading its points over time",
-              text("node", "default: this one"),
-              text("reading", "name of one reading"),
-              number("since_s", "seconds to look back (default: a day)"),
-              number("points", "most points, 1 to 1000")),
+              "`periods` with a fault, newest first; for a reading its points over time; for another node"
+                  + " also which times are missing",
+              OF_HISTORY),
+          call(
+              "health.fetch",
+              "`periods` and the rest as above, of a node that you name; also asks over metered links",
+              OF_HISTORY),
           call(
               "overview",
               "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it"),

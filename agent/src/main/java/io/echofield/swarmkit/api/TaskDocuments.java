@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskPlace;

@@ -55,7 +55,7 @@ final class Refit {
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
     Identity identity = first.getInstance(Identity.class);
     CoreModule core = new CoreModule();
-OwnCard card = core.ownCard(settings, identity, catalog);
+    OwnCard card = core.ownCard(settings, identity, catalog);
     NodeFactory factory =
         core.nodeFactory(
             core.nodeSettings(settings, card.get()),
@@ -64,7 +64,8 @@ OwnCard card = core.ownCard(settings, identity, catalog);
             first.getInstance(FrameCodec.class),
             first.getInstance(SwarmKeys.class),
             first.getInstance(AheadVerifier.class),
-            next.getInstance(ExecutionGate.class), card);
+            next.getInstance(ExecutionGate.class),
+            card);
     Jobs fresh = next.getInstance(Jobs.class);
     // Not interruptible: the driver takes the jobs whether or not anybody waits.
     NodeDriver driver = first.getInstance(NodeDriver.class);

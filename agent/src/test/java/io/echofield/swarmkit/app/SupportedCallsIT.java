@@ -90,6 +90,7 @@ class SupportedCallsIT {
   private static Map<String, Object> arguments(CallForm call) {
     return switch (call.name()) {
       case "task.add" -> Map.of("action", "collect-diagnostics");
+      case "health.fetch" -> Map.of("node", "base");
       case "task.retry" ->
           Map.of("id", ended(Map.of("action", "unknown", "unchecked", true), "failed"));
       case "task.reopen" ->

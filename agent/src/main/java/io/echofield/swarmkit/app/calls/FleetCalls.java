@@ -46,7 +46,7 @@ public final class FleetCalls implements AgentCalls {
   private static final int EVENTS_MAX = 1_000;
 
   /** Those of its own calls that only read, and end soon. */
-  private static final Set<String> BRIEF = Set.of("health.history", "log.list", "config.show");
+  private static final Set<String> BRIEF = Set.of("log.list", "config.show", "config.shared");
 
   private final Agent agent;
   private final ChangeGate gate;

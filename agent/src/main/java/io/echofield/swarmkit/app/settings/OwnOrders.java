@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.app.settings;
 
-import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;
@@ -13,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +39,9 @@ final class OwnOrders {
   private List<Action> orders() {
     List<Action> orders = new ArrayList<>();
     order(Orders.REBOOT, List.of()).ifPresent(orders::add);
-    List<String> services = List.copyOf(OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList()));
+    List<String> services =
+        List.copyOf(
+            OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList()));
     if (!services.isEmpty()) {
       Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(services));
       order(Orders.RESTART, List.of(service)).ifPresent(orders::add);

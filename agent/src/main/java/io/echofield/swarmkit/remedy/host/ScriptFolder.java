@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -100,7 +101,7 @@ public record ScriptFolder(Path path) {
   }
 
   private static String cannotRead(Path file) {
-    return ThisUser.name() + " cannot read " + file + "; type: chmod a+rx " + file;
+    return ThisUser.name() + " cannot read " + file + "; type: chmod a+rx " + ShellWord.of(file);
   }
 
   private Action script(Path file, Predicate<Path> taken) throws IOException {
@@ -139,13 +140,14 @@ public record ScriptFolder(Path path) {
     if (isOfRoot()) {
       RootFiles.check(file);
     } else if ((mode(path) & OTHERS_WRITE) != 0) {
-      throw new IOException("others may change " + path + "; type: chmod go-w " + path);
+      throw new IOException(
+          "others may change " + path + "; type: chmod go-w " + ShellWord.of(path));
     }
     // Reading a pipe would block for ever.
     if (!Files.isRegularFile(file)) {
       throw new IOException(file + " is no file; remove it");
     } else if ((mode(file) & ANY_RUNS) == 0) {
-      throw new IOException(file + " is not executable; type: chmod a+rx " + file);
+      throw new IOException(file + " is not executable; type: chmod a+rx " + ShellWord.of(file));
     }
   }
 
