@@ -74,7 +74,7 @@ public final class AgentNode implements AutoCloseable {
   private final HistoryExchange histories;
   private final CarryCalls carry;
   private final Inboxes inboxes;
-  private final ActionCatalog catalog;
+
   private Optional<Doorman> doorman = Optional.empty();
   private Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
@@ -92,6 +92,8 @@ public final class AgentNode implements AutoCloseable {
 
   /** Other ones once shared settings change its checks and rules. */
   private volatile Settings settings;
+
+  private volatile ActionCatalog catalog;
 
   private AgentNode(
       Settings settings,
@@ -239,6 +241,7 @@ public final class AgentNode implements AutoCloseable {
     boolean used = next.equals(settings) || refit.to(next);
     if (used) {
       settings = next;
+      catalog = refit.catalog();
     }
     return used;
   }

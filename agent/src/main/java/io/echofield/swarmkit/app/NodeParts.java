@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The parts of one node, composed with Guice. */
-record NodeParts(LinkModule links, NoticeOffice notices, PowerNotices power, Injector injector) {
+record NodeParts(
+    LinkModule links,
+    NoticeOffice notices,
+    PowerNotices power,
+    RemedyModule.Memory memory,
+    Injector injector) {
   /**
    * The parts of a node that runs.
    *
@@ -37,13 +42,15 @@ record NodeParts(LinkModule links, NoticeOffice notices, PowerNotices power, Inj
             new NodeFolders(settings.dataDir()).notices(),
             InstantSource.system());
     PowerNotices power = new PowerNotices();
+    RemedyModule.Memory memory = new RemedyModule.Memory(settings);
     List<Module> modules = new ArrayList<>(plugins);
     modules.add(new StoreModule(true));
     modules.add(links);
     modules.add(new CheckModule(settings));
-    modules.add(new RemedyModule(settings, notices, power));
+    modules.add(new RemedyModule(settings, notices, power, memory));
     modules.add(new BrokerModule(brokers));
-    return new NodeParts(links, notices, power, injector(stage, settings, identity, modules));
+    return new NodeParts(
+        links, notices, power, memory, injector(stage, settings, identity, modules));
   }
 
   /** The parts of a node that does not run, of which only the store is open. */

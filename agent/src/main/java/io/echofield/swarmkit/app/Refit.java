@@ -37,11 +37,18 @@ final class Refit {
   private final NodeParts parts;
   private final Injector first;
   private Jobs jobs;
+  private ActionCatalog actions;
 
   Refit(NodeParts parts) {
     this.parts = parts;
     this.first = parts.injector();
     this.jobs = first.getInstance(Jobs.class);
+    this.actions = first.getInstance(ActionCatalog.class);
+  }
+
+  /** Returns the actions that the node has now. */
+  ActionCatalog catalog() {
+    return actions;
   }
 
   /**
@@ -75,13 +82,14 @@ final class Refit {
     }
     jobs.stop(0);
     jobs = fresh;
+    actions = catalog;
     return true;
   }
 
   private Injector injector(Settings settings, Module more) {
     return Guice.createInjector(
         new CheckModule(settings),
-        new RemedyModule(settings, parts.notices(), parts.power()),
+        new RemedyModule(settings, parts.notices(), parts.power(), parts.memory()),
         binder ->
             binder.bind(HealthHistory.class).toInstance(first.getInstance(HealthHistory.class)),
         more);
@@ -94,10 +102,10 @@ final class Refit {
       bindOthers(MapBinder.newMapBinder(binder, String.class, HealthCheck.class), CHECKS, bare);
       bindOthers(
           MapBinder.newMapBinder(binder, String.class, RemediationHandler.class), HANDLERS, bare);
-      Multibinder<Action> actions = Multibinder.newSetBinder(binder, Action.class);
+      Multibinder<Action> more = Multibinder.newSetBinder(binder, Action.class);
       first.getInstance(ACTIONS).stream()
           .filter(action -> !bare.getInstance(ACTIONS).contains(action))
-          .forEach(action -> actions.addBinding().toInstance(action));
+          .forEach(action -> more.addBinding().toInstance(action));
     };
   }
 

@@ -51,18 +51,31 @@ final class RemedyModule extends AbstractModule {
   private final Settings settings;
   private final NoticeDesk desk;
   private final PowerNotices power;
-  private final Interfaces interfaces = new Interfaces();
-  private final Mounts mounts = new Mounts();
-  private final RootActions rootActions = new RootActions(mounts);
+  private final Interfaces interfaces;
+  private final Mounts mounts;
+  private final RootActions rootActions;
   private final MachineBusy machine;
   private final Pauses pauses;
 
-  RemedyModule(Settings settings, NoticeDesk desk, PowerNotices power) {
+  /** What a node has learnt about its machine. It outlasts a change of the settings. */
+  record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy) {
+    Memory(Settings settings) {
+      this(
+          new Interfaces(),
+          new Mounts(),
+          new MachineBusy(Path.of("/"), settings.remediation().repairs().hold()));
+    }
+  }
+
+  RemedyModule(Settings settings, NoticeDesk desk, PowerNotices power, Memory memory) {
     this.settings = settings;
     this.desk = desk;
     this.power = power;
     this.pauses = new Pauses(settings.dataDir());
-    this.machine = new MachineBusy(Path.of("/"), settings.remediation().repairs().hold());
+    this.interfaces = memory.interfaces();
+    this.mounts = memory.mounts();
+    this.machine = memory.busy();
+    this.rootActions = new RootActions(mounts);
   }
 
   @Override
