@@ -64,7 +64,12 @@ final class OrderAdvice {
         mayWait
             ? waits(Found.wrong(fault, put))
             : Found.wrong(
-                fault, put + " and wait up to 30 s; all: echofield task actions " + name));
+                fault,
+                put
+                    + " and wait up to 30 s; if it is there, echofield status on "
+                    + name
+                    + " says what is wrong with it; all: echofield task actions "
+                    + name));
   }
 
   private static Found waits(Found found) {

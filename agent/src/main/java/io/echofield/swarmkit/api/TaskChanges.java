@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -85,7 +86,7 @@ public final class TaskChanges {
       Optional<Step> step = step(entry.body());
       Optional<TaskView> task =
           step.isEmpty() ? Optional.empty() : entry.key().flatMap(node.ledger()::task);
-      if (task.filter(TaskView::counts).isPresent() && node.ledger().counts(entry)) {
+      if (task.filter(TaskChanges::isShown).isPresent() && node.ledger().counts(entry)) {
         TaskKey key = task.get().id().key();
         last.putIfAbsent(key, task.get().status());
         if (step.get().gen() == task.get().gen()) {
@@ -103,6 +104,10 @@ public final class TaskChanges {
       }
     }
     return changes;
+  }
+
+  private static boolean isShown(TaskView task) {
+    return task.counts() && !task.body().action().equals(SettingsTasks.PART);
   }
 
   private static Row document(

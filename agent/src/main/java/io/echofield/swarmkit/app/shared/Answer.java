@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param detail for people; may be empty
  */
 record Answer(State state, String detail) {
+  private static final String MORE = "..; echofield config check there has the rest";
+
   /** The first word of the note. */
   enum State {
     APPLIED,
@@ -31,7 +33,10 @@ record Answer(State state, String detail) {
   }
 
   String note() {
-    return Utf8.clip(state.word() + (detail.isEmpty() ? "" : ": " + detail), Body.TEXT_BYTES_MAX);
+    String whole = state.word() + (detail.isEmpty() ? "" : ": " + detail);
+    return Utf8.clip(whole, Body.TEXT_BYTES_MAX).equals(whole)
+        ? whole
+        : Utf8.clip(whole, Body.TEXT_BYTES_MAX - MORE.length()) + MORE;
   }
 
   /**

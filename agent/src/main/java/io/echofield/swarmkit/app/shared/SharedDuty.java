@@ -115,7 +115,14 @@ public final class SharedDuty implements AutoCloseable {
     boolean same = texts.equals(stored.texts()) && texts.equals(inForce);
     if (!same && NodeAnswers.await(driver.acts())) {
       Answer waits = new Answer(Answer.State.WAITING, "an action is still running");
-      wanted.values().removeAll(inForce);
+      // A stop that is carried out has no text in force either.
+      wanted
+          .values()
+          .removeIf(
+              text ->
+                  inForce.contains(text)
+                      || (text.yaml().isEmpty()
+                          && inForce.stream().noneMatch(one -> one.label().equals(text.label()))));
       wanted.keySet().forEach(share -> answers.put(share, waits));
       boolean unused = answer(answers);
       return false;

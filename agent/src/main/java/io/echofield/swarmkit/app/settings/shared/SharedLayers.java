@@ -35,7 +35,9 @@ import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -287,7 +289,12 @@ public final class SharedLayers {
                     read.actions()
                         .getOrDefault(step.text(), Optional.empty())
                         .map(this::forbidden)
-                        .orElseGet(() -> Optional.of("this machine has no action " + step)))
+                        .orElseGet(
+                            () ->
+                                Optional.of(
+                                    isScript(step)
+                                        ? step + " is a script, which only orders run"
+                                        : "this machine has no action " + step)))
             .flatMap(Optional::stream)
             .findFirst();
     why.ifPresent(text -> said.add("the rule in line " + line(given) + " is left out: " + text));
@@ -307,6 +314,8 @@ public final class SharedLayers {
         || fixed.containsKey(CleanableFolder.SURE)
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
+    } else if (isScript(action.name()) && !own.remediation().actions().contains(action)) {
+      return Optional.of("its action would take the name of the script " + action.name());
     }
     return switch (action.handler()) {
       case NotifyHandler.NAME, CollectDiagnosticsHandler.NAME -> Optional.empty();
@@ -320,6 +329,10 @@ public final class SharedLayers {
               .or(() -> refusedByRoot(action));
       default -> consent("runs a program");
     };
+  }
+
+  private boolean isScript(ActionName name) {
+    return Files.exists(own.remediation().orders().scripts(own.dataDir()).resolve(name.text()));
   }
 
   private Optional<String> consent(String what) {
@@ -388,11 +401,23 @@ public final class SharedLayers {
             .orElseThrow()
             .value()
             .getOrDefault(written.name(), machine);
-    if (wanted.moreCareful(machine) != machine) {
-      modes.put(name, wanted);
-    } else if (wanted != machine) {
-      said.add("the rule in line " + line(given) + " has this machine's mode, " + machine.word());
+    RemedyMode mode = wanted.moreCareful(boldest(rule));
+    if (mode != machine) {
+      modes.put(name, mode);
     }
+    if (mode != wanted) {
+      said.add("the rule in line " + line(given) + " has this machine's mode, " + mode.word());
+    }
+  }
+
+  /** Returns the machine's mode, or a more careful one of its own rules like this one. */
+  private RemedyMode boldest(Rule rule) {
+    RemedyMode machine = own.remediation().mode();
+    return own.remediation().rules().stream()
+        .filter(
+            other -> isAboutSame(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
+        .map(other -> own.remediation().repairs().modes().getOrDefault(other.name(), machine))
+        .reduce(machine, RemedyMode::moreCareful);
   }
 
   private void limits(SourcedValue<SortedMap<String, List<Allowance>>> given) {

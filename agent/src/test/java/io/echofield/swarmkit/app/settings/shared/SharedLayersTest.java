@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -123,6 +124,32 @@ class SharedLayersTest {
             "health.checks.service.web",
             "remediation.rules.notify-web",
             "remediation.actions.notify-web");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{when: web down, do: {restart: web}}", "{when: mem > 50%, do: flush}"})
+  void aSharedRuleIsNoBolderThanAnOwnOneWithItsReadingOrAction(String rule) throws IOException {
+    String own =
+        OWN.replace("mode: approve", "mode: auto")
+            .replace("do: {notify: web}}", "do: flush, mode: approve}");
+
+    RemediationSetting merged =
+        over(own, "remediation: {rules: [" + rule + "]}").settings().remediation();
+
+    String shared = merged.rules().get(merged.rules().size() - 1).name();
+    assertThat(merged.repairs().modes()).containsEntry(shared, RemedyMode.APPROVE);
+  }
+
+  @Test
+  void aSharedRuleNeitherRunsNorDisplacesAScript() throws IOException {
+    String own = "data_dir: " + folder + "\n" + OWN;
+    Files.createFile(Files.createDirectory(folder.resolve("actions.d")).resolve("restart-web"));
+
+    SettingsResult.Loaded merged =
+        over(own, "remediation: {rules: [{when: web down, do: {restart: web}}]}");
+
+    assertThat(rules(merged)).containsExactly("notify-web", "cool");
+    assertThat(merged.notices()).anyMatch(notice -> notice.contains("the script restart-web"));
   }
 
   @Test

@@ -34,7 +34,7 @@ final class SwarmCreateVerb implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "address of this node's broker for other machines (default port: 8883)")
+      description = "port of this node's broker for other machines (default: 8883)")
   private Integer port;
 
   @Option(
