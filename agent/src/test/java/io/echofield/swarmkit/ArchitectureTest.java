@@ -10,6 +10,9 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -275,8 +278,7 @@ class ArchitectureTest {
         Stream.of(
                 Stream.of(PORTS),
                 ADAPTERS.stream().map(name -> ROOT + "." + name),
-                Stream.of(
-                    in("wire", "driver", "fleet", "app", "lab", "lab.swarm", "store.mapdb.disk")))
+                Stream.of(in("wire", "driver", "app", "lab", "lab.swarm", "store.mapdb.disk")))
             .flatMap(names -> names)
             .toList();
     List<String> homeless =
@@ -327,7 +329,9 @@ class ArchitectureTest {
               "app.settings.shared",
               "app.settings.yaml",
               "app.shared",
-              "app.swarm",
+              "app.membership",
+              "app.membership.keys",
+              "app.membership.roster",
               "app.links",
               "app.calls",
               "app.agents",
@@ -358,6 +362,28 @@ class ArchitectureTest {
     check(slices().assignedFrom(ROOMS).should().beFreeOfCycles());
   }
 
+  /**
+   * The packages of {@code app} use each other, but no class needs itself by way of another one.
+   */
+  @Test
+  void noCycleOfClassesLeavesItsPackage() {
+    MutableGraph<JavaClass> uses = GraphBuilder.directed().allowsSelfLoops(true).build();
+    for (JavaClass type : MAIN.that(resideInAPackage(ROOT + ".app.."))) {
+      type.getDirectDependenciesFromSelf()
+          .forEach(use -> uses.putEdge(outermost(type), outermost(use.getTargetClass())));
+    }
+
+    assertThat(uses.edges())
+        .filteredOn(use -> !use.source().getPackageName().equals(use.target().getPackageName()))
+        .isNotEmpty()
+        .filteredOn(use -> Graphs.reachableNodes(uses, use.target()).contains(use.source()))
+        .isEmpty();
+  }
+
+  private static JavaClass outermost(JavaClass type) {
+    return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
+  }
+
   @Test
   void whatIsCheckedIsThere() {
     assertThat(MAIN.size()).isGreaterThan(200);
@@ -374,8 +400,6 @@ class ArchitectureTest {
             .definedBy(ROOT + ".app..")
             .layer("api")
             .definedBy(ROOT + ".api..")
-            .layer("fleet")
-            .definedBy(ROOT + ".fleet")
             .layer("driver")
             .definedBy(ROOT + ".driver")
             .layer("adapters")
@@ -394,19 +418,17 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("api")
             .mayOnlyBeAccessedByLayers("app", "adapters")
-            .whereLayer("fleet")
-            .mayOnlyBeAccessedByLayers("app", "api")
             .whereLayer("adapters")
-            .mayOnlyBeAccessedByLayers("app", "api", "fleet", "lab")
+            .mayOnlyBeAccessedByLayers("app", "api", "lab")
             .whereLayer("driver")
-            .mayOnlyBeAccessedByLayers("app", "api", "fleet", "adapters")
+            .mayOnlyBeAccessedByLayers("app", "api", "adapters")
             .whereLayer("ports")
-            .mayOnlyBeAccessedByLayers("app", "api", "fleet", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
             .whereLayer("codecs")
-            .mayOnlyBeAccessedByLayers("app", "api", "fleet", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
             .whereLayer("core")
             .mayOnlyBeAccessedByLayers(
-                "app", "api", "fleet", "driver", "adapters", "ports", "codecs", "lab"));
+                "app", "api", "driver", "adapters", "ports", "codecs", "lab"));
   }
 
   /** Signatures in a laboratory are those of the agent; everything else outside is made up. */

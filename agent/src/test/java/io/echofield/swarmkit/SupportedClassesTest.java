@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.app.HttpDoors;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -76,7 +77,11 @@ class SupportedClassesTest {
   /** Members with these types are only for the agent's own packages. */
   private static final Set<Class<?>> INTERNAL =
       Set.of(
-          AgentNode.class, Agent.Change.class, HttpDoors.class, ClosedService.class, Entry.class);
+          AgentNode.class,
+          NodeHost.Change.class,
+          HttpDoors.class,
+          ClosedService.class,
+          Entry.class);
 
   @BeforeAll
   static void addNewMembersIfAsked() throws IOException {

@@ -12,9 +12,9 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.node.Plea;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -35,7 +35,7 @@ final class HealthProblems {
   private final Sight sight;
   private final SwarmNode node;
   private final Map<Author, List<RepairUnderWay>> repairs;
-  private final List<Plea> pleas = new ArrayList<>();
+  private final List<StalledTask> pleas = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
 
   /** Knows nothing about tasks if their list is not up to date after one more step. */
@@ -45,12 +45,15 @@ final class HealthProblems {
     boolean listed = node.ledger().listNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     if (listed) {
-      pleas.addAll(Plea.all(node, sight.nowMillis() - FAILED_MILLIS));
+      pleas.addAll(StalledTask.all(node, sight.nowMillis() - FAILED_MILLIS));
     }
     // The ledger does not show that a task for any node waits here.
     for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
       if (pleas.stream().noneMatch(plea -> plea.task().equals(key))) {
-        node.ledger().task(key).map(task -> Plea.approvalHere(node, task)).ifPresent(pleas::add);
+        node.ledger()
+            .task(key)
+            .map(task -> StalledTask.approvalHere(node, task))
+            .ifPresent(pleas::add);
       }
     }
   }
@@ -186,16 +189,16 @@ final class HealthProblems {
   }
 
   /** Returns what a machine's repair waits for, which is then no problem of its own. */
-  private Optional<Plea> takePlea(Author author) {
-    Optional<Plea> first =
+  private Optional<StalledTask> takePlea(Author author) {
+    Optional<StalledTask> first =
         pleas.stream()
             .filter(plea -> plea.machine().equals(author) && plea.repair().isPresent())
-            .min(Comparator.comparing(Plea::kind));
+            .min(Comparator.comparing(StalledTask::kind));
     first.ifPresent(pleas::remove);
     return first;
   }
 
-  private static void withPlea(Problem problem, Plea plea, Problem.Machine machine) {
+  private static void withPlea(Problem problem, StalledTask plea, Problem.Machine machine) {
     Phrase phrase =
         switch (plea.kind()) {
           case APPROVAL -> Phrase.REPAIR_ASKS;
@@ -206,7 +209,7 @@ final class HealthProblems {
   }
 
   /** Returns the problem of a task whose machine reports no fault. */
-  private Problem waiting(Plea plea) {
+  private Problem waiting(StalledTask plea) {
     Problem.Machine machine = sight.machine(plea.machine());
     ProblemCode code =
         switch (plea.kind()) {
@@ -220,18 +223,18 @@ final class HealthProblems {
     return problem;
   }
 
-  private static Reason reason(Reason.Code code, Plea plea) {
+  private static Reason reason(Reason.Code code, StalledTask plea) {
     return code.reason()
         .with("action", plea.action())
         .with("task", plea.task().brief())
         .with("rule", plea.repair().map(RepairNote::condition).orElse(""));
   }
 
-  private static void mark(Problem problem, Plea plea, Problem.Machine machine) {
+  private static void mark(Problem problem, StalledTask plea, Problem.Machine machine) {
     problem.about(Known.task(plea.task()), HealthState.DEGRADED);
-    if (plea.kind() == Plea.For.APPROVAL && plea.mine()) {
+    if (plea.kind() == StalledTask.For.APPROVAL && plea.mine()) {
       problem.advise(Who.YOU, reason(Phrase.APPROVE, plea));
-    } else if (plea.kind() == Plea.For.APPROVAL) {
+    } else if (plea.kind() == StalledTask.For.APPROVAL) {
       problem.advise(
           Who.ON_SITE, reason(Phrase.APPROVE_THERE, plea).with("type_on", machine.name()));
     }

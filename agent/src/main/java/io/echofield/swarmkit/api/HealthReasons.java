@@ -10,7 +10,6 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -89,7 +88,7 @@ final class HealthReasons {
     Row rule =
         new Row()
             .with("rule", episode.rule().text())
-            .with("phase", episode.phase().name().toLowerCase(Locale.ROOT))
+            .with("phase", episode.phase().word())
             .with("task", episode.task().map(Object::toString))
             .with("text", ReasonParts.brief(reason));
     ReasonParts.put(rule, reason);

@@ -55,7 +55,7 @@ final class RuleReasons {
                   .reason()
                   .withSpan("ago", acted)
                   .withSpan("in", healer.verifyMillis() - acted);
-          case TOLD ->
+          case FINISHED ->
               task(episode)
                   .flatMap(RepairNote::wouldDo)
                   .map(

@@ -2,12 +2,12 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.calls.CallRouter;
 import io.echofield.swarmkit.app.calls.ChangeGate;
-import io.echofield.swarmkit.app.calls.FleetCalls;
 import io.echofield.swarmkit.app.events.EventFeed;
 import io.echofield.swarmkit.app.events.Listeners;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.app.swarm.SwarmMove;
+import io.echofield.swarmkit.app.membership.SwarmMove;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * background. {@link #close} sends the shutdown notice, flushes and releases everything:
  * idempotent, any thread.
  */
-public final class Agent implements AutoCloseable {
+public final class Agent implements NodeHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
   /**
@@ -57,7 +57,7 @@ public final class Agent implements AutoCloseable {
   private final Optional<BrokerFactory> brokers;
   private final boolean live;
   private final ChangeGate gate = new ChangeGate();
-  private final AgentCalls api = new FleetCalls(this, gate);
+  private final AgentCalls api = new CallRouter(this, gate);
   private final Listeners listeners = new Listeners();
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -210,24 +210,12 @@ public final class Agent implements AutoCloseable {
     CompletableFuture<Optional<Throwable>> unused = ended.completeAsync(Optional::empty);
   }
 
-  /** A change to the data folder of a node that is stopped for it. */
-  public interface Change<T> {
-    T make() throws AgentException;
-  }
-
-  /**
-   * Stops the node, changes its folder, and starts the node again from it. The agent keeps
-   * answering.
-   *
-   * @param from the node that the change was prepared for
-   * @throws AgentException if another one runs by now, or as the change throws it; the node runs
-   *     again then. If it cannot start again, the agent ends.
-   */
+  @Override
   public <T> T change(AgentNode from, Change<T> change) throws AgentException {
     return withoutCalls(() -> restart(from, change));
   }
 
-  /** Lets calls wait until some steps are done, so that none of them changes a task in between. */
+  @Override
   public <T> T withoutCalls(Change<T> steps) throws AgentException {
     gate.restart().lock();
     try {
@@ -270,12 +258,12 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** The node's name: in a closed swarm the one by which its members know it. */
+  @Override
   public NodeId name() {
     return node.settings().nodeId();
   }
 
-  /** The node that runs now. */
+  @Override
   public AgentNode node() {
     return node;
   }
@@ -285,26 +273,27 @@ public final class Agent implements AutoCloseable {
     return changing;
   }
 
+  @Override
   public boolean isClosed() {
     return closed.get();
   }
 
-  /** Whether links run; false for a store that was opened by a command. */
+  @Override
   public boolean isLive() {
     return live;
   }
 
-  /** Whether this program can run a broker. */
+  @Override
   public Optional<BrokerFactory> brokers() {
     return brokers;
   }
 
-  /** Returns the configuration, without the settings that commands keep in the data folder. */
+  @Override
   public Settings configured() {
     return settings;
   }
 
-  /** The settings that it was started with, and their origins; empty if a program made them. */
+  @Override
   public Optional<SettingsResult.Loaded> loaded() {
     return loaded;
   }
@@ -454,12 +443,12 @@ public final class Agent implements AutoCloseable {
     made.register(name());
   }
 
-  /** Whether this user runs other agents too, so that a command must name the one it means. */
+  @Override
   public boolean isOneOfSeveral() {
     return registration.filter(AgentRegistration::isOneOfSeveral).isPresent();
   }
 
-  /** The HTTP servers for commands and browsers; empty if this is no running agent. */
+  @Override
   public Optional<HttpDoors> doors() {
     return doors;
   }

@@ -24,6 +24,12 @@ import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.TaskNotices;
+import io.echofield.swarmkit.app.membership.Admissions;
+import io.echofield.swarmkit.app.membership.Authority;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.JoinResponder;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.notices.AlarmDuty;
 import io.echofield.swarmkit.app.notices.NoticeOffice;
 import io.echofield.swarmkit.app.notices.NoticeReport;
@@ -33,20 +39,14 @@ import io.echofield.swarmkit.app.settings.KeptSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.app.shared.SharedDuty;
 import io.echofield.swarmkit.app.shared.SharedFile;
-import io.echofield.swarmkit.app.swarm.Authority;
-import io.echofield.swarmkit.app.swarm.Doorman;
-import io.echofield.swarmkit.app.swarm.Fleet;
-import io.echofield.swarmkit.app.swarm.Identity;
 import io.echofield.swarmkit.app.traffic.TrafficCounter;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.fleet.EnrolmentDispatcher;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.security.BrokerCertificate;
-import io.echofield.swarmkit.security.ClosedSwarm;
 import io.echofield.swarmkit.store.StoreException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -68,14 +68,14 @@ public final class AgentNode implements AutoCloseable {
   private final Identity identity;
   private final NodeDriver driver;
   private final AgentApi api;
-  private final Fleet fleet;
+  private final Admissions fleet;
   private final Authority authority;
   private final HealthHistory history;
   private final HistoryExchange histories;
   private final CarryCalls carry;
   private final Inboxes inboxes;
 
-  private Optional<Doorman> doorman = Optional.empty();
+  private Optional<JoinResponder> doorman = Optional.empty();
   private Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
@@ -98,7 +98,7 @@ public final class AgentNode implements AutoCloseable {
   private AgentNode(
       Settings settings,
       Identity identity,
-      Fleet fleet,
+      Admissions fleet,
       Injector injector,
       boolean live,
       Runnable stop) {
@@ -154,7 +154,7 @@ public final class AgentNode implements AutoCloseable {
     SharedFile stored = SharedFile.read(folder.root());
     Settings settings = stored.over(own);
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
-    Fleet fleet = Fleet.load(folder.keys(), settings.topicRoot());
+    Admissions fleet = Admissions.load(folder.keys(), settings.topicRoot());
     Plugins plugins = Plugins.find();
     NodeParts parts =
         plugins.with(
@@ -275,7 +275,7 @@ public final class AgentNode implements AutoCloseable {
         SharedFile.read(folder.root()).over(KeptSettings.read(folder).over(configured));
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Injector injector = NodeParts.offline(settings, identity);
-    Fleet fleet = Fleet.load(folder.keys(), settings.topicRoot());
+    Admissions fleet = Admissions.load(folder.keys(), settings.topicRoot());
     AgentNode node = new AgentNode(settings, identity, fleet, injector, false, stop);
     try {
       node.open(false);
@@ -301,7 +301,7 @@ public final class AgentNode implements AutoCloseable {
     return identity.closed();
   }
 
-  public Fleet fleet() {
+  public Admissions fleet() {
     return fleet;
   }
 
@@ -375,7 +375,7 @@ public final class AgentNode implements AutoCloseable {
     home.ifPresent(HomeAssistant::close);
     tasks.ifPresent(TaskNotices::close);
     nearby.ifPresent(NearbyBrokers::close);
-    doorman.ifPresent(Doorman::close);
+    doorman.ifPresent(JoinResponder::close);
     foldedTasks.ifPresent(FoldedTasksFile::close);
     histories.close();
     hub.ifPresent(HubHost::close);
@@ -393,8 +393,8 @@ public final class AgentNode implements AutoCloseable {
   /** Lets machines with an invitation of this node join. */
   private void welcome(EnrolmentDispatcher dispatcher) {
     if (closed().isPresent()) {
-      Doorman made =
-          new Doorman(
+      JoinResponder made =
+          new JoinResponder(
               fleet.invitations(),
               authority,
               () -> closed().orElseThrow().withKey(identity.keys()),

@@ -6,9 +6,14 @@ import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.ledger.SignatureScout;
 import io.echofield.swarmkit.app.links.FoundBrokers;
-import io.echofield.swarmkit.app.links.LinkModule;
-import io.echofield.swarmkit.app.swarm.Identity;
-import io.echofield.swarmkit.app.swarm.TaskRouting;
+import io.echofield.swarmkit.app.links.LinkNames;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.KeyRequests;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
+import io.echofield.swarmkit.app.membership.roster.KeyCourier;
+import io.echofield.swarmkit.app.membership.roster.RosterWatch;
 import io.echofield.swarmkit.check.host.Reach;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Card;
@@ -29,16 +34,10 @@ import io.echofield.swarmkit.driver.HealthText;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
-import io.echofield.swarmkit.fleet.EnrolmentDispatcher;
-import io.echofield.swarmkit.fleet.KeyCourier;
-import io.echofield.swarmkit.fleet.RosterWatch;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.security.AheadVerifier;
 import io.echofield.swarmkit.security.Ed25519Verifier;
-import io.echofield.swarmkit.security.KeyRequests;
-import io.echofield.swarmkit.security.SwarmCredentials;
-import io.echofield.swarmkit.security.SwarmKeys;
 import io.echofield.swarmkit.store.ContinuityKeeper;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -122,7 +121,7 @@ public final class CoreModule extends AbstractModule {
         settings.maxAgeMillis(),
         new SyncSettings(settings.syncIntervalMillis(), settings.maxAgeMillis()),
         settings.peers(),
-        LinkModule.names(settings),
+        LinkNames.all(settings),
         settings.remediation().rules(),
         labels(settings),
         settings.leaseMillis(),
@@ -145,7 +144,7 @@ public final class CoreModule extends AbstractModule {
   /** With this node's name as a label, unless the configuration gives that label another value. */
   private static SortedMap<String, String> labels(Settings settings) {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
-    labels.putIfAbsent(TaskRouting.NODE_LABEL, settings.nodeId().text());
+    labels.putIfAbsent(Settings.NODE_LABEL, settings.nodeId().text());
     return labels;
   }
 

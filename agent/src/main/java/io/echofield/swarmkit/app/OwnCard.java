@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.app.links.OwnAddresses;
-import io.echofield.swarmkit.app.swarm.TaskRouting;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCards;
@@ -47,7 +46,7 @@ final class OwnCard implements Supplier<Card> {
 
   private Card make() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
-    labels.remove(TaskRouting.NODE_LABEL, settings.nodeId().text());
+    labels.remove(Settings.NODE_LABEL, settings.nodeId().text());
     return CardWire.fit(
         new Card(
             labels,

@@ -9,7 +9,8 @@ import com.google.inject.multibindings.MapBinder;
 import com.google.inject.multibindings.Multibinder;
 import com.google.inject.util.Modules;
 import io.echofield.swarmkit.app.history.HealthHistory;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.node.ExecutionGate;
@@ -21,7 +22,6 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.security.AheadVerifier;
-import io.echofield.swarmkit.security.SwarmKeys;
 import java.util.Map;
 import java.util.Set;
 

@@ -25,8 +25,8 @@ import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.notice.NoticeDesk;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Caution;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
@@ -143,7 +143,7 @@ final class RemedyModule extends AbstractModule {
   ExecutionGate gate(ActionCatalog catalog) {
     return new SafetyGate(
         catalog,
-        new Caution(settings.remediation().repairs().limits()),
+        new PrecautionPolicy(settings.remediation().repairs().limits()),
         new ConfiguredRehearsals(settings),
         this::situation);
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Deeds;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import java.nio.file.Path;
@@ -43,6 +43,6 @@ public record RepairSetting(
 
   /** Returns how often all rules together may repair something. */
   public Allowance all() {
-    return limits.containsKey(ALL) ? limits.get(ALL).get(0) : Deeds.NODE;
+    return limits.containsKey(ALL) ? limits.get(ALL).get(0) : ActionHistory.NODE;
   }
 }

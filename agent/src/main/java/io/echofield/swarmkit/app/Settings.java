@@ -57,6 +57,9 @@ public record Settings(
     ProxySetting proxy,
     LogLevel logLevel) {
 
+  /** The label that contains each node's own name. */
+  public static final String NODE_LABEL = "node";
+
   public static final String TOPIC_ROOT_DEFAULT = "swarm";
   public static final String CELL_DEFAULT = "all";
 

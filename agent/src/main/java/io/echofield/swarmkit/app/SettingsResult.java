@@ -46,7 +46,7 @@ public sealed interface SettingsResult {
      * nothing.
      */
     public List<String> obstacles() {
-      return Obstacles.ofThisMachine().lines(this);
+      return Obstacles.ofThisMachine().lines(settings, chosen, file);
     }
   }
 

@@ -33,7 +33,7 @@ public final class ActionHelp {
           action.name().text().equals(ActionCatalog.CLEAN_OWN_TEMP)
               ? "deletes the node's own old temporary files"
               : "deletes old files in " + fixed.getOrDefault("path", "a folder");
-      case Caution.RESTART -> "restarts " + fixed.getOrDefault("service", "a service");
+      case PrecautionPolicy.RESTART -> "restarts " + fixed.getOrDefault("service", "a service");
       case "command" -> "runs " + program(fixed.getOrDefault("command", ""));
       case "reboot" -> "restarts the machine";
       case "poweroff" -> "switches the machine off";

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.remedy;
 
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -48,7 +48,7 @@ public final class SafetyGate implements ExecutionGate {
 
   private final ActionCatalog catalog;
   private final Supplier<Orders> orders;
-  private final Caution caution;
+  private final PrecautionPolicy caution;
   private final Rehearsals rehearsals;
   private final Supplier<Situation> situation;
 
@@ -58,7 +58,7 @@ public final class SafetyGate implements ExecutionGate {
    */
   public SafetyGate(
       ActionCatalog catalog,
-      Caution caution,
+      PrecautionPolicy caution,
       Rehearsals rehearsals,
       Supplier<Situation> situation) {
     this.catalog = catalog.withoutOrders();
@@ -137,8 +137,8 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   @Override
-  public Care care(ActionName action) {
-    return catalog.action(action).map(caution::care).orElse(Care.NONE);
+  public Precautions care(ActionName action) {
+    return catalog.action(action).map(caution::care).orElse(Precautions.NONE);
   }
 
   @Override

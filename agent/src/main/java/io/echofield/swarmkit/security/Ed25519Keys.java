@@ -18,8 +18,8 @@ import java.util.Arrays;
  *
  * <p>Public keys and seeds have 32 bytes. No state; any thread.
  */
-final class Ed25519Keys {
-  static final int PUBLIC_KEY_BYTES = 32;
+public final class Ed25519Keys {
+  public static final int PUBLIC_KEY_BYTES = 32;
   static final int SEED_BYTES = 32;
   static final int SIGNATURE_BYTES = 64;
   static final String ALGORITHM = "Ed25519";

@@ -51,7 +51,7 @@ public final class Ed25519Signer implements Signer {
   }
 
   /** The seed, for the key file only. */
-  Bytes seed() {
+  public Bytes seed() {
     return seed;
   }
 

@@ -37,7 +37,7 @@ public final class Ed25519Verifier implements Verifier {
     return keyId(publicKey);
   }
 
-  static Author keyId(Bytes publicKey) {
+  public static Author keyId(Bytes publicKey) {
     byte[] digest = SwarmHash.sha256().digest(publicKey.toArray());
     return new Author(Bytes.copyOf(digest, 0, Author.BYTES));
   }

@@ -23,7 +23,7 @@ import java.util.Set;
  * <p>File systems without such rights (Windows, FAT) are accepted: setting up a node there requires
  * a confirmation first.
  */
-final class PrivateFiles {
+public final class PrivateFiles {
   private PrivateFiles() {}
 
   /**
@@ -32,7 +32,7 @@ final class PrivateFiles {
    *
    * @throws KeyException if it is open to others or cannot be created
    */
-  static void folder(Path folder) throws KeyException {
+  public static void folder(Path folder) throws KeyException {
     try {
       if (!Files.exists(folder)) {
         Path parent = folder.toAbsolutePath().getParent();
@@ -53,7 +53,7 @@ final class PrivateFiles {
    * @param bytesMax a longer file is refused unread
    * @throws KeyException if file or folder are open to others, or the file cannot be read
    */
-  static Optional<Bytes> read(Path file, int bytesMax) throws KeyException {
+  public static Optional<Bytes> read(Path file, int bytesMax) throws KeyException {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
@@ -76,7 +76,7 @@ final class PrivateFiles {
    *
    * @throws KeyException if it cannot be written; the old content is untouched then
    */
-  static void write(Path file, Bytes content) throws KeyException {
+  public static void write(Path file, Bytes content) throws KeyException {
     Path folder = folderOf(file);
     folder(folder);
     Path temporary = folder.resolve(file.getFileName() + ".new");

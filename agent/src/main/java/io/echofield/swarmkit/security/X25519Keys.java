@@ -18,8 +18,8 @@ import javax.crypto.KeyAgreement;
  *
  * <p>All keys have 32 bytes, little-endian. No state; any thread.
  */
-final class X25519Keys {
-  static final int KEY_BYTES = 32;
+public final class X25519Keys {
+  public static final int KEY_BYTES = 32;
 
   /** The base point: RFC 7748 section 4.1. */
   private static final Bytes BASE = little(BigInteger.valueOf(9));
@@ -35,7 +35,7 @@ final class X25519Keys {
    *
    * @throws InvalidKeyException if there is none
    */
-  static Bytes ofEd25519(Bytes publicKey) throws InvalidKeyException {
+  public static Bytes ofEd25519(Bytes publicKey) throws InvalidKeyException {
     if (publicKey.size() != KEY_BYTES) {
       throw new InvalidKeyException("a public key has " + KEY_BYTES + " bytes");
     }
@@ -50,7 +50,7 @@ final class X25519Keys {
   /**
    * Returns the secret for {@link #ofEd25519}, computed from the seed as in RFC 8032 section 5.1.5.
    */
-  static Bytes secretOfSeed(Bytes seed) {
+  public static Bytes secretOfSeed(Bytes seed) {
     try {
       byte[] hashed = MessageDigest.getInstance("SHA-512").digest(seed.toArray());
       hashed[0] &= (byte) 0xf8;
@@ -62,7 +62,7 @@ final class X25519Keys {
     }
   }
 
-  static Bytes publicOf(Bytes secret) {
+  public static Bytes publicOf(Bytes secret) {
     try {
       return agree(secret, BASE);
     } catch (InvalidKeyException e) {
@@ -76,7 +76,7 @@ final class X25519Keys {
    * @throws InvalidKeyException if the other side's key is one of the few points that give no
    *     secret
    */
-  static Bytes agree(Bytes secret, Bytes publicKey) throws InvalidKeyException {
+  public static Bytes agree(Bytes secret, Bytes publicKey) throws InvalidKeyException {
     try {
       KeyFactory keys = KeyFactory.getInstance(ALGORITHM);
       PrivateKey own =

@@ -54,7 +54,7 @@ final class HealingWire {
       case OPEN -> Healing.Phase.PHASE_OPEN;
       case ACTS -> Healing.Phase.PHASE_ACTS;
       case VERIFIES -> Healing.Phase.PHASE_VERIFIES;
-      case TOLD -> Healing.Phase.PHASE_TOLD;
+      case FINISHED -> Healing.Phase.PHASE_TOLD;
     };
   }
 
@@ -64,7 +64,7 @@ final class HealingWire {
       case PHASE_OPEN -> EpisodeState.Phase.OPEN;
       case PHASE_ACTS -> EpisodeState.Phase.ACTS;
       case PHASE_VERIFIES -> EpisodeState.Phase.VERIFIES;
-      case PHASE_TOLD -> EpisodeState.Phase.TOLD;
+      case PHASE_TOLD -> EpisodeState.Phase.FINISHED;
       case UNRECOGNIZED -> throw new Refusal("phase unknown");
     };
   }

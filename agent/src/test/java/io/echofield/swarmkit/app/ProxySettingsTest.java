@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.links.LinkModule;
-import io.echofield.swarmkit.app.settings.explain.Obstacles;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import java.nio.file.Path;
@@ -109,7 +108,7 @@ class ProxySettingsTest {
             () -> LinkModule.proxies(loaded.settings().proxy()).find("mqtts", "hq.example", 8883))
         .isInstanceOf(ProxyException.class)
         .hasMessageStartingWith("cannot read the password file ");
-    assertThat(Obstacles.ofThisMachine().lines(loaded))
+    assertThat(loaded.obstacles())
         .anySatisfy(
             line ->
                 assertThat(line)

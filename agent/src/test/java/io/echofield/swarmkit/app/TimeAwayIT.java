@@ -8,7 +8,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.history.PastDays;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.testkit.Shows;
 import org.junit.jupiter.api.Test;
 

@@ -24,8 +24,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Caution;
 import io.echofield.swarmkit.remedy.FromMembers;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.Rehearsals;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
@@ -80,7 +80,7 @@ final class ClosedSwarm implements SwarmWatcher {
       SafetyGate gate =
           new SafetyGate(
               new ActionCatalog(ActionCatalog.builtIn("/data/tmp")),
-              new Caution(new TreeMap<>()),
+              new PrecautionPolicy(new TreeMap<>()),
               Rehearsals.NONE,
               () -> new SafetyGate.Situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true));
       return new NodeParts(

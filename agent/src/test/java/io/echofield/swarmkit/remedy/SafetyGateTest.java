@@ -2,6 +2,7 @@ package io.echofield.swarmkit.remedy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -26,7 +27,6 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.remedy.SafetyGate.Situation;
 import io.echofield.swarmkit.security.Ed25519Signer;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ class SafetyGateTest {
       new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, true);
 
   private final SafetyGate gate =
-      new SafetyGate(catalog(), new Caution(new TreeMap<>()), Rehearsals.NONE, () -> AUTO);
+      new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), Rehearsals.NONE, () -> AUTO);
   private final People closed = new People(false);
 
   @ParameterizedTest(name = "own {0} in mode {1} -> {2}")
@@ -229,7 +229,7 @@ class SafetyGateTest {
         };
     AtomicReference<Situation> now = new AtomicReference<>(AUTO);
     SafetyGate strict =
-        new SafetyGate(catalog(), new Caution(new TreeMap<>()), ofNewRule, now::get);
+        new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), ofNewRule, now::get);
     ActionName clean = new ActionName("clean-own-temp");
     assertThat(strict.judge(step("new", clean), SELF.author(), closed, NOW))
         .isEqualTo(new Run(parameters(clean), true));

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.lab.swarm;
 
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Roster;
@@ -42,12 +42,13 @@ final class LabGate implements ExecutionGate {
   }
 
   @Override
-  public Care care(ActionName action) {
+  public Precautions care(ActionName action) {
     return switch (action.text()) {
-      case "restart" -> new Care(true, true, Optional.of("web_procs"), false, Care.USUAL);
-      case "reboot" -> new Care(true, true, Optional.empty(), true, Care.RESTART);
-      case "collect-diagnostics", "notify" -> Care.NONE;
-      default -> Care.REPAIR;
+      case "restart" ->
+          new Precautions(true, true, Optional.of("web_procs"), false, Precautions.USUAL);
+      case "reboot" -> new Precautions(true, true, Optional.empty(), true, Precautions.RESTART);
+      case "collect-diagnostics", "notify" -> Precautions.NONE;
+      default -> Precautions.REPAIR;
     };
   }
 

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HubSetting;
 import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.ToolSetting;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.BrokerTrial;
@@ -30,9 +30,9 @@ import java.util.Optional;
  * Answers calls about accounts of other programs in this node's broker, and about its certificate.
  */
 final class BrokerCalls {
-  private final Agent agent;
+  private final NodeHost agent;
 
-  BrokerCalls(Agent agent) {
+  BrokerCalls(NodeHost agent) {
     this.agent = agent;
   }
 

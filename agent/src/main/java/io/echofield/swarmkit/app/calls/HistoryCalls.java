@@ -4,9 +4,9 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.history.HistoryReport;
 import io.echofield.swarmkit.app.history.Samples;
@@ -34,9 +34,9 @@ final class HistoryCalls {
   /** Shorter gaps do not count as an absence: the node may have been busy. */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
 
-  private final Agent agent;
+  private final NodeHost agent;
 
-  HistoryCalls(Agent agent) {
+  HistoryCalls(NodeHost agent) {
     this.agent = agent;
   }
 

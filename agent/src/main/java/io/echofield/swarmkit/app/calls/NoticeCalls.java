@@ -4,10 +4,10 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.notices.NoticeOffice;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.link.proxy.Proxies;
@@ -25,9 +25,9 @@ final class NoticeCalls {
   private static final String TEST_TEXT =
       "This is a test. Messages about silent machines arrive here.";
 
-  private final Agent agent;
+  private final NodeHost agent;
 
-  NoticeCalls(Agent agent) {
+  NoticeCalls(NodeHost agent) {
     this.agent = agent;
   }
 

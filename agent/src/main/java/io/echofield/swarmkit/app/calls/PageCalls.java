@@ -3,10 +3,10 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpDoors;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /** Answers the call for the link that opens the web page. */
 final class PageCalls {
-  private final Agent agent;
+  private final NodeHost agent;
 
-  PageCalls(Agent agent) {
+  PageCalls(NodeHost agent) {
     this.agent = agent;
   }
 

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.pause.Pause;
 import io.echofield.swarmkit.app.pause.Pauses;
 import io.echofield.swarmkit.app.settings.Wording;
@@ -28,9 +28,9 @@ import java.util.TreeSet;
 /** Pauses and resumes the actions of this node, or of all members of its swarm. */
 final class PauseCalls {
 
-  private final Agent agent;
+  private final NodeHost agent;
 
-  PauseCalls(Agent agent) {
+  PauseCalls(NodeHost agent) {
     this.agent = agent;
   }
 

@@ -4,10 +4,10 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Bounds;
 import io.echofield.swarmkit.app.settings.KeptSettings;
@@ -22,9 +22,9 @@ import java.util.Map;
 
 /** Answers calls about carried media, and starts a synchronisation immediately. */
 final class SyncCalls {
-  private final Agent agent;
+  private final NodeHost agent;
 
-  SyncCalls(Agent agent) {
+  SyncCalls(NodeHost agent) {
     this.agent = agent;
   }
 

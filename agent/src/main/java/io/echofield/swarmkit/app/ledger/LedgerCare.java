@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;

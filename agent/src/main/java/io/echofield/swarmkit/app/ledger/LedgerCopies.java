@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.agents.HostNodes;
 import io.echofield.swarmkit.app.carry.BundleFiles;
 import io.echofield.swarmkit.app.carry.Maker;
 import io.echofield.swarmkit.app.carry.Stock;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.app.carry.Holdings;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Entry;

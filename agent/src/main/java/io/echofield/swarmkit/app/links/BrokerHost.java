@@ -8,7 +8,9 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.swarm.Fleet;
+import io.echofield.swarmkit.app.membership.Admissions;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -24,8 +26,6 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.PortUser;
 import io.echofield.swarmkit.security.BrokerCertificate;
-import io.echofield.swarmkit.security.Invitation;
-import io.echofield.swarmkit.security.Invitations;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class BrokerHost implements AutoCloseable {
       Settings settings,
       NodeDriver driver,
       Supplier<Bytes> accountKey,
-      Fleet fleet,
+      Admissions fleet,
       Optional<BrokerCertificate> certificate,
       BrokerFactory factory,
       LinkModule links,
@@ -139,7 +139,7 @@ public final class BrokerHost implements AutoCloseable {
       LinkModule links,
       NodeDriver driver,
       Supplier<Bytes> accountKey,
-      Fleet fleet,
+      Admissions fleet,
       Optional<BrokerFactory> brokers,
       Optional<HomeAssistant> home)
       throws AgentException {

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.home.HomeDevices;
 import io.echofield.swarmkit.app.home.HomeDevices.Member;
 import io.echofield.swarmkit.app.home.ProblemSensor;
-import io.echofield.swarmkit.app.swarm.Identity;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Peer;
@@ -106,7 +106,7 @@ public final class HomeAssistant implements AutoCloseable {
   /** Connects to the node's own broker, which listens now. */
   void ownBroker(String host, int port) {
     connect(
-        MqttLinkSettings.of(LinkModule.LOCAL, LinkModule.near(host), port, settings.topicRoot())
+        MqttLinkSettings.of(LinkNames.LOCAL, LinkModule.near(host), port, settings.topicRoot())
             .withUser(ACCOUNT, password::toCharArray),
         clientId,
         settings.topicRoot());

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.app.swarm.HttpPassport;
+import io.echofield.swarmkit.app.membership.HttpPassport;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;

@@ -6,15 +6,14 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.HubGuard.Fellows;
-import io.echofield.swarmkit.app.swarm.Identity;
-import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.http.HttpHub;
 import io.echofield.swarmkit.link.http.HubSettings;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.BrokerCertificate;
-import io.echofield.swarmkit.security.Invitation;
-import io.echofield.swarmkit.security.Invitations;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.Base64;
 import java.util.List;
@@ -36,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * new addresses.
  */
 public final class HubHost implements AutoCloseable {
-  /** The link for calls of other nodes. */
-  static final LinkName CALLERS = new LinkName("callers");
 
   private static final Logger LOG = LoggerFactory.getLogger(HubHost.class);
   private static final int LOOKS_AN_ADDRESS = 60;
@@ -79,7 +76,7 @@ public final class HubHost implements AutoCloseable {
     this.hub =
         new HttpHub(
             new HubSettings(
-                CALLERS,
+                LinkNames.CALLERS,
                 address.host(),
                 address.port(),
                 settings.cell(),
@@ -143,7 +140,10 @@ public final class HubHost implements AutoCloseable {
     } catch (CompletionException e) {
       // The store is down or the node has stopped: members stay as they are until it is back.
     } catch (KeyException | RuntimeException e) {
-      LOG.warn("link={} members-or-certificate=unchanged reason=\"{}\"", CALLERS, e.getMessage());
+      LOG.warn(
+          "link={} members-or-certificate=unchanged reason=\"{}\"",
+          LinkNames.CALLERS,
+          e.getMessage());
     }
   }
 

@@ -11,9 +11,10 @@ import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.membership.HttpPassport;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.yaml.FileText;
-import io.echofield.swarmkit.app.swarm.HttpPassport;
-import io.echofield.swarmkit.app.swarm.Identity;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -37,7 +38,6 @@ import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.MemberPassword;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
@@ -46,9 +46,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -57,8 +55,6 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the configured links. */
 public final class LinkModule extends AbstractModule {
-  /** The link to the node's own broker. */
-  public static final LinkName LOCAL = new LinkName("local");
 
   private static final Logger LOG = LoggerFactory.getLogger(LinkModule.class);
   private static final int TAG_CHARACTERS = 8;
@@ -92,17 +88,6 @@ public final class LinkModule extends AbstractModule {
     return notices;
   }
 
-  /** Returns the names of all links that the node will have. */
-  public static List<LinkName> names(Settings settings) {
-    List<LinkName> names = new ArrayList<>();
-    settings.links().forEach(link -> names.add(link.name()));
-    if (settings.broker().enabled()) {
-      names.add(LOCAL);
-    }
-    settings.hub().address().ifPresent(address -> names.add(HubHost.CALLERS));
-    return names;
-  }
-
   @Override
   protected void configure() {
     Multibinder<Link> links = Multibinder.newSetBinder(binder(), Link.class);
@@ -113,7 +98,7 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates the link to the node's own broker, once that listens. */
   Link local(String host, int port) {
-    return heard(link(member(base(LOCAL, near(host), port), Optional.empty())));
+    return heard(link(member(base(LinkNames.LOCAL, near(host), port), Optional.empty())));
   }
 
   /** Replaces an address that only listeners can use by loopback. */

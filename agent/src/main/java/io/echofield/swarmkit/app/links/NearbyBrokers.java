@@ -7,8 +7,8 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.FoundBrokers.Candidate;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.KeptSettings;
-import io.echofield.swarmkit.app.swarm.Identity;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -100,7 +100,7 @@ public final class NearbyBrokers implements AutoCloseable {
     this.own = own;
     this.configured = new ConfiguredLinks(settings.links());
     this.mdns = new Mdns(settings.nodeId(), this::isOurs);
-    this.found = new FoundBrokers(LinkModule.names(settings));
+    this.found = new FoundBrokers(LinkNames.all(settings));
   }
 
   private static ScheduledExecutorService executor(String name) {

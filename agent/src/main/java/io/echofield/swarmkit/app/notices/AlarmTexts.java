@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.alarm.Machine;
 import io.echofield.swarmkit.core.alarm.Statement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.core.node.Plea;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.time.Spans;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ final class AlarmTexts {
   }
 
   /** Returns what a machine waits for, and what to type. */
-  private static String wish(Plea plea) {
+  private static String wish(StalledTask plea) {
     String task = plea.task().toString().substring(0, 8);
     return switch (plea.kind()) {
       case APPROVAL -> plea.action() + " waits for your approval: echofield task approve " + task;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.pause;
 
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.swarm.Authority;
+import io.echofield.swarmkit.app.membership.Authority;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;

@@ -52,7 +52,7 @@ public final class RootActions {
       return Optional.of(NO_WAY);
     }
     try {
-      RootFiles.check(RootProcess.CONFIG);
+      RootFiles.check(RootSetup.CONFIG);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(e.getMessage());

@@ -25,7 +25,7 @@ final class RootCall {
 
   private static final int ANSWER_BYTES_MAX = 4_096;
   private static final List<String> SUDO = List.of("/usr/bin/sudo", "-n");
-  private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootProcess.COMMAND);
+  private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootSetup.COMMAND);
 
   /** Sends a text and returns the answer's last line. */
   private interface Way {
@@ -79,7 +79,7 @@ final class RootCall {
 
   private static boolean maySudo(long deadlineNanos) {
     // Other users have nodes of their own, with other configurations.
-    if (!ThisUser.name().equals(RootProcess.CALLER) || !Files.isExecutable(Path.of(SUDO.get(0)))) {
+    if (!ThisUser.name().equals(RootSetup.CALLER) || !Files.isExecutable(Path.of(SUDO.get(0)))) {
       return false;
     }
     List<String> question = new ArrayList<>(SUDO);

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.app.jobs.MachineBusy;
 import io.echofield.swarmkit.app.jobs.OrderBook;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
@@ -21,9 +21,9 @@ import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Caution;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RemedyMode;
@@ -56,17 +56,9 @@ import java.util.concurrent.TimeUnit;
  * nothing that the agent can write.
  */
 public final class RootProcess {
-  /** How a command line calls it; only root needs to know. */
-  public static final String COMMAND = "act-as-root";
-
-  /** The user of the service, which alone may call it. */
-  public static final String CALLER = "echofield";
 
   /** Less than the agent waits, so that it gets the reason. */
   private static final long SECONDS_MAX = 55;
-
-  /** Decides what root may do. */
-  static final Path CONFIG = Path.of("/etc/echofield/service.yaml");
 
   private static final Path STATE = Path.of("/var/lib/echofield-root");
   private static final Path STATE_IN_MEMORY = Path.of("/run/echofield-root");
@@ -110,12 +102,12 @@ public final class RootProcess {
   private String act(String text, RootLifetime lifetime)
       throws IOException, AgentException, RemedyException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-    RootFiles.check(CONFIG);
+    RootFiles.check(RootSetup.CONFIG);
     Settings settings = settings();
     RootRequest request = accepted(RootRequest.read(text));
     RemedyMode mode = settings.remediation().mode();
     if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !request.order())) {
-      throw refused("remediation.mode is " + mode.word() + " in " + CONFIG);
+      throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
     }
     Action action = action(request, settings);
     SortedMap<String, String> parameters = accepted(ActionCatalog.check(action, request.values()));
@@ -123,7 +115,7 @@ public final class RootProcess {
     if (parameters.containsKey("program")) {
       RootFiles.checkCommand(accepted(CommandLine.read(parameters.get("program"))).words());
     }
-    Care care = new Caution(settings.remediation().repairs().limits()).care(action);
+    Precautions care = new PrecautionPolicy(settings.remediation().repairs().limits()).care(action);
     Optional<String> held =
         new MachineBusy(Path.of("/"), settings.remediation().repairs().hold())
             .held(care.restarts());
@@ -145,7 +137,7 @@ public final class RootProcess {
       return new ActionCatalog(OwnServices.withRestarts(settings))
           .action(name)
           .filter(RootActions::needsRoot)
-          .orElseThrow(() -> refused(CONFIG + " has no action " + name + " for root"));
+          .orElseThrow(() -> refused(RootSetup.CONFIG + " has no action " + name + " for root"));
     }
     Orders orders = OrderBook.read(settings);
     String missing = "this machine has no order " + name + " for root";
@@ -156,7 +148,7 @@ public final class RootProcess {
   }
 
   /** Runs one script at a time, so that scripts leave connections for repairs. */
-  private String script(Action action, Care care, long deadlineNanos)
+  private String script(Action action, Precautions care, long deadlineNanos)
       throws IOException, RemedyException {
     Path file = Path.of("/", MachineBusy.SCRIPT_LOCK);
     try (FileChannel lock =
@@ -188,7 +180,7 @@ public final class RootProcess {
     }
   }
 
-  private void count(Action action, Care care) throws IOException, RemedyException {
+  private void count(Action action, Precautions care) throws IOException, RemedyException {
     Optional<Allowance> over;
     try {
       over = uses(STATE).add(action.name(), care.limits());
@@ -211,9 +203,13 @@ public final class RootProcess {
   private Settings settings() throws AgentException {
     Surroundings nothingElse =
         new Surroundings(
-            Map.of(), Path.of("/"), Path.of("/root"), Surroundings.hostNameOfThisMachine(), CONFIG);
+            Map.of(),
+            Path.of("/"),
+            Path.of("/root"),
+            Surroundings.hostNameOfThisMachine(),
+            RootSetup.CONFIG);
     return new SettingsLoader(nothingElse)
-        .load(AgentFlags.none().with(Flag.CONFIG, CONFIG.toString()))
+        .load(AgentFlags.none().with(Flag.CONFIG, RootSetup.CONFIG.toString()))
         .orElseThrow();
   }
 

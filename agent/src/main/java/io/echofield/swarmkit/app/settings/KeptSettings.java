@@ -12,7 +12,7 @@ import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.links.FoundBrokers;
-import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.app.settings.links.KeptLink;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
@@ -260,7 +260,7 @@ public record KeptSettings(
    */
   public SortedMap<LinkName, Path> inboxes(Settings settings) {
     SortedMap<LinkName, Path> named = new TreeMap<>();
-    List<LinkName> taken = LinkModule.names(settings);
+    List<LinkName> taken = LinkNames.all(settings);
     for (String place : inboxes) {
       Path folder = Path.of(place);
       String wanted = NodeId.nearest(String.valueOf(folder.getFileName())).text();
@@ -295,7 +295,7 @@ public record KeptSettings(
           "write \"discovery: {mdns: false}\" in the configuration",
           null);
     }
-    if (gone.isEmpty() && link.equals(LinkModule.LOCAL.text()) && now.broker().enabled()) {
+    if (gone.isEmpty() && link.equals(LinkNames.LOCAL.text()) && now.broker().enabled()) {
       throw new AgentException(
           Exit.USAGE,
           "the link %s leads to this node's own broker, and stays as long as that runs"
@@ -313,7 +313,7 @@ public record KeptSettings(
     Origin at = Origin.flag("--link");
     List<String> rest = new ArrayList<>();
     for (String text : withNames(configured).links) {
-      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(LinkModule.LOCAL);
+      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(LinkNames.LOCAL);
       if (!each.address().equals(gone.get().address())) {
         rest.add(text);
       }
@@ -400,7 +400,7 @@ public record KeptSettings(
     for (String text : links) {
       LinkDraft draft = draft(text, at, configured.dataDir()).renamable();
       // Of two to one place the newer one counts: a broker may have a new key.
-      if (places.add(draft.make().apply(LinkModule.LOCAL).address())) {
+      if (places.add(draft.make().apply(LinkNames.LOCAL).address())) {
         drafts.add(draft);
       }
     }

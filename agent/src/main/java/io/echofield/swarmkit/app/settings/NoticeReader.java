@@ -92,7 +92,7 @@ final class NoticeReader {
 
   /** A file that this user cannot read is no fault: others run the node. */
   private Decoded<List<Destination>> ofFile(String text) {
-    return file(text, paths)
+    return UrlReader.file(text, paths)
         .fold(
             path ->
                 new Decoded.Accepted<>(
@@ -100,13 +100,6 @@ final class NoticeReader {
                         .mapToObj(i -> Destination.of(Kind.URL, AddressFile.address(path, i)))
                         .toList()),
             Decoded.Rejected::new);
-  }
-
-  private static Decoded<Path> file(String text, Function<String, Decoded<Path>> paths) {
-    // The number of an address follows this sign.
-    return text.contains("#")
-        ? new Decoded.Rejected<>("must be a path without #; rename the file")
-        : paths.apply(text.substring(Destination.FILE.length()));
   }
 
   private static int addresses(Path file) {
@@ -181,14 +174,10 @@ final class NoticeReader {
   }
 
   private Decoded<List<Destination>> webAddress(String text) {
-    return text.startsWith(Destination.FILE) || isWeb(text)
+    return text.startsWith(Destination.FILE) || UrlReader.isWeb(text)
         ? address(text)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; give other addresses without `webhook`");
-  }
-
-  private static boolean isWeb(String text) {
-    return text.startsWith("https://") || text.startsWith("http://");
   }
 
   private static Decoded<String> template(String text, String contentType) {
@@ -230,7 +219,7 @@ final class NoticeReader {
 
   private Decoded<String> header(String text) {
     if (text.startsWith(Destination.FILE)) {
-      return file(text, paths)
+      return UrlReader.file(text, paths)
           .fold(
               path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
     }
@@ -240,23 +229,5 @@ final class NoticeReader {
             "must be one line of at most "
                 + HEADER_CHARACTERS_MAX
                 + " ASCII characters; change it");
-  }
-
-  /** The URL of {@code notices.alive}, or the file with it. */
-  static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
-    if (text.startsWith(Destination.FILE)) {
-      return file(text, paths)
-          .fold(
-              path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
-    }
-    return isWeb(text)
-        ? Address.parse(text).fold(good -> new Decoded.Accepted<>(text), Decoded.Rejected::new)
-        : new Decoded.Rejected<>(
-            "must begin with https://, http:// or file:/; write the whole URL");
-  }
-
-  /** An address as {@code config show} prints it. */
-  static String name(String address) {
-    return Destination.of(Kind.URL, address).name();
   }
 }

@@ -1,42 +1,16 @@
 package io.echofield.swarmkit.app.settings;
 
-import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.link.proxy.DirectHosts;
-import io.echofield.swarmkit.link.proxy.ProxyServer;
-import io.echofield.swarmkit.remedy.YesNo;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads which proxy this node uses, and for which hosts it needs none. */
 final class ProxyReader {
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
-  private static final Pattern WITH_PORT = Pattern.compile(".*:[0-9]{1,5}/?");
 
   private ProxyReader() {}
-
-  /**
-   * A proxy, or the word for none. No reason for a refusal shows the text: it may have a password.
-   */
-  static Decoded<String> server(String text) {
-    if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {
-      return new Decoded.Accepted<>(ProxySetting.NONE);
-    }
-    return ProxyServer.parse(text, "").fold(proxy -> checked(proxy, text), Decoded.Rejected::new);
-  }
-
-  private static Decoded<String> checked(ProxyServer proxy, String text) {
-    if (!WITH_PORT.matcher(text).matches()) {
-      return new Decoded.Rejected<>("must have the port of the proxy; " + ProxyServer.FORMS);
-    }
-    return proxy.password().isEmpty()
-        ? new Decoded.Accepted<>(proxy.toString())
-        : new Decoded.Rejected<>(
-            "must not hold a password; write it into a file (chmod 600) and name that as "
-                + SettingKey.PROXY_PASSWORD.name());
-  }
 
   /** A list, or one text as the variable has it. */
   static void exceptions(Section root, Layer layer) {

@@ -103,10 +103,10 @@ public class SettingKey<T> {
           Bounds.SILENT_MILLIS_MIN,
           Bounds.SILENT_MILLIS_MAX);
   public static final Value<String> ALIVE =
-      add("notices.alive", NoticeReader::alive, Optional.empty(), NoticeReader::name);
+      add("notices.alive", UrlReader::alive, Optional.empty(), UrlReader::name);
   static final Value<Presence> PRESENCE =
       word("presence", Presence.ALWAYS, each -> each.name().toLowerCase(Locale.ROOT));
-  static final Value<String> PROXY = value("proxy", ProxyReader::server, text -> text);
+  static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   static final Value<LogLevel> LOG_LEVEL =
       add(
@@ -194,13 +194,13 @@ public class SettingKey<T> {
   /** A setting that is written as a single text. */
   public static final class Value<T> extends SettingKey<T> {
     private final Form<T> form;
-    private final Optional<T> usual;
+    private final Optional<T> byDefault;
     private final Function<T, String> text;
 
-    private Value(String name, Form<T> form, Optional<T> usual, Function<T, String> text) {
+    private Value(String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
       super(name);
       this.form = form;
-      this.usual = usual;
+      this.byDefault = byDefault;
       this.text = text;
     }
 
@@ -210,8 +210,8 @@ public class SettingKey<T> {
     }
 
     /** The default. */
-    T usual() {
-      return usual.orElseThrow();
+    T defaultValue() {
+      return byDefault.orElseThrow();
     }
 
     /** The value as {@code config show} prints it. */
@@ -221,8 +221,8 @@ public class SettingKey<T> {
   }
 
   private static <T> Value<T> add(
-      String name, Form<T> form, Optional<T> usual, Function<T, String> text) {
-    Value<T> value = new Value<>(name, form, usual, text);
+      String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
+    Value<T> value = new Value<>(name, form, byDefault, text);
     VALUES.add(value);
     return value;
   }
@@ -233,16 +233,17 @@ public class SettingKey<T> {
   }
 
   private static Value<String> text(
-      String name, String usual, Function<String, Decoded<String>> read) {
-    return add(name, (text, paths) -> read.apply(text), Optional.of(usual), text -> text);
+      String name, String byDefault, Function<String, Decoded<String>> read) {
+    return add(name, (text, paths) -> read.apply(text), Optional.of(byDefault), text -> text);
   }
 
   private static Value<Path> path(String name) {
     return add(name, (text, paths) -> paths.apply(text), Optional.empty(), Path::toString);
   }
 
-  private static Value<Boolean> truth(String name, boolean usual) {
-    return add(name, (text, paths) -> ValueReader.flag(text), Optional.of(usual), String::valueOf);
+  private static Value<Boolean> truth(String name, boolean byDefault) {
+    return add(
+        name, (text, paths) -> ValueReader.flag(text), Optional.of(byDefault), String::valueOf);
   }
 
   /** The default is any free port. */
@@ -268,8 +269,9 @@ public class SettingKey<T> {
 
   /** One of an enum's values, by the word that stands for each. */
   private static <E extends Enum<E>> Value<E> word(
-      String name, E usual, Function<E, String> wordOf) {
-    Map<String, E> words = ValueReader.words(usual.getDeclaringClass(), wordOf);
-    return add(name, (text, paths) -> ValueReader.word(text, words), Optional.of(usual), wordOf);
+      String name, E byDefault, Function<E, String> wordOf) {
+    Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
+    return add(
+        name, (text, paths) -> ValueReader.word(text, words), Optional.of(byDefault), wordOf);
   }
 }

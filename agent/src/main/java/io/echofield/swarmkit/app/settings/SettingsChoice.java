@@ -507,7 +507,7 @@ public final class SettingsChoice {
   }
 
   private <T> T choose(SettingKey.Value<T> setting) {
-    return choose(setting, setting.usual());
+    return choose(setting, setting.defaultValue());
   }
 
   private <T> T choose(SettingKey.Value<T> setting, T usual) {

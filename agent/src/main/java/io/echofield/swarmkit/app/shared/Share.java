@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.shared;
 
-import io.echofield.swarmkit.app.swarm.TaskRouting;
+import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -47,7 +47,7 @@ record Share(
   /** For all, then for labels with the newest last, then for single nodes. */
   static final Comparator<Share> LAYERS =
       Comparator.comparing((Share share) -> !share.label().isEmpty())
-          .thenComparing(share -> share.label().startsWith(TaskRouting.NODE_LABEL + "="))
+          .thenComparing(share -> share.label().startsWith(Settings.NODE_LABEL + "="))
           .thenComparing(NEWEST_FIRST.reversed());
 
   private static final Pattern PARTS =
@@ -97,7 +97,7 @@ record Share(
   /** Whether a label, or none, means a machine with this name and these labels. */
   static boolean isFor(String label, String name, Map<String, String> labels) {
     Map<String, String> all = new TreeMap<>(labels);
-    all.putIfAbsent(TaskRouting.NODE_LABEL, name);
+    all.putIfAbsent(Settings.NODE_LABEL, name);
     String[] wanted = label.split("=", 2);
     return label.isEmpty() || wanted[1].equals(all.get(wanted[0]));
   }

@@ -4,9 +4,9 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
-import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.calls.ConfigDocument;
 import io.echofield.swarmkit.app.settings.Faults;
@@ -38,9 +38,9 @@ import java.util.stream.Collectors;
 public final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
 
-  private final Agent agent;
+  private final NodeHost agent;
 
-  public ShareCalls(Agent agent) {
+  public ShareCalls(NodeHost agent) {
     this.agent = agent;
   }
 

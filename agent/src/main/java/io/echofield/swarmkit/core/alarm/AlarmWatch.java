@@ -11,8 +11,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Now;
-import io.echofield.swarmkit.core.node.Plea;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,8 +110,8 @@ public final class AlarmWatch {
   }
 
   /** Returns what each machine waits for from people. Reads no tasks if all are done. */
-  private static Map<Author, Plea> pleas(SwarmNode node, Now now) {
-    Map<Author, Plea> pleas = new TreeMap<>();
+  private static Map<Author, StalledTask> pleas(SwarmNode node, Now now) {
+    Map<Author, StalledTask> pleas = new TreeMap<>();
     boolean any =
         node.ledger().statuses().entrySet().stream()
             .anyMatch(
@@ -120,13 +120,13 @@ public final class AlarmWatch {
                         && each.getKey() != TaskStatus.CANCELLED
                         && each.getValue() > 0);
     if (any) {
-      Plea.all(node, now.wallMillis() - FAILED_MILLIS)
+      StalledTask.all(node, now.wallMillis() - FAILED_MILLIS)
           .forEach(plea -> pleas.merge(plea.machine(), plea, AlarmWatch::first));
     }
     return pleas;
   }
 
-  private static Plea first(Plea one, Plea other) {
+  private static StalledTask first(StalledTask one, StalledTask other) {
     return other.kind().compareTo(one.kind()) < 0 ? other : one;
   }
 

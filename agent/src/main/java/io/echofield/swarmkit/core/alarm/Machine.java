@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.core.node.Plea;
+import io.echofield.swarmkit.core.node.StalledTask;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -19,7 +19,11 @@ import java.util.Optional;
  * @param plea what it waits for from people
  */
 public record Machine(
-    Author id, long session, String name, Optional<HealthReport> report, Optional<Plea> plea) {
+    Author id,
+    long session,
+    String name,
+    Optional<HealthReport> report,
+    Optional<StalledTask> plea) {
   /** A machine that waits for nobody. */
   public Machine(Author id, long session, String name, Optional<HealthReport> report) {
     this(id, session, name, report, Optional.empty());
@@ -41,7 +45,7 @@ public record Machine(
         .orElseGet(() -> new Machine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
-  Machine with(Optional<Plea> newest) {
+  Machine with(Optional<StalledTask> newest) {
     return new Machine(id, session, name, report, newest);
   }
 

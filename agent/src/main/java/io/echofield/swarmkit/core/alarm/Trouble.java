@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.alarm;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.core.node.Plea;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +19,10 @@ record Trouble(
     Machine machine, PeerView view, Kind kind, long sinceMillis, boolean lasts, boolean settled) {
   /** Returns what tells this trouble from others of the same kind and machine; may be empty. */
   String subject() {
-    return kind == Kind.STUCK ? machine.plea().map(Plea::subject).orElse("") : "";
+    return kind == Kind.STUCK ? machine.plea().map(StalledTask::subject).orElse("") : "";
   }
 
-  Trouble with(Optional<Plea> plea) {
+  Trouble with(Optional<StalledTask> plea) {
     return new Trouble(machine.with(plea), view, kind, sinceMillis, lasts, settled);
   }
 

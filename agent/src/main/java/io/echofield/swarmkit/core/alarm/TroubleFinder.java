@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Now;
-import io.echofield.swarmkit.core.node.Plea;
+import io.echofield.swarmkit.core.node.StalledTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class TroubleFinder {
       List<PeerView> views,
       List<Author> paused,
       Repairing repairs,
-      Map<Author, Plea> pleas,
+      Map<Author, StalledTask> pleas,
       Now now) {
     startedMono = startedMono == Long.MIN_VALUE ? now.monoMillis() : startedMono;
     List<Trouble> found = new ArrayList<>();
@@ -81,7 +81,7 @@ final class TroubleFinder {
       if (paused.contains(Machine.idOf(view))) {
         continue;
       }
-      Optional<Plea> plea = Optional.ofNullable(pleas.get(Machine.idOf(view)));
+      Optional<StalledTask> plea = Optional.ofNullable(pleas.get(Machine.idOf(view)));
       if (view.state() == PeerState.CRITICAL && !triesAll(view, repairs)) {
         found.add(
             trouble(view, Kind.CRITICAL, view.sinceWallMillis(), usualMillis, now).with(plea));

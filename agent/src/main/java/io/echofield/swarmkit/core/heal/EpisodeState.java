@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.heal;
 
 import io.echofield.swarmkit.core.id.TaskKey;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -42,7 +43,12 @@ public record EpisodeState(
     /**
      * All actions are done or the task was settled; nothing more happens until the trouble ends.
      */
-    TOLD
+    FINISHED;
+
+    /** Returns the name in JSON, where the last one was released as "told". */
+    public String word() {
+      return this == FINISHED ? "told" : name().toLowerCase(Locale.ROOT);
+    }
   }
 
   static EpisodeState calm(Rule rule) {

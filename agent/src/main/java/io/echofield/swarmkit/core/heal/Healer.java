@@ -40,8 +40,8 @@ public final class Healer {
   private static final int RELAPSES_MAX = 2;
 
   private final List<Episode> episodes = new ArrayList<>();
-  private final Deeds deeds;
-  private final Function<ActionName, Care> care;
+  private final ActionHistory deeds;
+  private final Function<ActionName, Precautions> care;
   private final long verifyMillis;
   private final RandomGenerator random;
   private final List<TaskKey> orphans = new ArrayList<>();
@@ -57,12 +57,12 @@ public final class Healer {
   public Healer(
       List<Rule> rules,
       HealingState restored,
-      Function<ActionName, Care> care,
+      Function<ActionName, Precautions> care,
       long verifyMillis,
       long cycleMillis,
       Allowance all,
       RandomGenerator random) {
-    this.deeds = new Deeds(restored.deeds(), all);
+    this.deeds = new ActionHistory(restored.deeds(), all);
     this.care = care;
     this.verifyMillis = verifyMillis;
     this.random = random;
@@ -160,7 +160,7 @@ public final class Healer {
               : Optional.empty();
       case ACTS -> Optional.empty();
       case VERIFIES -> begunRun < state.acted() ? Optional.empty() : verify(episode, run);
-      case TOLD -> {
+      case FINISHED -> {
         if (episode.cleared()) {
           over(episode, run);
         }
@@ -245,7 +245,7 @@ public final class Healer {
 
   /** Call when an operator settled the task: the rule then rests until the trouble is over. */
   public void settledByOthers(Episode episode) {
-    episode.become(episode.state().in(Phase.TOLD));
+    episode.become(episode.state().in(Phase.FINISHED));
   }
 
   /** What holds an episode's next action back, and until when. */
@@ -336,7 +336,7 @@ public final class Healer {
   }
 
   private boolean mayChange(Episode episode, ActionName action, boolean alone, long run) {
-    Care needed = care.apply(action);
+    Precautions needed = care.apply(action);
     return needed.changes()
         && deeds.held(episode.rule().name(), action, needed, alone, run).isEmpty();
   }
@@ -365,7 +365,7 @@ public final class Healer {
   public Ended ended(Episode episode, boolean done, boolean dryRun, long run) {
     boolean last = episode.state().step() + 1 >= episode.rule().steps().size();
     if (done && (dryRun || (last && !anyChanges(episode.rule().steps())))) {
-      episode.become(episode.state().in(Phase.TOLD));
+      episode.become(episode.state().in(Phase.FINISHED));
       return Ended.DONE;
     }
     if (done && care.apply(episode.action()).changes()) {

@@ -25,11 +25,11 @@ final class BoundTasks {
   private final Roster roster;
   private final ExecutionGate gate;
   private final IntSupplier epoch;
-  private final HealingMonitor healing;
+  private final RepairRecorder healing;
 
   /** {@code epoch}: returns the log epoch that this node writes in now. */
   BoundTasks(
-      Author self, Roster roster, ExecutionGate gate, IntSupplier epoch, HealingMonitor healing) {
+      Author self, Roster roster, ExecutionGate gate, IntSupplier epoch, RepairRecorder healing) {
     this.self = self;
     this.roster = roster;
     this.gate = gate;
@@ -59,7 +59,7 @@ final class BoundTasks {
       return refuse(task, stale.get());
     }
     if (!handsFree) {
-      return new NextStep.NeedsHands(Long.MAX_VALUE);
+      return new NextStep.WaitsForOtherAction(Long.MAX_VALUE);
     }
     ExecutionGate.Asked asked =
         episode

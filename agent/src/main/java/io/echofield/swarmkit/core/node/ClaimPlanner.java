@@ -201,7 +201,7 @@ final class ClaimPlanner {
       return release(task);
     }
     if (!handsFree) {
-      return new NextStep.NeedsHands(patientMono);
+      return new NextStep.WaitsForOtherAction(patientMono);
     }
     ExecutionGate.Verdict verdict =
         gate.judge(ExecutionGate.Asked.of(task), self, roster, now.wallMillis());
@@ -259,7 +259,7 @@ final class ClaimPlanner {
     }
     if (!handsFree || !room()) {
       watches.put(key, watch.bidding(NOT_BIDDING));
-      return new NextStep.NeedsRoom(WaitCode.WAIT_BUSY.reason());
+      return new NextStep.WaitsForClaimLimit(WaitCode.WAIT_BUSY.reason());
     }
     long bidding = watch.biddingMono() == NOT_BIDDING ? now.monoMillis() : watch.biddingMono();
     watches.put(key, watch.bidding(bidding));

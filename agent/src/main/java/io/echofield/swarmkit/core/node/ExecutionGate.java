@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Roster;
@@ -27,8 +27,8 @@ public interface ExecutionGate {
   }
 
   /** Returns the precautions for an action that a rule of this node starts. */
-  default Care care(ActionName action) {
-    return Care.REPAIR;
+  default Precautions care(ActionName action) {
+    return Precautions.REPAIR;
   }
 
   /** Whether each action of this rule needs its own approval. */

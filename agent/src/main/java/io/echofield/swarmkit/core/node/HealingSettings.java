@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Deeds;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record HealingSettings(long verifyMillis, long boot, List<String> outward, Allowance all) {
   public static final HealingSettings USUAL =
-      new HealingSettings(Healer.VERIFY_MILLIS, 0, List.of(), Deeds.NODE);
+      new HealingSettings(Healer.VERIFY_MILLIS, 0, List.of(), ActionHistory.NODE);
 
   public HealingSettings {
     outward = List.copyOf(outward);

@@ -72,7 +72,7 @@ final class LedgerWriter implements TaskRunner.Host {
       OutcomeBuilder out,
       NodeSettings settings,
       HealthBoard board,
-      HealingMonitor healing,
+      RepairRecorder healing,
       Restored restored) {
     this.parts = parts;
     this.roster = roster;
@@ -101,7 +101,7 @@ final class LedgerWriter implements TaskRunner.Host {
   }
 
   private TaskRunner runner(
-      NodeSettings settings, HealthBoard board, HealingMonitor healing, List<TaskKey> due) {
+      NodeSettings settings, HealthBoard board, RepairRecorder healing, List<TaskKey> due) {
     Author self = own.author();
     LeaseBook leases = new LeaseBook(settings.leaseMillis());
     ExecutionGate gate =

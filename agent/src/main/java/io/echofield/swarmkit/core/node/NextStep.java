@@ -23,10 +23,10 @@ sealed interface NextStep {
   record Behind(Reason reason, TaskId earlier) implements NextStep {}
 
   /** Start as soon as no other action runs here; examined again at this time. */
-  record NeedsHands(long mono) implements NextStep {}
+  record WaitsForOtherAction(long mono) implements NextStep {}
 
   /** Claim it as soon as this node has room for a further claim. */
-  record NeedsRoom(Reason reason) implements NextStep {}
+  record WaitsForClaimLimit(Reason reason) implements NextStep {}
 
   /** Write a step other than a start. */
   record Writes(Body.Life life) implements NextStep {}

@@ -31,8 +31,8 @@ final class NodeCore {
   final IncarnationDetector incarnations;
   final LedgerWriter writer;
   final ContinuityMonitor continuity;
-  final HealingMonitor healing;
-  final HealthMonitor health;
+  final RepairRecorder healing;
+  final HealthReporter health;
   final PeerTracker peers;
   final RadioGateway gateway;
   final FarNodeMonitor far;
@@ -94,7 +94,7 @@ final class NodeCore {
     board = new HealthBoard(settings.healthMaxAgeMillis(), settings.sync().beaconMillis());
     board.restore(restored.peers());
     out.counter(Write.Counter.Name.SESSION, session);
-    healing = new HealingMonitor(own.author(), settings, parts, ledger, board, out, restored);
+    healing = new RepairRecorder(own.author(), settings, parts, ledger, board, out, restored);
     incarnations = new IncarnationDetector(own, ledger, restored, found.enteredWallMillis());
     writer =
         new LedgerWriter(
@@ -113,7 +113,7 @@ final class NodeCore {
             restored);
     continuity =
         new ContinuityMonitor(own, incarnations, engine, out, parts.random(), restored, found);
-    health = new HealthMonitor(settings, ledger, writer, mode, board, engine, clock, healing, out);
+    health = new HealthReporter(settings, ledger, writer, mode, board, engine, clock, healing, out);
     gateway = new RadioGateway(own.author(), settings, board, engine, this::nameOf, out);
     peers =
         new PeerTracker(

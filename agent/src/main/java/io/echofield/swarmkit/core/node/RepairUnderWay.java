@@ -62,7 +62,7 @@ public record RepairUnderWay(
         note.condition(),
         note.reading(),
         task.status() == TaskStatus.RUNNING,
-        RepairNote.isWaiting(task) || Plea.isTriedOften(task),
+        RepairNote.isWaiting(task) || StalledTask.isTriedOften(task),
         task.updated().wallMillis());
   }
 }

@@ -90,7 +90,7 @@ public final class SwarmNode {
       core.writer.sign();
     }
     if (writable && !core.leaving) {
-      Restraint restraint = core.healing.restraint();
+      DisruptionGuard restraint = core.healing.restraint();
       restraint.linked(core.engine.views().stream().anyMatch(LinkView::up), now);
       core.writer.runner().pump(now);
       if (restraint.takeChange()) {

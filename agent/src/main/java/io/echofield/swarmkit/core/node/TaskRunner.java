@@ -356,10 +356,10 @@ final class TaskRunner {
     } else if (look instanceof NextStep.Behind behind) {
       waits(key, behind.reason());
       due.behind(key, behind.earlier());
-    } else if (look instanceof NextStep.NeedsHands needs) {
+    } else if (look instanceof NextStep.WaitsForOtherAction needs) {
       due.await(key, order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       due.wake(key, needs.mono());
-    } else if (look instanceof NextStep.NeedsRoom needs) {
+    } else if (look instanceof NextStep.WaitsForClaimLimit needs) {
       waits(key, needs.reason());
       due.await(key, order && !isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
     } else if (look instanceof NextStep.Writes writes) {

@@ -43,7 +43,7 @@ public final class BrokerProbe {
   // while it runs
   private final List<Finding> findings = new ArrayList<>();
   private Admitted<Mailbox> in;
-  private Terms terms = Terms.usual();
+  private ConnectionLimits terms = ConnectionLimits.defaults();
   private long lastItem;
 
   private BrokerProbe(MqttLinkSettings settings, NodeId self) {
@@ -127,7 +127,7 @@ public final class BrokerProbe {
   }
 
   private void connection(Entrance entrance, long millis) {
-    terms = Terms.of(in.answer(), entrance.concessions(), topics.bytesMax());
+    terms = ConnectionLimits.of(in.answer(), entrance.concessions(), topics.bytesMax());
     String way = settings.broker().tls().isPresent() ? ", encrypted" : "";
     add(
         "connection",
@@ -138,7 +138,7 @@ public final class BrokerProbe {
     if (frame < LinkLimits.FRAME_BYTES_MIN) {
       MqttFault fault =
           MqttFault.ofSmallPackets(
-              LinkLimits.FRAME_BYTES_MIN + Terms.ENVELOPE_BYTES + topics.bytesMax(),
+              LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax(),
               entrance.parties());
       add("message size", fault.reason(), Verdict.BAD, fault.next());
     } else if (frame < LinkLimits.LAN_FRAME_BYTES) {

@@ -53,7 +53,7 @@ final class IdleLimit {
     this.step = first;
   }
 
-  static IdleLimit usual() {
+  static IdleLimit defaults() {
     return new IdleLimit(USUAL_MILLIS, USUAL_FIRST, ANSWER_MILLIS_MAX);
   }
 

@@ -87,7 +87,7 @@ public final class MqttLink implements Link {
   private volatile boolean up;
   private volatile boolean abandoned;
   private volatile boolean suspended;
-  private volatile Terms terms = Terms.usual();
+  private volatile ConnectionLimits terms = ConnectionLimits.defaults();
   private volatile Listening listening = Listening.FEED;
 
   /**
@@ -99,7 +99,7 @@ public final class MqttLink implements Link {
       MqttLinkSettings settings,
       Function<Bytes, Optional<VanishedHint>> healthReader,
       RandomGenerator random) {
-    this(settings, healthReader, random, IdleLimit.usual());
+    this(settings, healthReader, random, IdleLimit.defaults());
   }
 
   /** {@code idleLimit}: what a metered link knows about its line. */
@@ -136,7 +136,7 @@ public final class MqttLink implements Link {
 
   @Override
   public LinkLimits limits() {
-    Terms now = terms;
+    ConnectionLimits now = terms;
     return settings
         .radio()
         .map(
@@ -146,7 +146,7 @@ public final class MqttLink implements Link {
         .orElseGet(() -> unlimited(now));
   }
 
-  private LinkLimits unlimited(Terms now) {
+  private LinkLimits unlimited(ConnectionLimits now) {
     LinkLimits limits = new LinkLimits(now.frameBytesMax(), now.retains(), BURST_BYTES);
     return isMetered() ? limits.asMetered() : limits;
   }
@@ -243,7 +243,7 @@ public final class MqttLink implements Link {
    */
   @Override
   public void show(NodeId other, Bytes json) {
-    Terms now = terms;
+    ConnectionLimits now = terms;
     boolean allowed = ofSwarm() ? now.gateways() : peerHealth.open();
     boolean fits = now.retains() && json.size() <= now.frameBytesMax();
     if (up && allowed && fits && settings.radio().isEmpty() && !isMetered()) {
@@ -441,9 +441,10 @@ public final class MqttLink implements Link {
      * Applies the terms of a new connection, or returns a fault if the link cannot work with them.
      * Drops waiting payloads that are now too large: the node sends them again in smaller frames.
      */
-    Optional<MqttFault> agreed(Terms found) {
+    Optional<MqttFault> agreed(ConnectionLimits found) {
       if (found.frameBytesMax() < LinkLimits.FRAME_BYTES_MIN) {
-        int needed = LinkLimits.FRAME_BYTES_MIN + Terms.ENVELOPE_BYTES + topics.bytesMax();
+        int needed =
+            LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
         return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
       }
       terms = found;
@@ -466,10 +467,10 @@ public final class MqttLink implements Link {
     }
 
     /** Returns when to send pings on this connection; empty if Paho does. */
-    Optional<Upkeep> upkeep(Line line, Optional<Connack> answer) {
+    Optional<PingSchedule> upkeep(Line line, Optional<Connack> answer) {
       int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
       int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
-      return Optional.of(new Upkeep(idleLimit, line, Math.min(announced, ofBroker)))
+      return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))
           .filter(any -> isMetered());
     }
 

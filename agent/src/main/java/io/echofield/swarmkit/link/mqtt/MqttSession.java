@@ -65,10 +65,10 @@ final class MqttSession implements BrokerConnection.Listener {
   private final Worth worth = new Worth();
 
   // from the broker's CONNACK
-  private Terms terms = Terms.usual();
+  private ConnectionLimits terms = ConnectionLimits.defaults();
 
   // on a metered link
-  private volatile Optional<Upkeep> upkeep = Optional.empty();
+  private volatile Optional<PingSchedule> upkeep = Optional.empty();
   private List<Filter> subscribed = List.of();
 
   // set by Paho's threads
@@ -102,7 +102,7 @@ final class MqttSession implements BrokerConnection.Listener {
     long upSinceMillis = Long.MAX_VALUE;
     MqttFault fault;
     try {
-      terms = Terms.of(in.answer(), link.concessions(), link.topics().bytesMax());
+      terms = ConnectionLimits.of(in.answer(), link.concessions(), link.topics().bytesMax());
       upkeep = link.upkeep(in.line(), in.answer());
       Optional<MqttFault> refused = link.agreed(terms).or(this::subscribeAll);
       if (refused.isPresent()) {
@@ -293,7 +293,7 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /** Subscribes and sends a ping if necessary. Returns false if the connection is lost. */
-  private boolean isTended(Upkeep tended) {
+  private boolean isTended(PingSchedule tended) {
     adjust(link.listening());
     long now = LinkThread.monoMillis();
     if (loss == null && tended.pingInMillis(now) <= 0) {

@@ -163,7 +163,7 @@ public final class SideConnection implements AutoCloseable {
   }
 
   private String serve(Admitted<Inbox> in) throws ConnectException, InterruptedException {
-    Terms terms = Terms.of(in.answer(), entrance.concessions(), 0);
+    ConnectionLimits terms = ConnectionLimits.of(in.answer(), entrance.concessions(), 0);
     List<String> topics = talk.filters();
     List<Integer> codes =
         in.connection()
@@ -200,7 +200,7 @@ public final class SideConnection implements AutoCloseable {
     return "closed";
   }
 
-  private void publish(Admitted<Inbox> in, Retained said, Terms terms)
+  private void publish(Admitted<Inbox> in, Retained said, ConnectionLimits terms)
       throws ConnectException, InterruptedException {
     if (said.payload().size() > terms.frameBytesMax() - said.topic().length()) {
       log.warn(

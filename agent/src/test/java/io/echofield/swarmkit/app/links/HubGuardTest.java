@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.links.HubGuard.Fellows;
-import io.echofield.swarmkit.app.swarm.HttpPassport;
+import io.echofield.swarmkit.app.membership.HttpPassport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.http.Doorkeeper.Rank;
 import io.echofield.swarmkit.link.http.Passport.Proof;

@@ -12,8 +12,8 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.node.Plea;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -114,10 +114,10 @@ class AlarmTextsTest {
         .isEqualTo("barn-3 is well again after 5 h");
   }
 
-  private static Machine waiting(Plea.For kind, HealthState state, Reading... readings) {
+  private static Machine waiting(StalledTask.For kind, HealthState state, Reading... readings) {
     Machine van = machine("van-2", state, readings);
-    Plea plea =
-        new Plea(
+    StalledTask plea =
+        new StalledTask(
             kind,
             van.id(),
             new TaskKey(Bytes.ofHex("2eea1f538aebd1b6")),
@@ -133,24 +133,24 @@ class AlarmTextsTest {
   @Tag("words")
   void aMachineThatWaitsForPeopleSaysWhatToType() {
     Reading low = new Reading("disk_free_pct", 2_000, HealthState.CRITICAL);
-    Machine ill = waiting(Plea.For.APPROVAL, HealthState.CRITICAL, low);
+    Machine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, low);
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
         .isEqualTo(
             "van-2 has 2 % of its disk left, since 02:10; clean-video waits for your approval:"
                 + " echofield task approve 2eea1f53");
-    assertThat(begun(Plea.For.APPROVAL))
+    assertThat(begun(StalledTask.For.APPROVAL))
         .isEqualTo("van-2: clean-video waits for your approval: echofield task approve 2eea1f53");
-    assertThat(begun(Plea.For.REPAIR))
+    assertThat(begun(StalledTask.For.REPAIR))
         .isEqualTo("van-2: the repair of disk_free_pct does not help: echofield why task 2eea1f53");
-    assertThat(begun(Plea.For.FAILED))
+    assertThat(begun(StalledTask.For.FAILED))
         .isEqualTo(
             "van-2: the task clean-video has failed, no such folder: echofield why task 2eea1f53");
-    Machine well = waiting(Plea.For.APPROVAL, HealthState.OK);
+    Machine well = waiting(StalledTask.For.APPROVAL, HealthState.OK);
     assertThat(text(Stage.LASTS, Kind.STUCK, "", List.of(well), List.of(), 0, 1))
         .isEqualTo("van-2 is still waiting for you, since 02:10");
   }
 
-  private String begun(Plea.For kind) {
+  private String begun(StalledTask.For kind) {
     Machine machine = waiting(kind, HealthState.OK);
     return text(Stage.BEGUN, Kind.STUCK, "", List.of(machine), List.of(), 0, 1);
   }

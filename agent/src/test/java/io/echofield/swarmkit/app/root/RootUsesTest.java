@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.root;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class RootUsesTest {
   }
 
   private boolean add(ActionName action) throws IOException {
-    return uses().add(action, Care.USUAL).isEmpty();
+    return uses().add(action, Precautions.USUAL).isEmpty();
   }
 
   /** Each use is counted by a process of its own. */

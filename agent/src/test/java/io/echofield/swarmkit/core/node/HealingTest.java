@@ -2,11 +2,11 @@ package io.echofield.swarmkit.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.heal.Care;
-import io.echofield.swarmkit.core.heal.Deeds;
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.heal.Turn;
@@ -117,9 +117,9 @@ class HealingTest {
   }
 
   /** What all nodes know that the node waits for. */
-  private static List<Plea.For> pleas(VirtualNode node) {
+  private static List<StalledTask.For> pleas(VirtualNode node) {
     while (!node.core().ledger().listNext()) {}
-    return Plea.all(node.core(), 0).stream().map(Plea::kind).toList();
+    return StalledTask.all(node.core(), 0).stream().map(StalledTask::kind).toList();
   }
 
   private static List<String> remarks(TaskView task) {
@@ -142,7 +142,13 @@ class HealingTest {
             .toList();
     Healer healer =
         new Healer(
-            rules, HealingState.NOTHING, any -> Care.REPAIR, 0, 0, Deeds.NODE, new Random(7));
+            rules,
+            HealingState.NOTHING,
+            any -> Precautions.REPAIR,
+            0,
+            0,
+            ActionHistory.NODE,
+            new Random(7));
     Findings web = Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     Findings share = Findings.of(List.of(new Reading("share_up", 0, HealthState.CRITICAL)));
     assertThat(healer.observe(web, false, 0, 0, 0)).isEmpty();
@@ -195,7 +201,7 @@ class HealingTest {
     swarm.run(5 * MINUTE);
     assertThat(pleas(node)).isEmpty();
     swarm.run(DAY);
-    assertThat(pleas(node)).containsExactly(Plea.For.REPAIR);
+    assertThat(pleas(node)).containsExactly(StalledTask.For.REPAIR);
     assertThat(node.executed.size()).isBetween(5, 9);
     assertThat(tasks(node)).hasSize(1);
     web.curable = true;
@@ -356,14 +362,14 @@ class HealingTest {
     web.kill();
     swarm.run(10 * MINUTE);
     assertThat(node.executed).isEmpty();
-    assertThat(pleas(node)).containsExactly(Plea.For.APPROVAL);
+    assertThat(pleas(node)).containsExactly(StalledTask.For.APPROVAL);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     assertThat(pleas(node)).isEmpty();
     swarm.run(20 * MINUTE);
     assertThat(node.executed).hasSize(1);
     assertThat(remarks(tasks(node).get(0)))
         .containsOnlyOnce(RepairNote.asks(new ActionName("restart")));
-    assertThat(pleas(node)).containsExactly(Plea.For.APPROVAL);
+    assertThat(pleas(node)).containsExactly(StalledTask.For.APPROVAL);
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.OPEN);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     swarm.run(20 * MINUTE);

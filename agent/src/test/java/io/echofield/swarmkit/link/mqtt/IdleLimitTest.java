@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class IdleLimitTest {
   private static final long DAY_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
-  private final IdleLimit idleLimit = IdleLimit.usual();
+  private final IdleLimit idleLimit = IdleLimit.defaults();
   private long nowSeconds;
 
   @Test
@@ -65,7 +65,7 @@ class IdleLimitTest {
   @Test
   void aPingIsSentWhenTheLineIsIdleAndBeforeTheBrokerExpectsOne() {
     Line line = new Line(new Traffic(), 0);
-    Upkeep upkeep = new Upkeep(idleLimit, line, 300);
+    PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
     assertThat(upkeep.pingInMillis(0)).isEqualTo(115_000);
     line.sent(100_000);
     line.heard(100_200);
@@ -87,14 +87,14 @@ class IdleLimitTest {
 
   @Test
   void theBrokersKeepAliveCounts() {
-    Upkeep upkeep = new Upkeep(idleLimit, new Line(new Traffic(), 0), 20);
+    PingSchedule upkeep = new PingSchedule(idleLimit, new Line(new Traffic(), 0), 20);
     assertThat(upkeep.pingInMillis(0)).isEqualTo(18_000);
   }
 
   @Test
   void theWaitForAnAnswerDoesNotCount() {
     Line line = new Line(new Traffic(), 0);
-    Upkeep upkeep = new Upkeep(idleLimit, line, 300);
+    PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
     line.sent(20_000);
     upkeep.lost(80_000);
     line.heard(80_000);

@@ -124,12 +124,12 @@ class MeteredLinkIT {
   }
 
   private void receivesWhatTheNodeWants(Mosquitto broker, int port) {
-    End site = new End("site", settings(broker.port()), IdleLimit.usual());
+    End site = new End("site", settings(broker.port()), IdleLimit.defaults());
     site.send(Channel.TAIL, "tail");
     site.send(Channel.HEAD, "head");
     site.send(Channel.BEACON, "beacon");
     site.send(Channel.HEALTH, "{}");
-    End van = new End("van", metered(port), IdleLimit.usual());
+    End van = new End("van", metered(port), IdleLimit.defaults());
     van.send(Channel.BEACON, "own");
     van.awaitTexts("own"); // the broker delivers
 
@@ -177,7 +177,7 @@ class MeteredLinkIT {
     try (Mosquitto broker =
         Mosquitto.start(
             folder, OPEN, "plugin " + rightsPlugin(), "plugin_opt_config_file " + rights)) {
-      End van = new End("van", metered(broker.port()), IdleLimit.usual());
+      End van = new End("van", metered(broker.port()), IdleLimit.defaults());
       van.send(Channel.TAIL, "tail");
       van.send(Channel.HEAD, "head");
       await().atMost(SOON).until(() -> van.link.status().sentFrames() == 2);
@@ -225,7 +225,7 @@ class MeteredLinkIT {
       line.forget();
       van.send(Channel.BEACON, "2");
       await().atMost(Duration.ofSeconds(6)).until(() -> van.events.ups() == 2);
-      End site = new End("site", settings(broker.port()), IdleLimit.usual());
+      End site = new End("site", settings(broker.port()), IdleLimit.defaults());
       site.awaitTexts("2");
     }
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
+import io.echofield.swarmkit.app.root.RootSetup;
 import io.echofield.swarmkit.broker.embed.StandardErrorLog;
 import io.echofield.swarmkit.tools.cli.CommandLineRun;
 import io.echofield.swarmkit.tools.cli.LogLines;
@@ -15,7 +16,7 @@ public final class EchoField {
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     StandardErrorLog.install(LogLines.class);
-    if (List.of(arguments).equals(List.of(RootProcess.COMMAND))) {
+    if (List.of(arguments).equals(List.of(RootSetup.COMMAND))) {
       new RootProcess(System.err).serve(System.in, System.out);
       return;
     }

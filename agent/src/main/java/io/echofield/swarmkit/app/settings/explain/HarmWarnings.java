@@ -4,8 +4,8 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Care;
 import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Caution;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.util.ArrayList;
@@ -42,12 +42,12 @@ final class HarmWarnings {
   private static final Set<String> POWER = Set.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
   /** As many as the shortest default pause between two permits. More are a reboot loop. */
-  private static final long REBOOTS_A_DAY_MAX = perDay(Care.RESTART.get(0));
+  private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
 
   private final Settings settings;
   private final HealthyReadings healthy;
   private final Function<ActionName, Optional<Action>> actions;
-  private final Caution caution;
+  private final PrecautionPolicy caution;
 
   /**
    * Prepares the warnings.
@@ -58,7 +58,7 @@ final class HarmWarnings {
       Settings settings,
       HealthyReadings healthy,
       Function<ActionName, Optional<Action>> actions,
-      Caution caution) {
+      PrecautionPolicy caution) {
     this.settings = settings;
     this.healthy = healthy;
     this.actions = actions;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.DropLinkSetting;
+import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
@@ -8,7 +9,6 @@ import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.settings.SettingKey;
 import io.echofield.swarmkit.check.host.TemperatureCheck;
 import io.echofield.swarmkit.machine.Interfaces;
@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -70,13 +71,13 @@ public final class Obstacles {
   }
 
   /** Lines for the user, in the order of the configuration. */
-  public List<String> lines(SettingsResult.Loaded loaded) {
-    Settings settings = loaded.settings();
+  public List<String> lines(
+      Settings settings, Map<String, EffectiveSetting> chosen, Optional<Path> file) {
     List<String> lines = new ArrayList<>();
     Path folder = settings.dataDir();
     if (!settings.unprotectedData() && isUnprotected.test(NodeFolders.nearest(folder))) {
       lines.add(
-          at(loaded, SettingKey.DATA_DIR.name())
+          at(chosen, SettingKey.DATA_DIR.name())
               + "agent run refuses "
               + folder
               + " on this machine, because its file system has no Unix rights; choose another "
@@ -85,7 +86,7 @@ public final class Obstacles {
     Path nearest = NodeFolders.nearest(folder);
     if (!Files.isWritable(nearest)) {
       lines.add(
-          at(loaded, SettingKey.DATA_DIR.name())
+          at(chosen, SettingKey.DATA_DIR.name())
               + "agent run will fail: "
               + ThisUser.name()
               + " may not write in "
@@ -98,7 +99,7 @@ public final class Obstacles {
           .ifPresent(
               why ->
                   lines.add(
-                      at(loaded, "links." + link.name())
+                      at(chosen, "links." + link.name())
                           + why
                           + "; the link "
                           + link.name()
@@ -111,19 +112,19 @@ public final class Obstacles {
         .ifPresent(
             why ->
                 lines.add(
-                    at(loaded, SettingKey.PROXY_PASSWORD.name())
+                    at(chosen, SettingKey.PROXY_PASSWORD.name())
                         + why
                         + "; nothing goes through the proxy without that"));
     sensors(settings)
-        .ifPresent(line -> lines.add(at(loaded, SettingKey.CHECK_SENSORS_IGNORED.name()) + line));
-    services.lines(settings).forEach((key, line) -> lines.add(at(loaded, key) + line));
-    ProgramObstacles.lines(settings).forEach((key, line) -> lines.add(at(loaded, key) + line));
-    lines.addAll(folders(loaded));
+        .ifPresent(line -> lines.add(at(chosen, SettingKey.CHECK_SENSORS_IGNORED.name()) + line));
+    services.lines(settings).forEach((key, line) -> lines.add(at(chosen, key) + line));
+    ProgramObstacles.lines(settings).forEach((key, line) -> lines.add(at(chosen, key) + line));
+    lines.addAll(folders(settings, chosen));
     lines.addAll(OrderSentences.obstacles(settings));
-    NoticeObstacles.ofDestinations(settings.notices(), loaded.file())
-        .forEach(line -> lines.add(at(loaded, SettingKey.NOTICES_TO.name()) + line));
+    NoticeObstacles.ofDestinations(settings.notices(), file)
+        .forEach(line -> lines.add(at(chosen, SettingKey.NOTICES_TO.name()) + line));
     NoticeObstacles.ofAlive(settings.notices())
-        .forEach(line -> lines.add(at(loaded, SettingKey.ALIVE.name()) + line));
+        .forEach(line -> lines.add(at(chosen, SettingKey.ALIVE.name()) + line));
     return lines;
   }
 
@@ -144,20 +145,20 @@ public final class Obstacles {
   }
 
   /** Folders to clean that are missing here or lead elsewhere. */
-  private static List<String> folders(SettingsResult.Loaded loaded) {
+  private static List<String> folders(Settings settings, Map<String, EffectiveSetting> chosen) {
     List<String> lines = new ArrayList<>();
-    Path data = loaded.settings().dataDir();
+    Path data = settings.dataDir();
     Path home = Path.of(System.getProperty("user.home"));
-    for (Action action : loaded.settings().remediation().actions()) {
+    for (Action action : settings.remediation().actions()) {
       String key = "remediation.actions." + action.name();
-      boolean isOwn = loaded.chosen().get(key).origin().equals(Origin.DEFAULT);
+      boolean isOwn = chosen.get(key).origin().equals(Origin.DEFAULT);
       // What only root sees is there for an action as root.
       boolean looks = !isOwn && !CommandHandler.isAsRoot(action.fixed());
       if (action.handler().equals(CleanDirectoryHandler.NAME) && looks) {
         Path named = Path.of(action.fixed().get("path"));
         if (ThisUser.isBlindTo(named)) {
           lines.add(
-              at(loaded, key)
+              at(chosen, key)
                   + action.name()
                   + " will fail: "
                   + ThisUser.name()
@@ -170,7 +171,7 @@ public final class Obstacles {
           Path folder = CleanableFolder.check(action.fixed().get("path"), data, home);
           if (!Files.isWritable(folder)) {
             lines.add(
-                at(loaded, key)
+                at(chosen, key)
                     + action.name()
                     + " will fail: "
                     + ThisUser.name()
@@ -180,7 +181,7 @@ public final class Obstacles {
           }
         } catch (RemedyException e) {
           lines.add(
-              at(loaded, key) + action.name() + " will fail on this machine: " + e.getMessage());
+              at(chosen, key) + action.name() + " will fail on this machine: " + e.getMessage());
         }
       }
     }
@@ -232,7 +233,7 @@ public final class Obstacles {
         MqttLinkSetting::passwordFile, drop -> Optional.empty(), HttpLinkSetting::passwordFile);
   }
 
-  private static String at(SettingsResult.Loaded loaded, String key) {
-    return loaded.chosen().get(key).origin().text() + ": ";
+  private static String at(Map<String, EffectiveSetting> chosen, String key) {
+    return chosen.get(key).origin().text() + ": ";
   }
 }

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.app.settings.explain;
 import io.echofield.swarmkit.app.Plugins;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Care;
 import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Reading;
@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Caution;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,14 +29,14 @@ public final class RuleSentences {
   private static final long HOUR = 3_600_000;
 
   private final Settings settings;
-  private final Caution caution;
+  private final PrecautionPolicy caution;
   private final Plugins plugins = Plugins.find();
   private final RuleWarnings warnings;
   private final HarmWarnings harm;
 
   public RuleSentences(Settings settings) {
     this.settings = settings;
-    this.caution = new Caution(settings.remediation().repairs().limits());
+    this.caution = new PrecautionPolicy(settings.remediation().repairs().limits());
     HealthyReadings healthy = new HealthyReadings(settings.checks().named());
     this.warnings = new RuleWarnings(settings.checks().named(), healthy, plugins);
     this.harm = new HarmWarnings(settings, healthy, this::action, caution);
@@ -121,11 +121,11 @@ public final class RuleSentences {
                 byLimit
                     .computeIfAbsent(care(step).limits(), limit -> new LinkedHashSet<>())
                     .add(action(step).map(RuleSentences::name).orElse(step.text())));
-    Set<String> usual = byLimit.remove(Care.USUAL);
+    Set<String> usual = byLimit.remove(Precautions.USUAL);
     List<String> parts = new ArrayList<>();
     byLimit.forEach((limit, names) -> parts.add(String.join(" and ", names) + " " + text(limit)));
     if (usual != null) {
-      parts.add((parts.isEmpty() ? "each action " : "any other action ") + text(Care.USUAL));
+      parts.add((parts.isEmpty() ? "each action " : "any other action ") + text(Precautions.USUAL));
     }
     return parts.isEmpty()
         ? Optional.empty()
@@ -244,7 +244,7 @@ public final class RuleSentences {
   private String limits(Rule rule) {
     Map<List<Allowance>, List<String>> byLimit = new LinkedHashMap<>();
     for (ActionName step : rule.steps().stream().distinct().toList()) {
-      Care care = care(step);
+      Precautions care = care(step);
       if (care.changes()) {
         String what = action(step).map(ActionText::of).orElse(step.text());
         byLimit.computeIfAbsent(care.limits(), limit -> new ArrayList<>()).add(what);
@@ -283,8 +283,8 @@ public final class RuleSentences {
     return millis == 24 * HOUR ? " a day" : " in " + Spans.exact(millis);
   }
 
-  private Care care(ActionName name) {
-    return action(name).map(caution::care).orElse(Care.NONE);
+  private Precautions care(ActionName name) {
+    return action(name).map(caution::care).orElse(Precautions.NONE);
   }
 
   private Optional<Action> action(ActionName name) {

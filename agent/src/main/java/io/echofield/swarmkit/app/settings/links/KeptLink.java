@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record KeptLink(String text) {
   /** Where it leads, without secrets and options; the text itself if it is no link. */
   public String place() {
     return LinkTexts.uri(text, Origin.flag("--link"), ROOT, ROOT)
-        .fold(draft -> draft.make().apply(LinkModule.LOCAL).address(), why -> text);
+        .fold(draft -> draft.make().apply(LinkNames.LOCAL).address(), why -> text);
   }
 
   /** {@code mqtts}, {@code https}, {@code file}... */

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.SharingSetting;
-import io.echofield.swarmkit.app.root.RootProcess;
+import io.echofield.swarmkit.app.root.RootSetup;
 import io.echofield.swarmkit.app.settings.Bounds;
 import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.Layer;
@@ -349,8 +349,7 @@ public final class SharedLayers {
 
   /** The process with root's rights knows only the actions of the service's own file. */
   private Optional<String> refusedByRoot(Action action) {
-    return ThisUser.name().equals(RootProcess.CALLER)
-            && !own.remediation().actions().contains(action)
+    return ThisUser.name().equals(RootSetup.CALLER) && !own.remediation().actions().contains(action)
         ? Optional.of(
             action.handler() + " needs root, and this machine's own file does not name it")
         : Optional.empty();

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.machine.Interfaces;
 import io.echofield.swarmkit.machine.Services;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,14 +40,14 @@ class ObstaclesTest {
     SettingsFixture machine = new SettingsFixture(folder);
     Obstacles onCard = new Obstacles(machine.work::equals, services(), folder);
     SettingsResult.Loaded card = machine.file("data_dir: new/node").loaded(AgentFlags.none());
-    assertThat(onCard.lines(card))
+    assertThat(lines(onCard, card))
         .containsExactly(
             "echo_config.yaml:1:11: agent run refuses "
                 + machine.work.resolve("new/node")
                 + " on this machine, because its file system has no Unix rights; choose another "
                 + "folder, or see unprotected_data");
     machine.file("data_dir: new/node\nunprotected_data: true");
-    assertThat(onCard.lines(machine.loaded(AgentFlags.none()))).isEmpty();
+    assertThat(lines(onCard, machine.loaded(AgentFlags.none()))).isEmpty();
   }
 
   /** Those of a machine with two init scripts. */
@@ -76,8 +77,9 @@ class ObstaclesTest {
             - {when: db down, do: {restart: other}}
         """);
     assertThat(
-            new Obstacles(path -> false, services(), folder)
-                .lines(machine.loaded(AgentFlags.none())))
+            lines(
+                new Obstacles(path -> false, services(), folder),
+                machine.loaded(AgentFlags.none())))
         .containsExactly(
             "echo_config.yaml:5:15: there is no service ef-wbe on this machine, so the check ef_wbe"
                 + " cannot look and restart-ef-wbe will fail; the nearest is ef-web",
@@ -106,7 +108,8 @@ class ObstaclesTest {
             - {when: ef-postgresql down, do: {restart: ef-postgresql}}
         """);
     assertThat(
-            new Obstacles(path -> false, services, folder).lines(machine.loaded(AgentFlags.none())))
+            lines(
+                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
         .containsExactly(
             "echo_config.yaml:4:31: if you stop ef-web, this node starts it again, because its"
                 + " script leaves the pid file as a crash does; let its stop remove it"
@@ -126,7 +129,8 @@ class ObstaclesTest {
         remediation: {rules: [{when: ef-web down, do: {restart: ef-web}}]}
         """);
     assertThat(
-            new Obstacles(path -> false, services, folder).lines(machine.loaded(AgentFlags.none())))
+            lines(
+                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
         .isEmpty();
     assertThat(scripts.resolve("ef-web.runs")).doesNotExist();
   }
@@ -147,7 +151,8 @@ class ObstaclesTest {
             - {when: ef-web down, do: [{restart: ef-web}, {restart: ef-postgresql}]}
         """);
     assertThat(
-            new Obstacles(path -> false, services, folder).lines(machine.loaded(AgentFlags.none())))
+            lines(
+                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
         .containsExactly(
             "echo_config.yaml:1:37: /etc/init.d/ef-web has neither a status nor a pid file, so this"
                 + " node cannot tell a stop from a crash and starts ef-web after neither; let its"
@@ -161,11 +166,11 @@ class ObstaclesTest {
     machine.file("health: {checks: {temperature: {ignore: [cpu-thermal, gpu]}}}");
     Obstacles obstacles = new Obstacles(path -> false, services(), folder);
     String line = "echo_config.yaml:1:41: there is no sensor %s on this machine; ";
-    assertThat(obstacles.lines(machine.loaded(AgentFlags.none())))
+    assertThat(lines(obstacles, machine.loaded(AgentFlags.none())))
         .containsExactly(line.formatted("cpu-thermal or gpu") + "it has none");
     Path zone = SettingsFixture.make(folder.resolve("class/thermal/thermal_zone0"));
     SettingsFixture.write(zone.resolve("type"), "cpu-thermal\n");
-    assertThat(obstacles.lines(machine.loaded(AgentFlags.none())))
+    assertThat(lines(obstacles, machine.loaded(AgentFlags.none())))
         .containsExactly(line.formatted("gpu") + "its names are cpu-thermal, thermal_zone0");
   }
 
@@ -188,5 +193,9 @@ class ObstaclesTest {
                 + "/none: there is no such folder",
             "echo_config.yaml:5:29: clean-etc will fail on this machine: refused to clean /etc:"
                 + " it belongs to the system; name a folder with files of your own");
+  }
+
+  private static List<String> lines(Obstacles obstacles, SettingsResult.Loaded loaded) {
+    return obstacles.lines(loaded.settings(), loaded.chosen(), loaded.file());
   }
 }

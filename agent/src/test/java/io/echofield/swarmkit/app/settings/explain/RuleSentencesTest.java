@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
-import io.echofield.swarmkit.core.heal.Care;
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Deed;
-import io.echofield.swarmkit.core.heal.Deeds;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -123,7 +123,8 @@ class RuleSentencesTest {
     assertThat(held(rules, 0, 6)).isEmpty();
     assertThat(held(rules, 1, 4)).isEmpty();
     assertThat(held(rules, 1, 5))
-        .contains(WaitCode.WAIT_LIMIT.reason().with("of", Deeds.ALL).with("limit", "6 in 1h"));
+        .contains(
+            WaitCode.WAIT_LIMIT.reason().with("of", ActionHistory.ALL).with("limit", "6 in 1h"));
     assertThat(told("{when: web down, do: {notify: web}}").together()).isEmpty();
   }
 
@@ -152,10 +153,10 @@ class RuleSentencesTest {
         new Healer(
             settings.remediation().rules(),
             new HealingState(0, 0, List.of(), deeds),
-            action -> Care.REPAIR,
+            action -> Precautions.REPAIR,
             Healer.VERIFY_MILLIS,
             30_000,
-            Deeds.NODE,
+            ActionHistory.NODE,
             new Random(1));
     return healer.held(healer.episodes().get(0), false, false, 3_600_000).map(Healer.Held::reason);
   }

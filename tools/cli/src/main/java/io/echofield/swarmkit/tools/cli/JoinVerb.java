@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.security.MembershipText;
+import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.SwarmPages;
 import io.echofield.swarmkit.tools.show.Table;

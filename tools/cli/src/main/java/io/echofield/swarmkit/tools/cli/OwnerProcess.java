@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.root.RootProcess;
+import io.echofield.swarmkit.app.root.RootSetup;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -140,7 +140,7 @@ final class OwnerProcess {
     if (!file.equals(ServiceNode.file()) || launcher().isEmpty() || !ThisUser.isRoot()) {
       return;
     }
-    List<String> prefix = prefix(RootProcess.CALLER, RootProcess.CALLER, "--init-groups");
+    List<String> prefix = prefix(RootSetup.CALLER, RootSetup.CALLER, "--init-groups");
     if (Files.isDirectory(SYSTEMD)) {
       // As in its unit.
       prefix.addAll(List.of("--no-new-privs", "--bounding-set", "-all,+net_raw"));

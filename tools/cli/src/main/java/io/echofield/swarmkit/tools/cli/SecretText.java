@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.settings.yaml.FileText;
-import io.echofield.swarmkit.security.MembershipText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -7,10 +10,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.FreePort;
-import io.echofield.swarmkit.security.KeyCeremony;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.security.NewSwarm;
-import io.echofield.swarmkit.security.NodeKeyFile;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;

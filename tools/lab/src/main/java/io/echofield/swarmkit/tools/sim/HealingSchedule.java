@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.tools.sim;
 
+import io.echofield.swarmkit.core.heal.ActionHistory;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.heal.Care;
-import io.echofield.swarmkit.core.heal.Deeds;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Findings;
@@ -141,7 +141,7 @@ public final class HealingSchedule {
     Optional<Allowance> exceeds(String action, long now) {
       List<Long> times = deeds.computeIfAbsent(action, any -> new ArrayList<>());
       times.add(now);
-      List<Allowance> limits = action.equals("reboot") ? Care.RESTART : Care.USUAL;
+      List<Allowance> limits = action.equals("reboot") ? Precautions.RESTART : Precautions.USUAL;
       return limits.stream()
           .filter(
               limit ->
@@ -156,16 +156,18 @@ public final class HealingSchedule {
           deeds.entrySet().stream()
               .filter(each -> !each.getKey().equals(IN_VAIN.text()))
               .flatMap(each -> each.getValue().stream())
-              .filter(time -> now - time < Deeds.NODE.millis())
+              .filter(time -> now - time < ActionHistory.NODE.millis())
               .count();
-      return own < Deeds.NODE.times()
+      return own < ActionHistory.NODE.times()
           && node.running()
           && node.core().healer().episodes().stream()
               .filter(episode -> episode.rule().name().equals("web"))
               .flatMap(episode -> episode.task().stream())
               .flatMap(task -> node.core().waitingFor(task).stream())
               .anyMatch(
-                  reason -> reason.is(WaitCode.WAIT_LIMIT) && reason.text("of").equals(Deeds.ALL));
+                  reason ->
+                      reason.is(WaitCode.WAIT_LIMIT)
+                          && reason.text("of").equals(ActionHistory.ALL));
     }
 
     boolean acts() {

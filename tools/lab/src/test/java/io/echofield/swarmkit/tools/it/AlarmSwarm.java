@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.it;
 
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.security.NodeKeyFile;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.tools.demo.Cable;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import java.io.IOException;

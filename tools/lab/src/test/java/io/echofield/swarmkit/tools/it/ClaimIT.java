@@ -3,15 +3,15 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.security.KeyCeremony;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.security.NewSwarm;
-import io.echofield.swarmkit.security.NodeKeyFile;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;

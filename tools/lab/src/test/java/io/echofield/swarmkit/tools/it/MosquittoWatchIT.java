@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.it;
 
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.RealKeys;
-import io.echofield.swarmkit.security.SwarmCredentials;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.io.IOException;

@@ -1,0 +1,260 @@
+package io.echofield.swarmkit.app.calls;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.ReadingLimits;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.membership.OwnerAdvice;
+import io.echofield.swarmkit.app.membership.SwarmCreation;
+import io.echofield.swarmkit.app.membership.SwarmInvite;
+import io.echofield.swarmkit.app.membership.SwarmJoin;
+import io.echofield.swarmkit.app.membership.SwarmLeave;
+import io.echofield.swarmkit.app.membership.SwarmMembership;
+import io.echofield.swarmkit.app.membership.SwarmRecovery;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.shared.ShareCalls;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.security.KeyException;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Answers the calls of an agent: itself those about its swarm, and through the running node all
+ * others. Any thread.
+ */
+public final class CallRouter implements AgentCalls {
+  /** A call that may change files, the node or both. */
+  interface Verb {
+    Map<String, Object> answer(Arguments arguments)
+        throws AgentException, KeyException, IOException;
+  }
+
+  private static final int EVENTS_MAX = 1_000;
+
+  /** Those of its own calls that only read, and end soon. */
+  private static final Set<String> BRIEF = Set.of("log.list", "config.show", "config.shared");
+
+  private final NodeHost agent;
+  private final ChangeGate gate;
+  private final TaskRouting routing;
+  private final HistoryCalls history;
+  private final SortedMap<String, Verb> verbs = new TreeMap<>();
+
+  public CallRouter(NodeHost agent, ChangeGate gate) {
+    this.agent = agent;
+    this.gate = gate;
+    this.routing = new TaskRouting(agent);
+    this.history = new HistoryCalls(agent);
+    verbs.put("swarm.create", new SwarmCreation(agent)::create);
+    SwarmJoin join = new SwarmJoin(agent);
+    verbs.put("join", join::join);
+    verbs.put("join.progress", join::progress);
+    SwarmInvite invite = new SwarmInvite(agent);
+    verbs.put("swarm.invite", invite::invite);
+    verbs.put("swarm.withdraw", invite::withdraw);
+    verbs.put("swarm.leave", new SwarmLeave(agent)::leave);
+    SwarmMembership membership = new SwarmMembership(agent);
+    verbs.put("swarm.members", membership::members);
+    verbs.put("swarm.remove", membership::remove);
+    verbs.put("swarm.replace", membership::replace);
+    verbs.put("swarm.rotate", membership::rotate);
+    PauseCalls pause = new PauseCalls(agent);
+    verbs.put("swarm.pause", given -> pause.ofSwarm("swarm.pause", true, given));
+    verbs.put("swarm.resume", given -> pause.ofSwarm("swarm.resume", false, given));
+    verbs.put("agent.pause", given -> pause.ofNode("agent.pause", true, given));
+    verbs.put("agent.resume", given -> pause.ofNode("agent.resume", false, given));
+    SwarmRecovery recovery = new SwarmRecovery(agent);
+    verbs.put("swarm.backup", recovery::backup);
+    verbs.put("swarm.recover", recovery::recover);
+    verbs.put("link.remove", this::removeLink);
+    SyncCalls sync = new SyncCalls(agent);
+    verbs.put("sync.inbox", sync::inbox);
+    verbs.put("sync.inboxes", sync::inboxes);
+    verbs.put("sync.now", sync::now);
+    verbs.put("health.history", given -> history.answer(given, false));
+    verbs.put("health.fetch", given -> history.answer(given, true));
+    verbs.put("log.list", this::log);
+    verbs.put("config.show", this::config);
+    ShareCalls sharing = new ShareCalls(agent);
+    verbs.put("config.share", sharing::share);
+    verbs.put("config.shared", sharing::shared);
+    verbs.put("page.link", new PageCalls(agent)::link);
+    NoticeCalls notices = new NoticeCalls(agent);
+    verbs.put("notices.list", notices::list);
+    verbs.put("notices.test", notices::test);
+    BrokerCalls broker = new BrokerCalls(agent);
+    verbs.put("broker.account.add", broker::addAccount);
+    verbs.put("broker.account.list", broker::accounts);
+    verbs.put("broker.account.remove", broker::removeAccount);
+    verbs.put("broker.certificate", broker::certificate);
+    verbs.put("broker.test", broker::test);
+  }
+
+  @Override
+  public ApiAnswer call(String verb, Map<String, Object> arguments) {
+    if (BRIEF.contains(verb) || !(verbs.containsKey(verb) || verb.startsWith("sync."))) {
+      return gate.pass(() -> answer(verb, arguments));
+    }
+    // The others may restart the node or take long, so they only wait for a restart to end.
+    ApiAnswer waited = gate.pass(() -> Documents.of(verb).ok());
+    return waited.isError() ? waited : answer(verb, arguments);
+  }
+
+  private ApiAnswer answer(String verb, Map<String, Object> arguments) {
+    Verb own = verbs.get(verb);
+    if (own == null && verb.startsWith("sync.")) {
+      return agent.node().carry().call(verb, arguments);
+    } else if (own == null) {
+      Optional<ApiAnswer> refusal = routing.refusal(verb, arguments);
+      ApiAnswer answer =
+          refusal.orElseGet(() -> agent.node().api().call(verb, routing.resolved(verb, arguments)));
+      if (answer.isError()) {
+        return answer;
+      } else if (verb.equals("why.health")) {
+        return new ApiAnswer(answer.exit(), history.withSince(answer));
+      }
+      return switch (verb) {
+        case "status" -> withSwarm(answer);
+        case "overview" -> withSettings(answer);
+        case "ack" -> forThisNode(answer);
+        case "health.show" -> withLimits(answer);
+        case "link.show" -> withSilence(answer);
+        default -> answer;
+      };
+    }
+    try {
+      return new ApiAnswer(Exit.OK, own.answer(new Arguments(arguments)));
+    } catch (AgentException e) {
+      return ApiAnswer.error(e.exit(), e.getMessage(), e.next());
+    } catch (KeyException | IOException e) {
+      return ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), "");
+    } catch (IllegalArgumentException e) {
+      return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
+    }
+  }
+
+  /** Answers {@code log.list}: what happened to the machines that this node sees. */
+  private Map<String, Object> log(Arguments arguments) {
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    int limit = (int) arguments.number("limit", EVENTS_MAX, 1, EVENTS_MAX);
+    Map<String, Object> document = Documents.of("log.list");
+    document.put(
+        "events", agent.node().events().map(book -> book.rows(after, limit)).orElse(List.of()));
+    return document;
+  }
+
+  /** Returns the settings of this process, even if its file has changed since. */
+  private Map<String, Object> config(Arguments arguments) throws AgentException {
+    SettingsResult.Loaded loaded =
+        agent
+            .loaded()
+            .orElseThrow(
+                () ->
+                    new AgentException(
+                        Exit.FAILED,
+                        "another program started this node, without a configuration file",
+                        "",
+                        null));
+    return ConfigDocument.of(loaded, agent.node().sharedTexts(), arguments.flag("effective"));
+  }
+
+  /** Removes a link that {@code join} has stored. */
+  private Map<String, Object> removeLink(Arguments arguments) throws AgentException {
+    String name = arguments.text("name");
+    NodeFolders folders = new NodeFolders(agent.configured().dataDir());
+    KeptSettings rest = KeptSettings.read(folders).without(agent.configured(), name);
+    agent.change(
+        agent.node(),
+        () -> {
+          rest.write(folders);
+          return null;
+        });
+    Map<String, Object> document = Documents.of("link.remove");
+    document.put("name", name);
+    return document;
+  }
+
+  /** Adds what the node knows as a member of its swarm to its status. */
+  private ApiAnswer withSwarm(ApiAnswer status) {
+    AgentNode node = agent.node();
+    Map<String, Object> document = new LinkedHashMap<>(status.document());
+    document.put("closed", node.closed().isPresent());
+    node.closed().ifPresent(swarm -> document.put("title", swarm.title()));
+    NoticeCalls.put(node, status, document);
+    document.put("next_steps", OwnerAdvice.of(node));
+    return forThisNode(new ApiAnswer(status.exit(), document));
+  }
+
+  /** Adds how long a machine on a link is silent until people are told. */
+  private ApiAnswer withSilence(ApiAnswer link) {
+    AgentNode node = agent.node();
+    long usual = node.settings().notices().silentAfterMillis();
+    Map<String, Object> document = new LinkedHashMap<>(link.document());
+    LinkName name = new LinkName(((Map<?, ?>) document.get("link")).get("name").toString());
+    document.put(
+        "silent_after_s", node.driver().query(n -> n.patienceMillis(name, usual)).join() / 1_000);
+    return new ApiAnswer(link.exit(), document);
+  }
+
+  /** Adds the limits to this node's readings; those of other nodes are unknown. */
+  private ApiAnswer withLimits(ApiAnswer health) {
+    AgentNode node = agent.node();
+    boolean own = node.settings().nodeId().text().equals(health.document().get("node"));
+    return own && health.document().containsKey("faults")
+        ? new ApiAnswer(
+            health.exit(),
+            ReadingLimits.in(health.document(), node.settings().checks().thresholds()))
+        : health;
+  }
+
+  /** Adds this node's name to the commands of problems, if several nodes run on this machine. */
+  private ApiAnswer forThisNode(ApiAnswer answer) {
+    if (!agent.isOneOfSeveral()) {
+      return answer;
+    }
+    String name = " -n " + agent.name();
+    answer.document().computeIfPresent("undo", (field, undo) -> undo + name);
+    List<Map<String, Object>> problems = answer.rows("problems");
+    for (Map<String, Object> row : problems) {
+      String command = String.valueOf(row.get("command"));
+      row.computeIfPresent("ack", (field, ack) -> ack + name);
+      if (command.startsWith("echofield ") && !row.containsKey("type_on")) {
+        row.put("command", command + name);
+        row.computeIfPresent(
+            "next", (field, next) -> next.toString().endsWith(command) ? next + name : next);
+      }
+    }
+    answer.document().put("problems", problems);
+    return answer;
+  }
+
+  /** Adds the intervals from which a reader sees how old the data may be. */
+  private ApiAnswer withSettings(ApiAnswer overview) {
+    AgentNode node = agent.node();
+    Map<String, Object> document = new LinkedHashMap<>(overview.document());
+    document.put("interval_s", Math.max(1, node.settings().syncIntervalMillis() / 1_000));
+    document.put("max_age_s", node.settings().maxAgeMillis() / 1_000);
+    node.closed().ifPresent(swarm -> document.put("title", swarm.title()));
+    node.events().ifPresent(book -> document.put("repairs", book.repairs()));
+    NoticeCalls.put(node, overview, document);
+    return forThisNode(new ApiAnswer(overview.exit(), document));
+  }
+
+  @Override
+  public void close() {
+    // the agent outlives its calls
+  }
+}

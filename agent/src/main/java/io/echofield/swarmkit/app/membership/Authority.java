@@ -1,0 +1,200 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.RosterChange;
+import io.echofield.swarmkit.app.membership.keys.RosterComposer;
+import io.echofield.swarmkit.app.membership.roster.RosterWriter;
+import io.echofield.swarmkit.broker.BrokerAccess;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Changes the membership of a closed swarm, if this node has the authority's key. Any thread but
+ * the node's.
+ */
+public final class Authority {
+  /** Capabilities of the member that created the swarm or took it over. */
+  static final List<Capability> OPERATOR =
+      List.of(Capability.R0, Capability.R1, Capability.R2, Capability.R3, Capability.OPERATOR);
+
+  private static final List<Capability> MEMBER = List.of(Capability.R0, Capability.R1);
+
+  // fixed
+  private final Path keys;
+  private final Identity identity;
+  private final NodeDriver driver;
+
+  private volatile boolean refused;
+
+  // under this object's monitor
+  private Optional<RosterWriter> writer = Optional.empty();
+
+  public Authority(Path keys, Identity identity, NodeDriver driver) {
+    this.keys = keys;
+    this.identity = identity;
+    this.driver = driver;
+  }
+
+  /**
+   * Returns whether this node was removed from its swarm: by the roster, or because a member's
+   * broker said so when it refused this node, which then gets no newer roster.
+   */
+  public boolean hasLeft() {
+    refused |=
+        driver.links().stream()
+            .flatMap(link -> link.denial().stream())
+            .anyMatch(BrokerAccess.REMOVED::equals);
+    return refused || driver.query(node -> node.roster().revoked().containsKey(node.self())).join();
+  }
+
+  /**
+   * Refuses a decision of a removed node: no member would accept it.
+   *
+   * @throws AgentException if this node was removed
+   */
+  void requireMember() throws AgentException {
+    if (hasLeft()) {
+      throw new AgentException(
+          Exit.DENIED,
+          "this node was removed from the swarm, so it cannot change it",
+          "join again with a new invitation: echofield join CODE",
+          null);
+    }
+  }
+
+  /**
+   * Returns the authority's key.
+   *
+   * @throws AgentException if this node does not have it, or is not a member
+   */
+  Ed25519Signer signer() throws AgentException, KeyException {
+    requireMember();
+    return kept()
+        .orElseThrow(
+            () ->
+                new AgentException(
+                    Exit.DENIED,
+                    "this node cannot change who is a member",
+                    "type it on the node that created the swarm; if that is lost: echofield swarm"
+                        + " recover FILE",
+                    null));
+  }
+
+  /** Returns whether this node has the authority's key. */
+  boolean isHere() throws KeyException {
+    return kept().isPresent();
+  }
+
+  /** Ignores the key of another swarm that may lie in the same folder. */
+  private Optional<Ed25519Signer> kept() throws KeyException {
+    return NewSwarm.authority(keys)
+        .filter(key -> identity.swarm().authorityPublicKey().equals(Optional.of(key.publicKey())));
+  }
+
+  /** Returns the member of this name. */
+  public Optional<Member> named(NodeId name) {
+    return find(each -> each.name().equals(name));
+  }
+
+  /** Returns the member with this key. */
+  Optional<Member> member(Author author) {
+    return find(each -> each.author().equals(author));
+  }
+
+  /** Returns the key of another machine that already has this name. */
+  Optional<String> takenBy(NodeId name, Author author) {
+    return named(name)
+        .filter(each -> !each.author().equals(author))
+        .map(each -> each.author().toString());
+  }
+
+  private Optional<Member> find(Predicate<Member> wanted) {
+    return driver.query(node -> node.roster().members().stream().filter(wanted).findFirst()).join();
+  }
+
+  /**
+   * Adds a member under this name, durably. An existing member keeps its capabilities.
+   *
+   * @throws AgentException if this node has no authority
+   * @throws KeyException if the ledger refuses writes
+   */
+  void admit(NodeId name, Bytes publicKey) throws AgentException, KeyException {
+    enter(name, publicKey, MEMBER);
+  }
+
+  /** Makes a member an operator, durably. */
+  void promote(NodeId name, Bytes publicKey) throws AgentException, KeyException {
+    enter(name, publicKey, OPERATOR);
+  }
+
+  private synchronized void enter(NodeId name, Bytes publicKey, List<Capability> least)
+      throws AgentException, KeyException {
+    Optional<Member> there = find(each -> each.publicKey().equals(publicKey));
+    List<Capability> capabilities =
+        there.map(Member::capabilities).filter(has -> has.containsAll(least)).orElse(least);
+    if (there
+        .filter(same -> same.name().equals(name))
+        .map(Member::capabilities)
+        .equals(Optional.of(capabilities))) {
+      return;
+    }
+    RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);
+    long unused = change(node -> RosterChange.add(item));
+  }
+
+  /**
+   * Removes a member and changes the swarm's key. Entries that the member wrote before stay valid.
+   *
+   * @return the version of the roster
+   */
+  long remove(Author author) throws AgentException, KeyException {
+    return change(
+        node -> RosterChange.remove(new RosterItem.Revoke(author, node.ledger().headsOf(author))));
+  }
+
+  /** Changes the swarm's key and returns the new version of the roster. */
+  long rotate() throws AgentException, KeyException {
+    return change(node -> RosterChange.rotate());
+  }
+
+  /**
+   * Pauses or resumes the swarm, and returns the new version of the roster.
+   *
+   * @throws AgentException if this node has no authority
+   */
+  public long pause(boolean paused) throws AgentException, KeyException {
+    return change(
+        node -> RosterChange.pause(new RosterItem.Pause(node.roster().pauseVersion() + 1, paused)));
+  }
+
+  private synchronized long change(Function<SwarmNode, RosterChange> change)
+      throws AgentException, KeyException {
+    if (writer.isEmpty()) {
+      RosterComposer composer =
+          new RosterComposer(
+              identity.swarm().swarmId(),
+              signer(),
+              new EntryWire(identity.hash()),
+              new SecureRandom());
+      writer = Optional.of(new RosterWriter(driver, composer, identity.keys()));
+    }
+    return writer.get().change(change);
+  }
+}

@@ -1,0 +1,65 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * This node's key and the swarm that it belongs to, as the keys folder has them.
+ *
+ * @param closed the closed swarm as it was when this node joined; empty in an open swarm
+ * @param keys the swarm's keys, which change while the node runs
+ * @param roster the first entries of the roster; none in an open swarm
+ */
+public record Identity(
+    Ed25519Signer signer,
+    SwarmCredentials swarm,
+    Optional<ClosedSwarm> closed,
+    SwarmHash hash,
+    SwarmKeys keys,
+    List<Entry> roster) {
+  /** Reads the keys folder, and creates the node's key at the first start. */
+  public static Identity load(Path keys, String topicRoot) throws AgentException {
+    try {
+      Ed25519Signer signer = NodeKeyFile.loadOrCreate(keys, new SecureRandom());
+      Optional<ClosedSwarm> closed = SwarmKeyFile.read(keys);
+      SwarmCredentials swarm =
+          closed.map(ClosedSwarm::credentials).orElseGet(() -> SwarmCredentials.open(topicRoot));
+      if (!swarm.name().equals(topicRoot)) {
+        throw new AgentException(
+            Exit.CONFIG,
+            "the configuration says swarm \""
+                + topicRoot
+                + "\" but the keys in "
+                + keys
+                + " are of swarm \""
+                + swarm.name()
+                + "\"",
+            "--swarm " + swarm.name() + ", or topic_root: " + swarm.name(),
+            null);
+      }
+      SwarmHash hash = new SwarmHash(swarm.swarmId());
+      EntryCodec codec = new EntryWire(hash);
+      int version = closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION);
+      SwarmKeys current = new SwarmKeys(swarm, version, signer);
+      return new Identity(signer, swarm, closed, hash, current, RosterFile.load(keys, codec));
+    } catch (KeyException e) {
+      throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+    }
+  }
+}

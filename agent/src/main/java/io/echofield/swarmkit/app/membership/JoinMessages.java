@@ -1,0 +1,101 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.Invitation.Purpose;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EnrolWire;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/**
+ * Builds and reads the two messages with which a machine joins.
+ *
+ * <p>The request is signed with the machine's key, over a domain string, the invitation's ID and
+ * the public key. So nobody can register another machine's key.
+ */
+final class JoinMessages {
+  private static final Bytes DOMAIN =
+      Bytes.copyOf("echofield join v1\0".getBytes(StandardCharsets.US_ASCII));
+
+  private JoinMessages() {}
+
+  static EnrolMessage.JoinRequest request(
+      Invitation invitation,
+      NodeId name,
+      Optional<SwarmId> swarm,
+      Signer self,
+      SecureRandom random) {
+    Bytes signature = self.sign(signed(invitation, self.publicKey()));
+    Bytes wish =
+        EnrolWire.encode(new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature));
+    Bytes id = invitation.id();
+    Bytes nonce = Invitation.nonce(random);
+    return new EnrolMessage.JoinRequest(
+        id, nonce, invitation.seal(Purpose.REQUEST, nonce, id, wish));
+  }
+
+  /**
+   * Returns the request; empty if the sender does not know the invitation's secret or the key's
+   * owner did not sign it.
+   */
+  static Optional<EnrolMessage.Wish> wish(Invitation invitation, EnrolMessage.JoinRequest request) {
+    return invitation
+        .open(Purpose.REQUEST, request.nonce(), invitation.id(), request.sealed())
+        .map(EnrolWire::decodeWish)
+        .flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()))
+        .filter(
+            wish ->
+                new Ed25519Verifier()
+                    .verify(
+                        wish.publicKey(), signed(invitation, wish.publicKey()), wish.signature()));
+  }
+
+  /** Builds an answer that fits one request only, since a link may still hold old answers. */
+  static Bytes answer(
+      Invitation invitation,
+      EnrolMessage.JoinRequest request,
+      Bytes joinerKey,
+      EnrolMessage.Grant grant,
+      SecureRandom random) {
+    Bytes nonce = Invitation.nonce(random);
+    Bytes bound = joinerKey.concat(request.nonce());
+    Bytes sealed = invitation.seal(Purpose.ANSWER, nonce, bound, EnrolWire.encode(grant));
+    return EnrolWire.encode(
+        new EnrolMessage.JoinAnswer(
+            invitation.id(), new Ed25519Verifier().author(joinerKey), nonce, sealed));
+  }
+
+  /**
+   * Returns the inviting node's answer; empty if it is for another machine or request, or not
+   * authentic.
+   */
+  static Optional<EnrolMessage.Grant> grant(
+      Invitation invitation,
+      EnrolMessage.JoinRequest request,
+      Signer self,
+      EnrolMessage.JoinAnswer answer) {
+    if (!answer.invitation().equals(invitation.id()) || !answer.joiner().equals(self.author())) {
+      return Optional.empty();
+    }
+    return invitation
+        .open(
+            Purpose.ANSWER,
+            answer.nonce(),
+            self.publicKey().concat(request.nonce()),
+            answer.sealed())
+        .map(EnrolWire::decodeGrant)
+        .flatMap(
+            (Decoded<EnrolMessage.Grant> read) -> read.fold(Optional::of, why -> Optional.empty()));
+  }
+
+  private static Bytes signed(Invitation invitation, Bytes publicKey) {
+    return DOMAIN.concat(invitation.id()).concat(publicKey);
+  }
+}

@@ -1,0 +1,179 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers machines that ask to join with an invitation of this node. They repeat the request until
+ * an answer arrives, so a lost message does no harm.
+ */
+public final class JoinResponder implements EnrolmentDispatcher.Joins, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(JoinResponder.class);
+  private static final int WAITING_MAX = 64;
+
+  private final Invitations invitations;
+  private final Authority authority;
+  private final Supplier<ClosedSwarm> swarm;
+  private final NodeId self;
+  private final Supplier<List<String>> links;
+  private final BiConsumer<LinkName, Bytes> post;
+  private final Runnable joined;
+  private final SecureRandom random = new SecureRandom();
+  private final ThreadPoolExecutor thread =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          10,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(WAITING_MAX),
+          task -> {
+            Thread made = new Thread(task, "doorman");
+            made.setDaemon(true);
+            return made;
+          },
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  /**
+   * Answers requests from now on.
+   *
+   * @param swarm with its present key
+   * @param links to this node's broker, as URIs for new members
+   * @param post sends an answer
+   * @param joined called before a new member is told that it has joined
+   */
+  public JoinResponder(
+      Invitations invitations,
+      Authority authority,
+      Supplier<ClosedSwarm> swarm,
+      NodeId self,
+      Supplier<List<String>> links,
+      BiConsumer<LinkName, Bytes> post,
+      Runnable joined) {
+    this.invitations = invitations;
+    this.authority = authority;
+    this.swarm = swarm;
+    this.self = self;
+    this.links = links;
+    this.post = post;
+    this.joined = joined;
+    thread.allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public void requested(LinkName link, EnrolMessage.JoinRequest request) {
+    if (invitations.named(request.invitation()).isPresent()) {
+      thread.execute(() -> answer(link, request));
+    }
+  }
+
+  @Override
+  public void answered(LinkName link, EnrolMessage.JoinAnswer answer) {
+    // For the machine that joins; this node is a member.
+  }
+
+  private void answer(LinkName link, EnrolMessage.JoinRequest request) {
+    Optional<Invitation> invitation = invitations.named(request.invitation());
+    Optional<EnrolMessage.Wish> wish =
+        invitation.flatMap(known -> JoinMessages.wish(known, request));
+    if (wish.isEmpty()) {
+      return;
+    }
+    EnrolMessage.Grant grant;
+    try {
+      grant = decide(invitation.get(), wish.get());
+    } catch (AgentException | KeyException | RuntimeException e) {
+      LOG.warn("join node={} reason=\"{}\"", wish.get().name(), e.getMessage());
+      grant =
+          EnrolMessage.Grant.refused(
+              self + " could not add it: " + e.getMessage(), "check the log of " + self);
+    }
+    Bytes joiner = wish.get().publicKey();
+    post.accept(link, JoinMessages.answer(invitation.get(), request, joiner, grant, random));
+  }
+
+  private EnrolMessage.Grant decide(Invitation invitation, EnrolMessage.Wish wish)
+      throws AgentException, KeyException {
+    Author author = new Ed25519Verifier().author(wish.publicKey());
+    Optional<Invitation.End> end = invitation.end(System.currentTimeMillis());
+    if (invitation.joined().contains(author)) {
+      // It repeats its request, or it was removed since.
+      end =
+          authority.member(author).isPresent()
+              ? Optional.empty()
+              : Optional.of(Invitation.End.WITHDRAWN);
+    }
+    if (end.isPresent()) {
+      return EnrolMessage.Grant.refused(end.get().text(), inviteAgain(invitation.node()));
+    }
+    ClosedSwarm here = swarm.get();
+    if (wish.swarm().filter(other -> !other.equals(here.credentials().swarmId())).isPresent()) {
+      return EnrolMessage.Grant.refused(
+          "this machine is a member of another closed swarm",
+          "to leave that one for \"%s\": echofield join --leave CODE".formatted(here.title()));
+    }
+    Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));
+    if (known.isEmpty() && !NodeId.isLegal(wish.name())) {
+      return EnrolMessage.Grant.refused("this machine has no valid name", "choose one with -n");
+    }
+    NodeId name = known.orElseGet(() -> new NodeId(wish.name()));
+    Optional<String> taken = authority.takenBy(name, author);
+    if (taken.isPresent()) {
+      return EnrolMessage.Grant.refused(
+          "the name %s belongs to another machine (%s)".formatted(name, taken.get()),
+          "on %s: echofield swarm invite ANOTHER-NAME; if that machine is gone: echofield swarm replace %s %s"
+              .formatted(self, name, name));
+    }
+    authority.admit(name, wish.publicKey());
+    invitations.joined(invitation, author);
+    joined.run();
+    LOG.info("join node={} key={}", name, author);
+    return grant(name, here);
+  }
+
+  private String inviteAgain(Optional<NodeId> node) {
+    return "ask for a new one; on %s: echofield swarm invite%s"
+        .formatted(self, node.map(n -> " " + n).orElse(""));
+  }
+
+  private EnrolMessage.Grant grant(NodeId name, ClosedSwarm now) {
+    return new EnrolMessage.Grant(
+        "",
+        "",
+        name.text(),
+        now.title(),
+        now.credentials().name(),
+        now.credentials().swarmId().bytes(),
+        now.credentials().accountKey(),
+        now.keyVersion(),
+        now.credentials().authorityPublicKey().orElseThrow(),
+        self.text(),
+        links.get(),
+        List.of());
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

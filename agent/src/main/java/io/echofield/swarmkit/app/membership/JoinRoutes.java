@@ -1,0 +1,272 @@
+package io.echofield.swarmkit.app.membership;
+
+import static io.echofield.swarmkit.app.membership.LinkRetention.isUp;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.NearbyBrokers;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.links.LinkDraft;
+import io.echofield.swarmkit.broker.BrokerAccounts;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.nearby.Mdns;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The links over which a machine looks for the node that invited it: to that node's own broker, to
+ * other brokers in the code, the links that were typed, and the machine's own.
+ */
+final class JoinRoutes {
+  private static final String INVITER = "inviter";
+
+  /** Addresses of the inviting node's broker that are tried. */
+  private static final int INVITER_ADDRESSES_MAX = 16;
+
+  // fixed
+  private final Bytes pin;
+  private final Function<MqttLinkSetting, Link> inviter;
+  private final List<String> typed;
+  private final NodeId self;
+
+  private final Map<LinkName, Link> links = new LinkedHashMap<>();
+
+  /** Links that the machine must store if the answer arrives there, as they would be typed. */
+  private final Map<LinkName, String> keep = new LinkedHashMap<>();
+
+  /** The address of each link. */
+  private final Map<LinkName, String> addresses = new HashMap<>();
+
+  /** Addresses of the links that the machine already has. */
+  private final Set<String> alreadyConfigured = new HashSet<>();
+
+  private final List<Runnable> tidying = new ArrayList<>();
+
+  private Optional<Mdns> search = Optional.empty();
+
+  /** Addresses of the inviting node's broker. */
+  private final Set<HostPort> inviterAddresses = new LinkedHashSet<>();
+
+  /**
+   * @param pin of the inviting node's broker, or the beginning of it; empty if there is none
+   * @param inviter creates a link to that broker
+   * @param typed links, as given to {@code --link}
+   * @param self the name that this machine uses on the local network
+   */
+  private JoinRoutes(
+      Bytes pin, Function<MqttLinkSetting, Link> inviter, List<String> typed, NodeId self) {
+    this.pin = pin;
+    this.inviter = inviter;
+    this.typed = List.copyOf(typed);
+    this.self = self;
+  }
+
+  /**
+   * Prepares the links for one invitation.
+   *
+   * @param configured the node's settings without those stored in its data folder
+   * @param typed links, as given to {@code --link}
+   */
+  static JoinRoutes of(
+      InviteCode code,
+      Invitation invitation,
+      AgentNode node,
+      Settings configured,
+      List<String> typed)
+      throws AgentException {
+    refuseOther(
+        "topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, code.topicRoot());
+    refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, code.cell());
+    Settings current = node.settings();
+    Settings settings =
+        current.with(
+            current.nodeId(), code.topicRoot(), code.cell(), current.broker(), current.links());
+    NodeId guest = JoinClient.guestName(invitation, node.identity().signer());
+    String password = BrokerAccounts.password(invitation.accountKey(), guest);
+    LinkModule module = LinkModule.guest(settings, node.identity(), invitation.accountKey());
+    JoinRoutes routes =
+        new JoinRoutes(
+            code.pin(),
+            setting ->
+                LinkModule.invited(
+                    setting,
+                    guest,
+                    password,
+                    settings.topicRoot(),
+                    settings.cell(),
+                    LinkModule.proxies(settings.proxy())),
+            typed,
+            current.nodeId());
+    elsewhere(code.own())
+        .forEach(each -> routes.addInviter(new HostPort(each.address(), each.port())));
+    List<String> others = new ArrayList<>(typed);
+    others.addAll(code.others());
+    for (String text : others) {
+      Path base = settings.dataDir();
+      LinkDraft draft = KeptSettings.draft(text, Origin.flag("--link"), base);
+      LinkName name = routes.unusedName(draft.proposal());
+      LinkSetting link = draft.make().apply(name);
+      boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
+      if (!there) {
+        routes.links.put(name, module.link(link));
+        routes.tidying.add(() -> module.tidy(link, guest));
+        routes.keep.put(name, text);
+        routes.addresses.put(name, link.address());
+      }
+    }
+    for (LinkSetting link : settings.links()) {
+      LinkName name = routes.unusedName(link.name().text());
+      routes.links.put(name, module.link(link));
+      routes.addresses.put(name, link.address());
+      routes.alreadyConfigured.add(link.address());
+      routes.tidying.add(() -> module.tidy(link, guest));
+    }
+    if (routes.links.isEmpty()) {
+      throw new AgentException(
+          Exit.USAGE,
+          "this code names no link to the swarm: the inviting node had no network address, or no"
+              + " broker for other machines",
+          "name one that both machines use: --link mqtt://HOST or --sync-path DIR",
+          null);
+    }
+    return routes;
+  }
+
+  /**
+   * Leaves out addresses that this machine has itself, such as that of Docker's bridge: nobody else
+   * answers there. If it has all of them, both nodes are on one machine.
+   */
+  private static List<InviteCode.Endpoint> elsewhere(List<InviteCode.Endpoint> all) {
+    List<InviteCode.Endpoint> others =
+        all.stream().filter(each -> !OwnAddresses.isOwn(each.address())).toList();
+    return others.isEmpty() ? all : others;
+  }
+
+  private Link addInviter(HostPort address) {
+    LinkName name = unusedName(INVITER);
+    MqttLinkSetting setting =
+        new MqttLinkSetting(
+            name,
+            address.host(),
+            address.port(),
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            MqttLinkSetting.Profile.LAN,
+            new Security.Pinned(pin));
+    Link link = inviter.apply(setting);
+    links.put(name, link);
+    keep.put(name, setting.address());
+    addresses.put(name, setting.address());
+    inviterAddresses.add(address);
+    return link;
+  }
+
+  /**
+   * Returns further links to the inviting node's broker, if it is announced at addresses that are
+   * not in the code.
+   *
+   * @param node whose search for brokers is used, if it searches
+   */
+  List<Link> announced(AgentNode node) {
+    List<Link> more = new ArrayList<>();
+    if (!pin.isEmpty() && node.settings().mdns()) {
+      List<HostPort> found =
+          node.nearby().map(nearby -> nearby.placesOf(pin)).orElseGet(this::searched);
+      for (HostPort address : found) {
+        if (!inviterAddresses.contains(address)
+            && inviterAddresses.size() < INVITER_ADDRESSES_MAX) {
+          more.add(addInviter(address));
+        }
+      }
+    }
+    return more;
+  }
+
+  /** Searches the local network; only needed while no agent does. */
+  private List<HostPort> searched() {
+    if (search.isEmpty()) {
+      search = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
+    }
+    search.get().look(Optional.empty());
+    return NearbyBrokers.placesOf(pin, search.get().sightings());
+  }
+
+  /** Refuses a setting that conflicts with the swarm's: the configuration would override it. */
+  static void refuseOther(String key, String configured, String usual, String needed)
+      throws AgentException {
+    if (!configured.equals(usual) && !configured.equals(needed)) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "the swarm uses %s %s, but this machine is configured for %s"
+              .formatted(key, needed, configured),
+          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, needed),
+          null);
+    }
+  }
+
+  private LinkName unusedName(String proposal) {
+    return LinkName.unused(proposal, links::containsKey);
+  }
+
+  /** Removes what the machine left on the links, which are stopped. */
+  void tidy() {
+    tidying.forEach(Runnable::run);
+    search.ifPresent(Mdns::close);
+  }
+
+  List<Link> links() {
+    return List.copyOf(links.values());
+  }
+
+  /** Returns where a link leads. */
+  String addressOf(LinkName link) {
+    return addresses.get(link);
+  }
+
+  /**
+   * Returns the new link that received the answer, as it would be typed; empty if the machine
+   * already had it.
+   */
+  Optional<String> fresh(LinkName answered) {
+    return Optional.ofNullable(keep.get(answered));
+  }
+
+  /**
+   * Returns what is known for choosing the links to store.
+   *
+   * @param states of the links now
+   */
+  LinkRetention toKeep(Map<LinkName, LinkStatus> states, boolean member) {
+    Map<String, LinkStatus> byAddress = new HashMap<>();
+    states.forEach(
+        (name, state) ->
+            byAddress.merge(addresses.get(name), state, (one, other) -> isUp(one) ? one : other));
+    List<String> offered = keep.values().stream().filter(text -> !typed.contains(text)).toList();
+    return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress);
+  }
+}

@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Reasons;
+import io.echofield.swarmkit.app.agents.PrivateText;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/** Marks in a keys folder that the swarm's recovery file was written. */
+final class RecoveryMark {
+  static final String NAME = "recovery.written";
+
+  private RecoveryMark() {}
+
+  static void set(Path keys) throws AgentException {
+    Path file = keys.resolve(NAME);
+    try {
+      PrivateText.write(file, Instant.now() + "\n");
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot write " + file + ": " + Reasons.of(e),
+          Reasons.advice(file, e),
+          e);
+    }
+  }
+
+  /** Returns whether only this node can change the roster and no recovery file exists. */
+  static boolean isMissing(Path keys) {
+    return Files.exists(keys.resolve(NewSwarm.AUTHORITY_FILE))
+        && Files.notExists(keys.resolve(NAME));
+  }
+}

@@ -1,0 +1,59 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import java.util.regex.Pattern;
+
+/**
+ * A member's view of its closed swarm: the credentials and the display name.
+ *
+ * @param title 1 to 32 characters for people, not used in topics or hashes
+ * @param keyVersion of the swarm key; 1 for the first
+ */
+public record ClosedSwarm(SwarmCredentials credentials, String title, int keyVersion) {
+  public static final int TITLE_CHARACTERS_MAX = 32;
+  private static final Pattern NOT_SHOWN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+  public ClosedSwarm {
+    if (!isTitle(title)) {
+      throw new IllegalArgumentException(
+          "a swarm's name must have 1 to "
+              + TITLE_CHARACTERS_MAX
+              + " characters, but this is \""
+              + title
+              + "\"");
+    }
+  }
+
+  /** A closed swarm from its parts. */
+  public static ClosedSwarm of(
+      String topicRoot,
+      SwarmId id,
+      Bytes swarmKey,
+      Bytes authorityPublicKey,
+      String title,
+      int keyVersion) {
+    return new ClosedSwarm(
+        SwarmCredentials.closed(topicRoot, id, swarmKey, authorityPublicKey), title, keyVersion);
+  }
+
+  /** Returns the same swarm with its current key. */
+  public ClosedSwarm withKey(SwarmKeys keys) {
+    return of(
+        credentials.name(),
+        credentials.swarmId(),
+        keys.currentSwarmKey(),
+        credentials.authorityPublicKey().orElseThrow(),
+        title,
+        keys.keyVersion());
+  }
+
+  /** Whether a text is valid as a swarm's display name. */
+  public static boolean isTitle(String text) {
+    int characters = text.codePointCount(0, text.length());
+    return characters >= 1
+        && characters <= TITLE_CHARACTERS_MAX
+        && text.equals(text.strip())
+        && !NOT_SHOWN.matcher(text).find();
+  }
+}

@@ -1,0 +1,178 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * A secret with which machines can become members, until it is used up or expires.
+ *
+ * <p>Both sides derive the following from it, by HMAC-SHA256 with a purpose: the ID that names it
+ * in messages, the keys of request and answer (AES-256-GCM), and the password for the inviting
+ * node's broker. Without the secret nobody can read or forge an answer, or join.
+ *
+ * @param secret {@value #SECRET_BYTES} random bytes
+ * @param node the name that the new member must have; empty: any free name
+ * @param uses how many machines may join
+ * @param expiresWallMillis when it expires
+ * @param joined who has joined with it; they get the same answer again
+ */
+public record Invitation(
+    Bytes secret, Optional<NodeId> node, int uses, long expiresWallMillis, List<Author> joined) {
+  public static final int SECRET_BYTES = 12;
+  public static final int USES_MAX = 100;
+  static final int ID_BYTES = 8;
+  static final int NONCE_BYTES = 12;
+  private static final int TAG_BITS = 128;
+
+  /** The expiry that marks a withdrawn invitation. */
+  private static final long WITHDRAWN_MILLIS = 0;
+
+  /** The purpose of a derived key. */
+  public enum Purpose {
+    REQUEST,
+    ANSWER
+  }
+
+  /** Why nobody can join with an invitation any more. */
+  public enum End {
+    WITHDRAWN("this code was withdrawn"),
+    USED("this code has been used"),
+    EXPIRED("this code has expired");
+
+    private final String text;
+
+    End(String text) {
+      this.text = text;
+    }
+
+    /** A sentence for the person who joins, without a full stop. */
+    public String text() {
+      return text;
+    }
+
+    /** Reads the words with which a broker refused a machine. They are wire format. */
+    public static Optional<End> in(String words) {
+      return Stream.of(values()).filter(end -> words.equals(end.text)).findFirst();
+    }
+  }
+
+  public Invitation {
+    joined = List.copyOf(joined);
+    if (secret.size() != SECRET_BYTES || uses < 1 || uses > USES_MAX) {
+      throw new IllegalArgumentException("an invitation serves 1 to " + USES_MAX + " machines");
+    }
+  }
+
+  /** Creates an invitation. */
+  public static Invitation make(
+      SecureRandom random, Optional<NodeId> node, int uses, long expiresWallMillis) {
+    return new Invitation(random(random, SECRET_BYTES), node, uses, expiresWallMillis, List.of());
+  }
+
+  /** The ID that names it in messages; reveals nothing about the secret. */
+  public Bytes id() {
+    return derive("id").slice(0, ID_BYTES);
+  }
+
+  /** The key from which the password for the inviting node's broker is derived. */
+  public Bytes accountKey() {
+    return derive("account");
+  }
+
+  /** Returns why no further machine can join with it; empty if one can. */
+  public Optional<End> end(long nowWallMillis) {
+    if (expiresWallMillis == WITHDRAWN_MILLIS) {
+      return Optional.of(End.WITHDRAWN);
+    } else if (joined.size() >= uses) {
+      return Optional.of(End.USED);
+    }
+    return nowWallMillis >= expiresWallMillis ? Optional.of(End.EXPIRED) : Optional.empty();
+  }
+
+  public Invitation withdrawn() {
+    return new Invitation(secret, node, uses, WITHDRAWN_MILLIS, joined);
+  }
+
+  /** Returns the same invitation after this node joined. */
+  public Invitation with(Author author) {
+    if (joined.contains(author)) {
+      return this;
+    }
+    List<Author> more = new ArrayList<>(joined);
+    more.add(author);
+    return new Invitation(secret, node, uses, expiresWallMillis, more);
+  }
+
+  /** Returns a random nonce for one message. */
+  public static Bytes nonce(SecureRandom random) {
+    return random(random, NONCE_BYTES);
+  }
+
+  /** Encrypts a message; decryption needs the same nonce and the same bound data. */
+  public Bytes seal(Purpose purpose, Bytes nonce, Bytes bound, Bytes message) {
+    try {
+      return run(Cipher.ENCRYPT_MODE, purpose, nonce, bound, message);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("AES-GCM is part of every JDK", e);
+    }
+  }
+
+  /** Decrypts the result of {@link #seal}; empty for anything else. */
+  public Optional<Bytes> open(Purpose purpose, Bytes nonce, Bytes bound, Bytes sealed) {
+    if (nonce.size() != NONCE_BYTES) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(run(Cipher.DECRYPT_MODE, purpose, nonce, bound, sealed));
+    } catch (AEADBadTagException e) {
+      return Optional.empty();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("AES-GCM is part of every JDK", e);
+    }
+  }
+
+  private Bytes run(int mode, Purpose purpose, Bytes nonce, Bytes bound, Bytes input)
+      throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    SecretKeySpec key = new SecretKeySpec(derive(purpose.name()).toArray(), "AES");
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce.toArray()));
+    cipher.updateAAD(bound.toArray());
+    return Bytes.copyOf(cipher.doFinal(input.toArray()));
+  }
+
+  private Bytes derive(String purpose) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(secret.toArray(), "HmacSHA256"));
+      String text = "echofield invitation v1 " + purpose;
+      return Bytes.copyOf(mac.doFinal(text.getBytes(StandardCharsets.US_ASCII)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
+    }
+  }
+
+  private static Bytes random(SecureRandom random, int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return Bytes.copyOf(bytes);
+  }
+
+  /** Leaves out the secret: this text may end in a log. */
+  @Override
+  public String toString() {
+    return "invitation " + id().hex();
+  }
+}

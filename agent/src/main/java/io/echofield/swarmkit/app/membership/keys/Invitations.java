@@ -1,0 +1,241 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.security.PrivateFiles;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The invitations of this node: the open ones, and the last {@value #OVER_MAX} others, so that a
+ * machine that uses one of them gets the reason. Any thread.
+ *
+ * <p>They are stored in {@code invitations} in the keys folder, 0600. The first line names the
+ * format. Each further line is an invitation: secret, name or {@code *}, uses, expiry in
+ * milliseconds since 1970 or 0 if it was withdrawn, and the key IDs that joined or {@code -}.
+ */
+public final class Invitations {
+  /** The file's name. */
+  public static final String NAME = "invitations";
+
+  /** Limit of open invitations at one time; further ones are refused. */
+  static final int OPEN_MAX = 1_000;
+
+  /** How long an invitation is valid. */
+  private static final long LIFE_MILLIS = 24L * 3_600_000;
+
+  /** How many invitations are kept that nobody can use any more. */
+  static final int OVER_MAX = 100;
+
+  /** How long a machine that joined can still fetch its answer. */
+  private static final long ANSWER_MILLIS = 120_000;
+
+  private static final String FIRST = "echofield-invitations: 1";
+  private static final int FILE_BYTES_MAX = 4 * 1024 * 1024;
+  private static final Pattern LINE =
+      Pattern.compile(
+          "([0-9a-f]{24}) ([a-z0-9*-]{1,32}) ([0-9]{1,3}) ([0-9]{1,15}) (-|[0-9a-f,]{12,})");
+
+  private final Path file;
+  private final SecureRandom random = new SecureRandom();
+
+  /** In the order in which they were made. */
+  private List<Invitation> all;
+
+  /** IDs of invitations whose machines may still wait for an answer, with the time. */
+  private final Map<Bytes, Long> answered = new HashMap<>();
+
+  /**
+   * Reads the invitations.
+   *
+   * @throws KeyException if the file is open to others, damaged or unreadable
+   */
+  public Invitations(Path keysFolder) throws KeyException {
+    this.file = keysFolder.resolve(NAME);
+    this.all = read(file);
+    // The process may have ended before a machine had its answer.
+    long nowMillis = System.currentTimeMillis();
+    for (Invitation each : all) {
+      if (!each.joined().isEmpty() && nowMillis < each.expiresWallMillis()) {
+        answered.put(each.id(), nowMillis);
+      }
+    }
+  }
+
+  /**
+   * Creates an invitation, durably. An open one for the same name is withdrawn: it was probably
+   * lost.
+   *
+   * @throws KeyException if it cannot be stored, or too many are open
+   */
+  public synchronized Invitation make(Optional<NodeId> node, int uses, long nowMillis)
+      throws KeyException {
+    requireRoom(nowMillis);
+    Invitation made = Invitation.make(random, node, uses, nowMillis + LIFE_MILLIS);
+    List<Invitation> next = new ArrayList<>();
+    for (Invitation each : all) {
+      boolean replaced = node.isPresent() && each.node().equals(node) && isOpen(each, nowMillis);
+      next.add(replaced ? each.withdrawn() : each);
+    }
+    next.add(made);
+    store(next, nowMillis);
+    return made;
+  }
+
+  /** Records which machine joined, durably. */
+  public synchronized void joined(Invitation invitation, Author author) throws KeyException {
+    long nowMillis = System.currentTimeMillis();
+    List<Invitation> next = new ArrayList<>();
+    for (Invitation each : all) {
+      next.add(each.id().equals(invitation.id()) ? each.with(author) : each);
+    }
+    store(next, nowMillis);
+    answered.put(invitation.id(), nowMillis);
+  }
+
+  /**
+   * Withdraws open invitations, durably.
+   *
+   * @param unwanted is also asked about others: their machines can no longer fetch an answer
+   * @return the withdrawn ones, as they were
+   */
+  public synchronized List<Invitation> withdraw(Predicate<Invitation> unwanted, long nowMillis)
+      throws KeyException {
+    List<Invitation> gone = open(nowMillis).stream().filter(unwanted).toList();
+    all.stream().filter(unwanted).map(Invitation::id).forEach(answered::remove);
+    store(
+        all.stream().map(each -> gone.contains(each) ? each.withdrawn() : each).toList(),
+        nowMillis);
+    return gone;
+  }
+
+  private void store(List<Invitation> next, long nowMillis) throws KeyException {
+    long surplus = next.stream().filter(each -> !isOpen(each, nowMillis)).count() - OVER_MAX;
+    List<Invitation> kept = new ArrayList<>();
+    for (Invitation each : next) {
+      if (surplus > 0 && !isOpen(each, nowMillis)) {
+        surplus--;
+      } else {
+        kept.add(each);
+      }
+    }
+    write(kept);
+    all = kept;
+  }
+
+  /**
+   * Checks that there is room for another invitation.
+   *
+   * @throws KeyException if too many are open
+   */
+  public synchronized void requireRoom(long nowMillis) throws KeyException {
+    if (open(nowMillis).size() >= OPEN_MAX) {
+      throw new KeyException("too many open invitations; wait until some are used or expire");
+    }
+  }
+
+  /** Returns the invitation that a message names, even if nobody can use it any more. */
+  public synchronized Optional<Invitation> named(Bytes id) {
+    return all.stream().filter(each -> each.id().equals(id)).findFirst();
+  }
+
+  /** Returns the invitations with which a machine can still join. */
+  public synchronized List<Invitation> open(long nowMillis) {
+    return all.stream().filter(each -> isOpen(each, nowMillis)).toList();
+  }
+
+  private static boolean isOpen(Invitation each, long nowMillis) {
+    return each.end(nowMillis).isEmpty();
+  }
+
+  /** Returns the invitations whose machines may log in, to join or to fetch their answer. */
+  public synchronized List<Invitation> atTheDoor(long nowMillis) {
+    answered.values().removeIf(at -> Math.abs(nowMillis - at) > ANSWER_MILLIS);
+    return all.stream()
+        .filter(each -> answered.containsKey(each.id()) || isOpen(each, nowMillis))
+        .toList();
+  }
+
+  /** Returns the invitations whose machines may not log in, and learn why. */
+  public synchronized List<Invitation> turnedAway(long nowMillis) {
+    List<Invitation> welcome = atTheDoor(nowMillis);
+    return all.stream().filter(each -> !welcome.contains(each)).toList();
+  }
+
+  private static List<Invitation> read(Path file) throws KeyException {
+    Optional<Bytes> content = PrivateFiles.read(file, FILE_BYTES_MAX);
+    if (content.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines =
+        new String(content.get().toArray(), StandardCharsets.UTF_8).lines().toList();
+    if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
+      throw damaged(file, 1, null);
+    }
+    List<Invitation> all = new ArrayList<>();
+    for (int i = 1; i < lines.size(); i++) {
+      try {
+        all.add(invitation(lines.get(i)));
+      } catch (IllegalArgumentException e) {
+        throw damaged(file, i + 1, e);
+      }
+    }
+    return all;
+  }
+
+  private void write(List<Invitation> invitations) throws KeyException {
+    StringBuilder text = new StringBuilder(FIRST).append('\n');
+    for (Invitation each : invitations) {
+      List<String> joined = each.joined().stream().map(author -> author.bytes().hex()).toList();
+      text.append(each.secret().hex())
+          .append(' ')
+          .append(each.node().map(NodeId::text).orElse("*"))
+          .append(' ')
+          .append(each.uses())
+          .append(' ')
+          .append(each.expiresWallMillis())
+          .append(' ')
+          .append(joined.isEmpty() ? "-" : String.join(",", joined))
+          .append('\n');
+    }
+    Bytes bytes = Bytes.copyOf(text.toString().getBytes(StandardCharsets.UTF_8));
+    PrivateFiles.write(file, bytes);
+  }
+
+  private static Invitation invitation(String line) {
+    Matcher parts = LINE.matcher(line);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("not an invitation");
+    }
+    List<Author> joined = new ArrayList<>();
+    if (!parts.group(5).equals("-")) {
+      for (String key : parts.group(5).split(",", -1)) {
+        joined.add(new Author(Bytes.ofHex(key)));
+      }
+    }
+    Optional<NodeId> node =
+        parts.group(2).equals("*") ? Optional.empty() : Optional.of(new NodeId(parts.group(2)));
+    return new Invitation(
+        Bytes.ofHex(parts.group(1)),
+        node,
+        Integer.parseInt(parts.group(3)),
+        Long.parseLong(parts.group(4)),
+        joined);
+  }
+
+  private static KeyException damaged(Path file, int line, Throwable cause) {
+    return new KeyException(
+        file + ":" + line + ": damaged: delete the file and invite again", cause);
+  }
+}

@@ -1,0 +1,249 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * The one line that a person pastes on a new machine: the invitation's secret and how to reach the
+ * inviting node.
+ *
+ * <p>Form: a word for people, a hyphen, and groups of 5 characters in Crockford's base32, which has
+ * no I, L, O and U; letters in any case, and O, I and L read as 0, 1 and 1. Its bytes: 16 bits with
+ * version (4), number of IPv4 addresses (3), of IPv6 addresses (2) and 7 bits of a checksum; the
+ * secret; if there are addresses, {@value #PIN_BYTES} bytes of the broker's key hash and each
+ * address with its port; the rest is UTF-8, separated by blanks: {@code ROOT/CELL} unless they are
+ * the usual ones, and addresses of other brokers.
+ *
+ * @param word {@code [a-z0-9]{1,12}}
+ * @param pin the beginning of the SHA-256 of the broker's public key; empty without addresses
+ * @param own addresses of the inviting node's own broker, at most {@value #IPV4_MAX} of IPv4 and
+ *     {@value #IPV6_MAX} of IPv6
+ * @param topics where the inviting node speaks, {@code ROOT/CELL}
+ * @param others addresses of other brokers that the inviting node is linked to, {@code mqtt://...}
+ */
+public record InviteCode(
+    String word, Bytes secret, Bytes pin, List<Endpoint> own, String topics, List<String> others) {
+  public static final int PIN_BYTES = 8;
+  public static final int IPV4_MAX = 7;
+  public static final int IPV6_MAX = 3;
+
+  /** Longer texts are refused. */
+  public static final int CHARACTERS_MAX = 1_024;
+
+  /** The topics of most swarms; a code leaves them out. */
+  public static final String USUAL_TOPICS = "swarm/all";
+
+  private static final Pattern TOPICS = Pattern.compile("[a-z0-9-]{1,8}/[a-z0-9-]{1,32}");
+
+  /** What mail and chat programs put around or into a code, invisible characters too. */
+  private static final Pattern QUOTES = Pattern.compile("[\\s\\p{Pi}\\p{Pf}\\p{Ps}\\p{Cf}\"'`]");
+
+  private static final int VERSION = 1;
+  private static final int CHECK_MASK = 0x7f;
+  private static final int GROUP = 5;
+  private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+  /** An address literal and a port. */
+  public record Endpoint(String address, int port) {
+    boolean isIpv6() {
+      return address.contains(":");
+    }
+  }
+
+  /** Keeps the first addresses of each kind, and in the order of the code. */
+  public InviteCode {
+    own =
+        Stream.concat(
+                own.stream().filter(each -> !each.isIpv6()).limit(IPV4_MAX),
+                own.stream().filter(Endpoint::isIpv6).limit(IPV6_MAX))
+            .toList();
+    others = List.copyOf(others);
+  }
+
+  /** Derives the word at the beginning of a code from a swarm's name. */
+  public static String wordOf(String title) {
+    String plain =
+        title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 ]", "").strip().replaceAll(" .*", "");
+    return plain.isEmpty() ? "swarm" : plain.substring(0, Math.min(12, plain.length()));
+  }
+
+  public String topicRoot() {
+    return topics.substring(0, topics.indexOf('/'));
+  }
+
+  public String cell() {
+    return topics.substring(topics.indexOf('/') + 1);
+  }
+
+  /** Returns the code as people paste it. */
+  public String text() {
+    int newer = (int) own.stream().filter(Endpoint::isIpv6).count();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.writeBytes(secret.toArray());
+    if (!own.isEmpty()) {
+      out.writeBytes(pin.slice(0, PIN_BYTES).toArray());
+    }
+    for (Endpoint each : own) {
+      put(out, each);
+    }
+    List<String> rest = new ArrayList<>(others);
+    if (!topics.equals(USUAL_TOPICS)) {
+      rest.add(0, topics);
+    }
+    out.writeBytes(String.join(" ", rest).getBytes(StandardCharsets.UTF_8));
+    byte[] body = out.toByteArray();
+    int counts = (VERSION << 12) | ((own.size() - newer) << 9) | (newer << 7);
+    int head = counts | check(counts, body);
+    byte[] all = new byte[body.length + 2];
+    all[0] = (byte) (head >> 8);
+    all[1] = (byte) head;
+    System.arraycopy(body, 0, all, 2, body.length);
+    return word + "-" + grouped(encode(all));
+  }
+
+  /**
+   * Parses a code.
+   *
+   * @throws IllegalArgumentException if it is none; the message says what to do
+   */
+  public static InviteCode parse(String text) {
+    String plain = QUOTES.matcher(text).replaceAll("").replaceAll("\\p{Pd}", "-");
+    int dash = plain.indexOf('-');
+    if (plain.length() > CHARACTERS_MAX || dash < 1) {
+      throw new IllegalArgumentException(
+          "this is not an invitation code; on the inviting machine, type: echofield swarm invite");
+    }
+    byte[] all = decode(plain.substring(dash + 1).replace("-", ""));
+    if (all.length < 2 + Invitation.SECRET_BYTES) {
+      throw damaged();
+    }
+    try {
+      ByteBuffer in = ByteBuffer.wrap(all);
+      int head = in.getShort() & 0xffff;
+      int old = (head >> 9) & 7;
+      int newer = (head >> 7) & 3;
+      if (head >> 12 != VERSION) {
+        throw new IllegalArgumentException(
+            "this code is damaged, or of a newer version of the program; copy the whole line again,"
+                + " or update this machine");
+      }
+      if (check(head & ~CHECK_MASK, Bytes.copyOf(all, 2, all.length).toArray())
+          != (head & CHECK_MASK)) {
+        throw damaged();
+      }
+      Bytes secret = take(in, Invitation.SECRET_BYTES);
+      Bytes pin = old + newer > 0 ? take(in, PIN_BYTES) : Bytes.EMPTY;
+      List<Endpoint> own = new ArrayList<>();
+      for (int i = 0; i < old + newer; i++) {
+        Bytes address = take(in, i < old ? 4 : 16);
+        own.add(
+            new Endpoint(
+                InetAddress.getByAddress(address.toArray()).getHostAddress(),
+                in.getShort() & 0xffff));
+      }
+      String rest = new String(take(in, in.remaining()).toArray(), StandardCharsets.UTF_8);
+      List<String> others = rest.isEmpty() ? List.of() : List.of(rest.split(" ", -1));
+      String topics = USUAL_TOPICS;
+      if (!others.isEmpty() && TOPICS.matcher(others.get(0)).matches()) {
+        topics = others.get(0);
+        others = others.subList(1, others.size());
+      }
+      String word = plain.substring(0, dash).toLowerCase(Locale.ROOT);
+      return new InviteCode(word, secret, pin, own, topics, others);
+    } catch (java.nio.BufferUnderflowException | UnknownHostException e) {
+      throw damaged();
+    }
+  }
+
+  private static IllegalArgumentException damaged() {
+    return new IllegalArgumentException(
+        "this code is damaged or cut short; copy the whole line again");
+  }
+
+  private static void put(ByteArrayOutputStream out, Endpoint endpoint) {
+    try {
+      // A literal: no name service is asked.
+      out.writeBytes(InetAddress.getByName(endpoint.address()).getAddress());
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException("not an address: " + endpoint.address(), e);
+    }
+    out.write(endpoint.port() >> 8);
+    out.write(endpoint.port());
+  }
+
+  private static Bytes take(ByteBuffer in, int count) {
+    byte[] bytes = new byte[count];
+    in.get(bytes);
+    return Bytes.copyOf(bytes);
+  }
+
+  private static int check(int counts, byte[] body) {
+    CRC32 crc = new CRC32();
+    crc.update(counts >> 8);
+    crc.update(counts);
+    crc.update(body);
+    return (int) crc.getValue() & CHECK_MASK;
+  }
+
+  private static String grouped(String digits) {
+    StringBuilder text = new StringBuilder();
+    for (int at = 0; at < digits.length(); at += GROUP) {
+      text.append(at == 0 ? "" : "-").append(digits, at, Math.min(at + GROUP, digits.length()));
+    }
+    return text.toString();
+  }
+
+  private static String encode(byte[] bytes) {
+    StringBuilder text = new StringBuilder();
+    int buffer = 0;
+    int bits = 0;
+    for (byte each : bytes) {
+      buffer = (buffer << 8) | (each & 0xff);
+      bits += 8;
+      while (bits >= 5) {
+        bits -= 5;
+        text.append(DIGITS.charAt((buffer >> bits) & 31));
+      }
+    }
+    if (bits > 0) {
+      text.append(DIGITS.charAt((buffer << (5 - bits)) & 31));
+    }
+    return text.toString();
+  }
+
+  private static byte[] decode(String text) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    int buffer = 0;
+    int bits = 0;
+    for (char each : text.toUpperCase(Locale.ROOT).toCharArray()) {
+      char read = each == 'O' ? '0' : each == 'I' || each == 'L' ? '1' : each;
+      int digit = DIGITS.indexOf(read);
+      if (digit < 0) {
+        throw damaged();
+      }
+      buffer = (buffer << 5) | digit;
+      bits += 5;
+      if (bits >= 8) {
+        bits -= 8;
+        bytes.write(buffer >> bits);
+      }
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Leaves out the secret: this text may end in a log. */
+  @Override
+  public String toString() {
+    return "code of " + word;
+  }
+}

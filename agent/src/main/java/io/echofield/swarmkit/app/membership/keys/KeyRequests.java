@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.wire.EnrolMessage.KeyRequest;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.random.RandomGenerator;
+
+/** Creates and checks the signed requests of members that cannot read the swarm's frames. */
+public final class KeyRequests {
+  private static final byte[] DOMAIN =
+      "echofield key request v1\0".getBytes(StandardCharsets.US_ASCII);
+
+  private final SwarmId swarm;
+  private final Signer self;
+  private final Verifier verifier;
+
+  public KeyRequests(SwarmId swarm, Signer self, Verifier verifier) {
+    this.swarm = swarm;
+    this.self = self;
+    this.verifier = verifier;
+  }
+
+  /** Creates this node's request, which names the version and size of its roster. */
+  public KeyRequest make(int rosterVersion, int rosterItems, RandomGenerator random) {
+    byte[] nonce = new byte[KeyRequest.NONCE_BYTES];
+    random.nextBytes(nonce);
+    KeyRequest unsigned =
+        new KeyRequest(self.author(), rosterVersion, rosterItems, Bytes.copyOf(nonce), Bytes.EMPTY);
+    return new KeyRequest(
+        self.author(),
+        rosterVersion,
+        rosterItems,
+        unsigned.nonce(),
+        self.sign(signInput(unsigned)));
+  }
+
+  /** Whether the owner of this public key signed the request for this swarm. */
+  public boolean isValid(KeyRequest request, Bytes publicKey) {
+    return verifier.verify(publicKey, signInput(request), request.signature());
+  }
+
+  private Bytes signInput(KeyRequest request) {
+    Bytes author = request.author().bytes();
+    ByteBuffer input =
+        ByteBuffer.allocate(
+                DOMAIN.length
+                    + SwarmId.BYTES
+                    + author.size()
+                    + 2 * Integer.BYTES
+                    + KeyRequest.NONCE_BYTES)
+            .put(DOMAIN)
+            .put(swarm.bytes().toArray())
+            .put(author.toArray())
+            .putInt(request.rosterVersion())
+            .putInt(request.rosterItems())
+            .put(request.nonce().toArray());
+    return Bytes.copyOf(input.array());
+  }
+}

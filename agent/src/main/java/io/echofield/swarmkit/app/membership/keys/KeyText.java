@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.security.KeyException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The text format of key files: lines {@code name: value}; the first one names the kind and its
+ * version.
+ *
+ * <p>Empty lines and lines that begin with {@code #} are skipped. Each expected name must occur
+ * exactly once, unless it is optional, and no others may occur. Error messages name file and line
+ * but never a value: it may be a secret.
+ */
+final class KeyText {
+  /** Largest key file in bytes; a longer one is refused unread. */
+  static final int FILE_BYTES_MAX = 4_096;
+
+  private final Path file;
+  private final Map<String, String> values;
+
+  private KeyText(Path file, Map<String, String> values) {
+    this.file = file;
+    this.values = values;
+  }
+
+  /** Formats a file with these values in this order: name, value, name, value ... */
+  static Bytes write(String kind, int version, String... namesAndValues) {
+    StringBuilder text = new StringBuilder(kind).append(": ").append(version).append('\n');
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      text.append(namesAndValues[i]).append(": ").append(namesAndValues[i + 1]).append('\n');
+    }
+    return Bytes.copyOf(text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Parses a file.
+   *
+   * @param names the lines expected after the first one
+   * @throws KeyException naming file and line if the text has another form
+   */
+  static KeyText read(Path file, Bytes content, String kind, int version, List<String> names)
+      throws KeyException {
+    return read(file, content, kind, version, names, List.of());
+  }
+
+  /**
+   * Parses a file.
+   *
+   * @param optional names of lines that may be missing
+   * @throws KeyException naming file and line if the text has another form
+   */
+  static KeyText read(
+      Path file, Bytes content, String kind, int version, List<String> names, List<String> optional)
+      throws KeyException {
+    String[] lines = new String(content.toArray(), StandardCharsets.UTF_8).split("\n", -1);
+    String first = kind + ": " + version;
+    if (!lines[0].strip().equals(first)) {
+      throw new KeyException(
+          file + ":1: damaged or of another version: the first line must be \"" + first + "\"");
+    }
+    Map<String, String> values = new TreeMap<>();
+    for (int i = 1; i < lines.length; i++) {
+      String line = lines[i].strip();
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      int colon = line.indexOf(':');
+      String name = colon < 0 ? "" : line.substring(0, colon).strip();
+      if (!names.contains(name) && !optional.contains(name)) {
+        throw new KeyException(
+            file + ":" + (i + 1) + ": damaged: expected \"name: value\" with one of " + names);
+      }
+      if (values.put(name, line.substring(colon + 1).strip()) != null) {
+        throw new KeyException(file + ":" + (i + 1) + ": " + name + " is there twice");
+      }
+    }
+    for (String name : names) {
+      if (!values.containsKey(name)) {
+        throw new KeyException(file + ": damaged: " + name + " is missing");
+      }
+    }
+    return new KeyText(file, values);
+  }
+
+  String text(String name) {
+    return values.get(name);
+  }
+
+  /** Returns an optional value. */
+  Optional<String> optional(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
+  /** Returns a value as bytes of exactly this length. */
+  Bytes hex(String name, int bytes) throws KeyException {
+    try {
+      Bytes value = Bytes.ofHex(values.get(name));
+      if (value.size() == bytes) {
+        return value;
+      }
+    } catch (IllegalArgumentException e) {
+      throw new KeyException(file + ": damaged: " + name + " is not hex", e);
+    }
+    throw new KeyException(file + ": damaged: " + name + " must have " + 2 * bytes + " hex digits");
+  }
+}

@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.security.X25519Keys;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * A swarm key encrypted for one member, whose Ed25519 key serves as X25519 key.
+ *
+ * <p>Form: a new X25519 public key (32 bytes), then the swarm key under AES-256-GCM (32 bytes and a
+ * tag of 16). The AES key is derived with HKDF-SHA256 (RFC 5869) from the shared secret, and bound
+ * to the swarm, the key's version and both public keys. Each AES key encrypts one message only, so
+ * that the nonce is zero. No state; any thread.
+ */
+public final class KeyWrap {
+  /** Length of a wrapped key. */
+  public static final int BYTES = X25519Keys.KEY_BYTES + SwarmCredentials.KEY_BYTES + 16;
+
+  private static final String DOMAIN = "echofield key wrap v1";
+  private static final String HMAC = "HmacSHA256";
+  private static final int TAG_BITS = 128;
+  private static final int NONCE_BYTES = 12;
+
+  private KeyWrap() {}
+
+  /**
+   * Encrypts a swarm key.
+   *
+   * @param member the member's Ed25519 public key
+   * @param random a {@link java.security.SecureRandom} outside tests
+   * @throws KeyException if nothing can be encrypted for the member's key
+   */
+  static Bytes wrap(
+      SwarmId swarm, int version, Bytes swarmKey, Bytes member, RandomGenerator random)
+      throws KeyException {
+    if (swarmKey.size() != SwarmCredentials.KEY_BYTES) {
+      throw new IllegalArgumentException(
+          "a swarm key has " + SwarmCredentials.KEY_BYTES + " bytes");
+    }
+    byte[] once = new byte[X25519Keys.KEY_BYTES];
+    random.nextBytes(once);
+    Bytes secret = Bytes.copyOf(once);
+    Bytes sender = X25519Keys.publicOf(secret);
+    try {
+      Bytes shared = X25519Keys.agree(secret, X25519Keys.ofEd25519(member));
+      SecretKeySpec key = derive(shared, swarm, version, sender, member);
+      return sender.concat(Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, key, swarmKey)));
+    } catch (InvalidKeyException e) {
+      throw new KeyException("cannot encrypt a key for " + member.hex(), e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("AES-GCM is part of every JDK", e);
+    }
+  }
+
+  /** The swarm key; empty if it was encrypted for another member, swarm or version, or changed. */
+  static Optional<Bytes> unwrap(SwarmId swarm, int version, Bytes wrapped, Ed25519Signer member) {
+    if (wrapped.size() != BYTES) {
+      return Optional.empty();
+    }
+    Bytes sender = wrapped.slice(0, X25519Keys.KEY_BYTES);
+    try {
+      Bytes shared = X25519Keys.agree(X25519Keys.secretOfSeed(member.seed()), sender);
+      SecretKeySpec key = derive(shared, swarm, version, sender, member.publicKey());
+      Bytes sealed = wrapped.slice(X25519Keys.KEY_BYTES, BYTES);
+      return Optional.of(Bytes.copyOf(cipher(Cipher.DECRYPT_MODE, key, sealed)));
+    } catch (GeneralSecurityException e) {
+      return Optional.empty(); // not for this node
+    }
+  }
+
+  private static byte[] cipher(int mode, SecretKeySpec key, Bytes content)
+      throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
+    return cipher.doFinal(content.toArray());
+  }
+
+  /** HKDF with the swarm id as salt and one block of output. */
+  private static SecretKeySpec derive(
+      Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member)
+      throws GeneralSecurityException {
+    byte[] extracted = hmac(swarm.bytes().toArray(), shared.toArray());
+    byte[] domain = DOMAIN.getBytes(StandardCharsets.US_ASCII);
+    ByteBuffer info =
+        ByteBuffer.allocate(domain.length + 1 + Integer.BYTES + 2 * X25519Keys.KEY_BYTES + 1)
+            .put(domain)
+            .put((byte) 0)
+            .putInt(version)
+            .put(sender.toArray())
+            .put(member.toArray())
+            .put((byte) 1);
+    return new SecretKeySpec(hmac(extracted, info.array()), "AES");
+  }
+
+  private static byte[] hmac(byte[] key, byte[] message) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance(HMAC);
+    mac.init(new SecretKeySpec(key, HMAC));
+    return mac.doFinal(message);
+  }
+}

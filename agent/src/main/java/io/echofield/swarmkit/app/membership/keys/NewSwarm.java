@@ -1,0 +1,91 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A swarm that {@link KeyCeremony} has created, ready to be written to the nodes' keys folders. */
+public final class NewSwarm {
+  /** The authority's key in a keys folder. Its holder decides who is a member. */
+  public static final String AUTHORITY_FILE = "authority.key";
+
+  private static final String AUTHORITY_KIND = "echofield-authority-key";
+
+  private final SwarmCredentials credentials;
+  private final List<Entry> roster;
+  private final Ed25519Signer authority;
+
+  NewSwarm(SwarmCredentials credentials, List<Entry> roster, Ed25519Signer authority) {
+    this.credentials = credentials;
+    this.roster = List.copyOf(roster);
+    this.authority = authority;
+  }
+
+  public SwarmCredentials credentials() {
+    return credentials;
+  }
+
+  /** The roster of version 1: the authority's log from sequence number 1. */
+  public List<Entry> roster() {
+    return roster;
+  }
+
+  /**
+   * Adds the node of this keys folder to the swarm: writes {@code roster.bin}, then {@code
+   * swarm.key}. After a crash in between, the node is still outside the swarm, and the call can be
+   * repeated.
+   *
+   * @throws KeyException if the folder belongs to a swarm already, or cannot be written
+   */
+  public void install(Path keysFolder) throws KeyException {
+    install(keysFolder, credentials.name());
+  }
+
+  /** Like {@link #install(Path)}, with a display name. */
+  public void install(Path keysFolder, String title) throws KeyException {
+    refuse(keysFolder.resolve(SwarmKeyFile.NAME), "this node belongs to a swarm already");
+    RosterFile.write(keysFolder, roster);
+    SwarmKeyFile.write(keysFolder, new ClosedSwarm(credentials, title, 1));
+  }
+
+  /**
+   * Stores the authority's key in this folder. Without it the roster can never change; a temporary
+   * swarm, such as a demo's, does not need it.
+   *
+   * @throws KeyException if the folder has one already, or cannot be written
+   */
+  public void keepAuthority(Path keysFolder) throws KeyException {
+    keepAuthority(keysFolder, authority);
+  }
+
+  /**
+   * Stores an authority's key from a recovery file in this folder.
+   *
+   * @throws KeyException if the folder has one already, or cannot be written
+   */
+  public static void keepAuthority(Path keysFolder, Ed25519Signer authority) throws KeyException {
+    Path file = keysFolder.resolve(AUTHORITY_FILE);
+    refuse(file, "there is an authority's key already");
+    SignerFile.write(file, AUTHORITY_KIND, authority);
+  }
+
+  /**
+   * Returns the authority's key, if this keys folder has it.
+   *
+   * @throws KeyException if the file is open to others, damaged or unreadable
+   */
+  public static Optional<Ed25519Signer> authority(Path keysFolder) throws KeyException {
+    return SignerFile.read(keysFolder.resolve(AUTHORITY_FILE), AUTHORITY_KIND);
+  }
+
+  private static void refuse(Path file, String why) throws KeyException {
+    if (Files.exists(file)) {
+      throw new KeyException(
+          why + ": " + file + " is never overwritten; move it away if you mean to replace it");
+    }
+  }
+}

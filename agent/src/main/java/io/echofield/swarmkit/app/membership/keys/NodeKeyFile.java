@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.security.PrivateFiles;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * The node's own key: {@code node.key} in the keys folder, created at the first start and never
+ * replaced.
+ *
+ * <p>The file has 0600 in a folder of 0700. Looser rights, damage or an unknown format are errors,
+ * and the file is never overwritten: a new key would be another author.
+ */
+public final class NodeKeyFile {
+  public static final String NAME = "node.key";
+  private static final String KIND = "echofield-node-key";
+
+  private NodeKeyFile() {}
+
+  /**
+   * Loads the node's key; creates it durably if there is none.
+   *
+   * @param random a {@link java.security.SecureRandom} outside tests
+   * @throws KeyException one line with the file and, for rights that are too loose, the command to
+   *     type
+   */
+  public static Ed25519Signer loadOrCreate(Path keysFolder, RandomGenerator random)
+      throws KeyException {
+    PrivateFiles.folder(keysFolder);
+    Path file = keysFolder.resolve(NAME);
+    Optional<Ed25519Signer> old = SignerFile.read(file, KIND);
+    if (old.isPresent()) {
+      return old.get();
+    }
+    Ed25519Signer made = Ed25519Signer.generate(random);
+    SignerFile.write(file, KIND, made);
+    return made;
+  }
+
+  /** Writes the key of a node that has none yet. */
+  static void write(Path keysFolder, Ed25519Signer signer) throws KeyException {
+    SignerFile.write(keysFolder.resolve(NAME), KIND, signer);
+  }
+}

@@ -1,0 +1,61 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The text of a recovery file, with which another member takes over the authority of its swarm.
+ *
+ * @param title of the swarm, for people
+ */
+public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authority) {
+  private static final String KIND = "echofield-recovery";
+  private static final int VERSION = 1;
+  private static final String TITLE = "title";
+  private static final String SWARM_ID = "swarm-id";
+  private static final String SEED = "authority-seed";
+
+  /** Formats the file. */
+  public String text() {
+    Bytes fields =
+        KeyText.write(
+            KIND,
+            VERSION,
+            TITLE,
+            title,
+            SWARM_ID,
+            swarmId.bytes().hex(),
+            SEED,
+            authority.seed().hex());
+    return new String(fields.toArray(), StandardCharsets.UTF_8)
+        + "# Whoever has this file decides who is a member of the swarm. Keep it in a safe place.\n"
+        + "# If the node that made it is lost, type on another member:\n"
+        + "#   echofield swarm recover FILE\n";
+  }
+
+  /**
+   * Parses a recovery file.
+   *
+   * @throws KeyException if the text has another form
+   */
+  public static RecoveryText parse(String text) throws KeyException {
+    Bytes content = Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8));
+    Path name = Path.of("recovery file");
+    KeyText fields = KeyText.read(name, content, KIND, VERSION, List.of(TITLE, SWARM_ID, SEED));
+    return new RecoveryText(
+        fields.text(TITLE),
+        new SwarmId(fields.hex(SWARM_ID, SwarmId.BYTES)),
+        Ed25519Signer.ofSeed(fields.hex(SEED, Ed25519Signer.SEED_BYTES)));
+  }
+
+  /** Leaves out the secret: this text may end in a log. */
+  @Override
+  public String toString() {
+    return "recovery of " + title;
+  }
+}

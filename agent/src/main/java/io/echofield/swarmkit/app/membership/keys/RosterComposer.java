@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem;
+import io.echofield.swarmkit.core.ledger.Draft;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * Composes the next version of a roster with the authority's key.
+ *
+ * <p>Each composer writes in its own log epoch, so that two processes with one authority never
+ * write entries with the same sequence numbers. A new member's entry includes the current key,
+ * because the roster may still have old keys for it. When the key changes, all members get the new
+ * one.
+ */
+public final class RosterComposer {
+  // fixed
+  private final SwarmId swarm;
+  private final Ed25519Signer authority;
+  private final EntryCodec codec;
+  private final RandomGenerator random;
+  private final LogId log;
+
+  /**
+   * The state that a change starts from.
+   *
+   * @param version of the roster in force
+   * @param keyVersion greatest version of a swarm key in the roster
+   * @param swarmKey the key of that version
+   * @param nextSeq the next sequence number in the composer's log
+   */
+  public record Base(
+      long version, List<Member> members, int keyVersion, Bytes swarmKey, long nextSeq) {
+    public Base {
+      members = List.copyOf(members);
+    }
+
+    /** Leaves out the key: this text may end in a log. */
+    @Override
+    public String toString() {
+      return "roster version " + version;
+    }
+  }
+
+  /**
+   * Creates a composer.
+   *
+   * @param random a {@link java.security.SecureRandom} outside tests
+   */
+  public RosterComposer(
+      SwarmId swarm, Ed25519Signer authority, EntryCodec codec, RandomGenerator random) {
+    this.swarm = swarm;
+    this.authority = authority;
+    this.codec = codec;
+    this.random = random;
+    this.log = new LogId(authority.author(), random.nextInt());
+  }
+
+  /** Reads the state that a change starts from, on the node's thread. */
+  public Base base(RosterBook roster, Ledger ledger, SwarmKeys keys) {
+    int keyVersion = keys.keyVersion();
+    for (Member member : roster.members()) {
+      for (RosterBook.KeyGrant grant : roster.keyGrants(member.author())) {
+        keyVersion = Math.max(keyVersion, grant.keyVersion());
+      }
+    }
+    return new Base(
+        roster.version(),
+        roster.members(),
+        keyVersion,
+        keys.currentSwarmKey(),
+        ledger.log(log).maxSeq() + 1);
+  }
+
+  /**
+   * Returns the entries of the next version, to be merged together.
+   *
+   * @param now the time stamp of the entries
+   * @throws KeyException if the change does not fit the members, as one line for an operator
+   */
+  public List<Entry> compose(Base base, RosterChange change, HybridTime now) throws KeyException {
+    SortedMap<Author, Recipient> members = membersAfter(base, change);
+    List<RosterItem.Item> items = new ArrayList<>();
+    items.addAll(change.removed());
+    items.addAll(change.added());
+    change.pause().ifPresent(items::add);
+    if (change.newKey()) {
+      Bytes swarmKey = newKey();
+      for (Recipient member : members.values()) {
+        items.add(wrap(member, base.keyVersion() + 1, swarmKey));
+      }
+    } else {
+      for (RosterItem.Member added : change.added()) {
+        items.add(wrap(recipient(added), base.keyVersion(), base.swarmKey()));
+      }
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (RosterItem.Item item : items) {
+      RosterItem body = new RosterItem((int) base.version() + 1, items.size(), item);
+      Draft draft =
+          new Draft(log, base.nextSeq() + entries.size(), 0, TaskId.ROSTER.bytes(), now, body);
+      entries.add(compose(draft));
+    }
+    return entries;
+  }
+
+  /** A member that gets a key. */
+  private record Recipient(String name, Author author, Bytes publicKey) {}
+
+  private static Recipient recipient(RosterItem.Member member) {
+    return new Recipient(
+        member.name().text(), Ed25519Verifier.keyId(member.publicKey()), member.publicKey());
+  }
+
+  private static SortedMap<Author, Recipient> membersAfter(Base base, RosterChange change)
+      throws KeyException {
+    SortedMap<Author, Recipient> members = new TreeMap<>();
+    for (Member member : base.members()) {
+      members.put(
+          member.author(),
+          new Recipient(member.name().text(), member.author(), member.publicKey()));
+    }
+    for (RosterItem.Revoke revoke : change.removed()) {
+      if (members.remove(revoke.author()) == null) {
+        throw new KeyException(revoke.author() + " is no member of the swarm");
+      }
+    }
+    for (RosterItem.Member added : change.added()) {
+      Recipient member = recipient(added);
+      members.put(member.author(), member);
+      if (members.values().stream().filter(m -> m.name().equals(member.name())).count() > 1) {
+        throw new KeyException("the swarm has a member " + member.name() + " already");
+      }
+    }
+    if (members.isEmpty()) {
+      throw new KeyException("the last member cannot be removed");
+    }
+    return members;
+  }
+
+  private RosterItem.WrappedKey wrap(Recipient member, int keyVersion, Bytes swarmKey)
+      throws KeyException {
+    Bytes wrapped = KeyWrap.wrap(swarm, keyVersion, swarmKey, member.publicKey(), random);
+    return new RosterItem.WrappedKey(keyVersion, member.author(), wrapped);
+  }
+
+  private Entry compose(Draft draft) throws KeyException {
+    try {
+      return codec.compose(draft, authority);
+    } catch (IllegalArgumentException e) {
+      throw new KeyException("cannot change the roster: " + e.getMessage(), e);
+    }
+  }
+
+  private Bytes newKey() {
+    byte[] key = new byte[SwarmCredentials.KEY_BYTES];
+    random.nextBytes(key);
+    return Bytes.copyOf(key);
+  }
+}

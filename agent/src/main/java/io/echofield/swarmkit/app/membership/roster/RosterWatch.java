@@ -1,0 +1,59 @@
+package io.echofield.swarmkit.app.membership.roster;
+
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.Companion;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.List;
+
+/**
+ * Follows the roster of a closed swarm: changes to new swarm keys, makes brokers forget what they
+ * retain of removed members, and lets the courier help members that missed a change. The node's
+ * thread.
+ */
+public final class RosterWatch implements Companion {
+  // fixed
+  private final SwarmKeys keys;
+  private final KeyCourier courier;
+
+  // at the last call
+  private long arrivals = -1;
+  private List<Member> members = List.of();
+
+  public RosterWatch(SwarmKeys keys, KeyCourier courier) {
+    this.keys = keys;
+    this.courier = courier;
+  }
+
+  @Override
+  public long attend(NodeDriver driver, SwarmNode node, Now now) {
+    // Only an entry can change the roster.
+    if (node.ledger().arrivals() != arrivals) {
+      arrivals = node.ledger().arrivals();
+      follow(driver, node.roster(), now.monoMillis());
+    }
+    if (keys.switchIfDue(now.monoMillis())) {
+      courier.keyChanged(now.monoMillis());
+      driver.introduceAgain();
+    }
+    return Math.min(keys.switchMono(), courier.attend(driver, node, now));
+  }
+
+  private void follow(NodeDriver driver, RosterBook roster, long nowMono) {
+    if (keys.follow(roster, nowMono) && courier.isLate()) {
+      keys.switchAtOnce();
+    }
+    gone(roster).forEach(driver::clear);
+    members = roster.members();
+  }
+
+  /** Returns the names that no member has any more. */
+  private List<NodeId> gone(RosterBook roster) {
+    List<NodeId> names = roster.members().stream().map(Member::name).toList();
+    return members.stream().map(Member::name).filter(name -> !names.contains(name)).toList();
+  }
+}

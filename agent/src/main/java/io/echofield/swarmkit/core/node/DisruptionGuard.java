@@ -1,0 +1,252 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.heal.FleetBrake;
+import io.echofield.swarmkit.core.heal.FleetBrake.AgedReport;
+import io.echofield.swarmkit.core.heal.Precautions;
+import io.echofield.swarmkit.core.heal.Turn;
+import io.echofield.swarmkit.core.heal.Turns;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides when this node may take an action that disturbs others: only while most of them are well,
+ * and one node after the other.
+ *
+ * <p>A node announces that it wants to act and waits for one beacon interval. If no other node
+ * comes first, it checks its health once more and acts. Unreachable nodes have no say. One thread.
+ */
+final class DisruptionGuard {
+  /** The node gives up its turn if it has not wanted to act for this long. */
+  private static final long WISH_MILLIS = 5_000;
+
+  /** After all links were down for this long, the node no longer considers the others. */
+  private static final long CUT_MILLIS = 600_000;
+
+  /**
+   * No machine is restarted for this long after all others fell silent. A part that depends on the
+   * key is added, so that not all machines restart together.
+   */
+  private static final long DARK_MILLIS = 3_600_000;
+
+  private final Author self;
+  private final HealthBoard board;
+  private final Function<ActionName, Precautions> care;
+  private final long settleMillis;
+  private final List<String> outward;
+  private final Turns turns = new Turns();
+  private final SecondLook look = new SecondLook();
+
+  /** Since when no link is up; {@link Long#MAX_VALUE} while one is. */
+  private long cutMono = Long.MAX_VALUE;
+
+  private Turn turn = Turn.NONE;
+  private long wantedMono;
+  private long renewedMono;
+  private boolean changed;
+  private boolean unanswered;
+
+  DisruptionGuard(
+      Author self,
+      HealthBoard board,
+      Function<ActionName, Precautions> care,
+      long settleMillis,
+      List<String> outward) {
+    this.self = self;
+    this.board = board;
+    this.care = care;
+    this.settleMillis = settleMillis;
+    this.outward = outward;
+  }
+
+  /** Takes a report that another node sent just now. */
+  void heard(Author author, HealthReport report, Now now) {
+    turns.heard(author, report, now.monoMillis());
+  }
+
+  /** Call with each event. {@code up}: whether any link is up. */
+  void linked(boolean up, Now now) {
+    cutMono = up ? Long.MAX_VALUE : Math.min(cutMono, now.monoMillis());
+  }
+
+  /** Returns what this node announces to the others. */
+  Turn turn() {
+    return turn;
+  }
+
+  /** Whether {@link #turn} changed since the last call. */
+  boolean takeChange() {
+    boolean was = changed;
+    changed = false;
+    return was;
+  }
+
+  /** Whether no other node is reachable. */
+  boolean alone(Now now) {
+    return reports(now).isEmpty();
+  }
+
+  /** Returns the reports of the others; while no link is up, their last ones for some time. */
+  private List<AgedReport> reports(Now now) {
+    if (now.monoMillis() - cutMono >= CUT_MILLIS) {
+      return List.of();
+    }
+    if (cutMono < Long.MAX_VALUE) {
+      // They all count as gone, but what they said last still holds.
+      return remembered(now, CUT_MILLIS);
+    }
+    List<Peer> present =
+        board.present(now.wallMillis()).stream().flatMap(who -> board.peer(who).stream()).toList();
+    return AgedReport.of(present, now.wallMillis());
+  }
+
+  /** Whether an episode's next action would disturb anything at present. */
+  boolean disturbs(Episode episode, Findings found) {
+    Precautions needed = care.apply(episode.action());
+    Optional<Reading> running = needed.calmReading().flatMap(name -> reading(found, name));
+    return needed.disruptive() && running.filter(reading -> reading.milli() == 0).isEmpty();
+  }
+
+  static Optional<Reading> reading(Findings found, String name) {
+    return Stream.concat(found.details().stream(), found.readings().stream())
+        .filter(reading -> reading.name().equals(name))
+        .findFirst();
+  }
+
+  /** Takes note of a health cycle that began at this time. */
+  void looked(long begunMono, Now now) {
+    if (look.looked(begunMono)) {
+      renewedMono = now.monoMillis();
+    }
+  }
+
+  /** Whether an action waits for a new health cycle. */
+  boolean wantsLook() {
+    return look.wanted();
+  }
+
+  /** Returns what holds a disruptive action back; empty if it may start now. */
+  Optional<NextStep> held(Episode episode, Now now) {
+    Optional<NextStep> held = heldByOthers(episode, now);
+    if (held.isPresent()) {
+      look.held();
+      return held;
+    }
+    return look.taken(now.monoMillis())
+        ? Optional.empty()
+        : Optional.of(new NextStep.Waits(WaitCode.WAIT_LAST_CHECK.reason()));
+  }
+
+  private Optional<NextStep> heldByOthers(Episode episode, Now now) {
+    List<AgedReport> reports = reports(now);
+    Optional<Reason> brake =
+        FleetBrake.held(
+            reports, episode.rule().trouble().reading(), episode.troubleMillis(now.monoMillis()));
+    if (brake.isPresent()) {
+      become(Turn.NONE);
+      return Optional.of(new NextStep.Waits(brake.get()));
+    }
+    Optional<NextStep> silence = silence(episode, now).map(NextStep.Waits::new);
+    if (unanswered && silence.isPresent()) {
+      // No other node can answer, or waits for this one.
+      return silence;
+    }
+    unanswered = false;
+    long mono = now.monoMillis();
+    renewedMono = mono;
+    if (turn != Turn.WANTS) {
+      become(Turn.WANTS);
+      wantedMono = mono;
+    }
+    long settled = wantedMono + settleMillis;
+    boolean linked = cutMono == Long.MAX_VALUE;
+    if (mono < settled && (linked || !reports.isEmpty())) {
+      return Optional.of(new NextStep.WaitsUntil(WaitCode.WAIT_REPAIR_TURN.reason(), settled));
+    }
+    if (silence.isPresent()) {
+      unanswered = true;
+      become(Turn.NONE);
+      return silence;
+    }
+    return turns
+        .before(self, mono)
+        .map(
+            other ->
+                new NextStep.Waits(
+                    WaitCode.WAIT_PEER_REPAIRS.reason().with("node", nameOf(other))));
+  }
+
+  /**
+   * Returns why the silence of all others holds an action back: a dead switch or a power cut is no
+   * reason to restart a service that needs the others.
+   */
+  private Optional<Reason> silence(Episode episode, Now now) {
+    String trouble = episode.rule().trouble().reading();
+    if (outward.contains(trouble) || trouble.equals(HealthReporter.LINKS_UP)) {
+      return Optional.empty();
+    }
+    long memory =
+        care.apply(episode.action()).restarts()
+            ? DARK_MILLIS + Math.floorMod(self.hashCode(), DARK_MILLIS)
+            : CUT_MILLIS;
+    return FleetBrake.silenced(
+        remembered(now, memory), trouble, episode.troubleMillis(now.monoMillis()));
+  }
+
+  private List<AgedReport> remembered(Now now, long ageMillis) {
+    List<Peer> remaining = board.peers().stream().filter(peer -> !peer.goodbye()).toList();
+    return AgedReport.of(remaining, now.wallMillis()).stream()
+        .filter(last -> last.ageMillis() <= ageMillis)
+        .toList();
+  }
+
+  private String nameOf(Author other) {
+    return board.peer(other).map(board::label).orElse(other.brief());
+  }
+
+  /** Takes the turn, since a disruptive action starts. */
+  void acts() {
+    become(Turn.ACTS);
+  }
+
+  /** Keeps the turn if an earlier process of this node began an action that is not verified yet. */
+  void resume(List<Episode> episodes) {
+    if (acting(episodes)) {
+      become(Turn.ACTS);
+    }
+  }
+
+  private boolean acting(List<Episode> episodes) {
+    return episodes.stream()
+        .filter(e -> e.phase() == Phase.ACTS || e.phase() == Phase.VERIFIES)
+        .anyMatch(episode -> care.apply(episode.action()).disruptive());
+  }
+
+  /** Gives the turn up if no disruptive action is running or wanted any more. */
+  void follow(List<Episode> episodes, Now now) {
+    boolean wanted =
+        turn == Turn.WANTS
+            && now.monoMillis() - renewedMono <= WISH_MILLIS
+            && episodes.stream().anyMatch(e -> e.phase() == Phase.OPEN && e.holdsNow());
+    if (turn == Turn.ACTS ? !acting(episodes) : !wanted) {
+      become(Turn.NONE);
+    }
+  }
+
+  private void become(Turn next) {
+    changed |= next != turn;
+    turn = next;
+  }
+}

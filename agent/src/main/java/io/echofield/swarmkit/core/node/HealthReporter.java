@@ -1,0 +1,291 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.heal.Turn;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Scoring;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.sync.engine.SyncEngine;
+import io.echofield.swarmkit.core.sync.engine.SyncEngine.HealthNews;
+import io.echofield.swarmkit.core.time.HybridClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Starts this node's health checks, publishes the report, and applies the rules to it.
+ *
+ * <p>A store that takes no writes adds a critical reading immediately. No action starts then, since
+ * none could be recorded; rules whose conditions still hold start theirs afterwards.
+ */
+final class HealthReporter {
+  /** Longest time until the next cycle while an action's effect is checked. */
+  private static final long VERIFY_LOOK_MILLIS = 2_000;
+
+  /** A pause is counted in whole minutes. */
+  private static final long PAUSE_MILLIS = 90_000;
+
+  /** Name of the reading for the number of links that are up. */
+  static final String LINKS_UP = "links_up";
+
+  // fixed
+  private final long healthMillis;
+  private final LedgerNumbers numbers;
+  private final LedgerWriter writer;
+  private final StoreMode mode;
+  private final HealthBoard board;
+  private final SyncEngine engine;
+  private final HybridClock clock;
+  private final RepairRecorder healing;
+  private final OutcomeBuilder out;
+
+  // while the process runs
+  private Optional<HealthReport> report = Optional.empty();
+  private Findings found = Findings.of(List.of());
+  private List<String> faults = List.of();
+  private final PeerClocks clocks = new PeerClocks();
+  private boolean checking;
+  private boolean hasChecked;
+  private boolean complete = true;
+  private long begunMono;
+  private long dueMono;
+  private final SortedMap<LinkName, Long> publishedMono = new TreeMap<>();
+
+  HealthReporter(
+      NodeSettings settings,
+      Ledger ledger,
+      LedgerWriter writer,
+      StoreMode mode,
+      HealthBoard board,
+      SyncEngine engine,
+      HybridClock clock,
+      RepairRecorder healing,
+      OutcomeBuilder out) {
+    this.healthMillis = settings.healthMillis();
+    this.numbers = new LedgerNumbers(ledger);
+    this.writer = writer;
+    this.mode = mode;
+    this.board = board;
+    this.engine = engine;
+    this.clock = clock;
+    this.healing = healing;
+    this.out = out;
+  }
+
+  /** Returns the newest report; empty before the first cycle has ended. */
+  Optional<HealthReport> report() {
+    return report;
+  }
+
+  /** Returns what the checks found in the newest cycle, with reasons and details. */
+  Findings found() {
+    return found;
+  }
+
+  /** Returns what is known of the peers' clocks. */
+  PeerClocks clocks() {
+    return clocks;
+  }
+
+  /** Returns the checks that failed to run in the newest cycle, one line each. */
+  List<String> faults() {
+    return faults;
+  }
+
+  /**
+   * Returns the newest report with the ledger's current numbers, so that peers notice equal ledgers
+   * soon.
+   */
+  Optional<HealthReport> current(Now now) {
+    if (report.isPresent() && numbers.look(now.monoMillis())) {
+      report = report.map(this::fresh);
+    }
+    return report;
+  }
+
+  private HealthReport fresh(HealthReport old) {
+    return new HealthReport(
+        old.state(),
+        old.score(),
+        old.time(),
+        old.readings(),
+        old.uptimeSeconds(),
+        engine.pending(),
+        numbers.openTasks(),
+        numbers.hashPrefix(),
+        old.peers());
+  }
+
+  /** Whether a cycle has ended. */
+  boolean hasChecked() {
+    return hasChecked;
+  }
+
+  /** Whether a check is running, in a cycle or after it. */
+  boolean checking() {
+    return checking || !complete;
+  }
+
+  /** Returns when the next cycle is due; never while one runs. */
+  long dueMono() {
+    if (checking) {
+      return Long.MAX_VALUE;
+    }
+    return healing.restraint().wantsLook() ? begunMono : dueMono;
+  }
+
+  void checkSoon(Now now) {
+    dueMono = Math.min(dueMono, now.monoMillis());
+  }
+
+  /** Starts a cycle if one is due. */
+  void pump(Now now) {
+    if (now.monoMillis() >= dueMono()) {
+      checking = true;
+      begunMono = now.monoMillis();
+      dueMono = now.monoMillis() + healthMillis;
+      out.job(new Job.RunChecks());
+    }
+  }
+
+  /** Applies the rules and publishes the new health after a cycle or a late check ended. */
+  void checked(Event.CheckFinished checked, long uptimeSeconds) {
+    checking &= checked.late();
+    complete = checked.complete();
+    hasChecked = true;
+    faults = checked.faults();
+    Findings own = clocks.found(checked.now());
+    found = checked.findings().and(own);
+    if (mode.writable()) {
+      own = own.and(Findings.of(ownReadings()));
+      healing.observe(
+          checked.findings().and(own),
+          checked.late() ? checked.fresh() : checked.fresh().and(own),
+          checked.late(),
+          checked.late() ? checked.begunMono() : begunMono,
+          writer,
+          checked.now());
+    }
+    if (healing.healer().verifies()) {
+      dueMono = Math.min(dueMono, checked.now().monoMillis() + VERIFY_LOOK_MILLIS);
+    }
+    report(uptimeSeconds, checked.now());
+    writer.runner().lookAgain();
+  }
+
+  /** Keeps the report of an earlier core of this process until the next cycle ends. */
+  void resume(HealthReporter earlier) {
+    report = earlier.report;
+    found = earlier.found;
+    faults = earlier.faults;
+  }
+
+  /** Publishes a new report with the last measurements. */
+  void report(long uptimeSeconds, Now now) {
+    numbers.look(now.monoMillis());
+    HealthReport newer = make(readings(now), uptimeSeconds, now.wallMillis());
+    HealthNews news = report.map(before -> news(before, newer)).orElse(HealthNews.STATE);
+    report = Optional.of(newer);
+    publish(report, news != HealthNews.NONE, now.monoMillis());
+    engine.healthReported(news, now.monoMillis());
+  }
+
+  private static HealthNews news(HealthReport before, HealthReport after) {
+    if (Turn.of(before) != Turn.of(after)) {
+      return HealthNews.TURN;
+    } else if (isCritical(before) != isCritical(after) || !samePause(before, after)) {
+      return HealthNews.STATE;
+    }
+    boolean same = before.state() == after.state() && before.troubles().equals(after.troubles());
+    return same ? HealthNews.NONE : HealthNews.READING;
+  }
+
+  private static boolean isCritical(HealthReport report) {
+    return report.state() == HealthState.CRITICAL;
+  }
+
+  private static boolean samePause(HealthReport before, HealthReport after) {
+    OptionalLong end = after.pauseEndMillis();
+    OptionalLong last = before.pauseEndMillis();
+    return end.isPresent() == last.isPresent()
+        && Math.abs(end.orElse(0) - last.orElse(0)) <= PAUSE_MILLIS;
+  }
+
+  private List<Reading> readings(Now now) {
+    List<Reading> readings = new ArrayList<>(found.readings());
+    readings.addAll(ownReadings());
+    readings.addAll(healing.readings(now));
+    return readings;
+  }
+
+  /** Returns the readings that no check measures. */
+  private List<Reading> ownReadings() {
+    List<Reading> readings = new ArrayList<>(links());
+    mode.readOnly()
+        .map(why -> new Reading(why.cause().reading(), 1_000, HealthState.CRITICAL))
+        .ifPresent(readings::add);
+    return readings;
+  }
+
+  /**
+   * Publishes a report for people on every link where it is due; an empty one, which means that the
+   * node is offline, on all.
+   */
+  void publish(Optional<HealthReport> shown, boolean news, long nowMono) {
+    for (LinkView link : engine.views()) {
+      long last = publishedMono.getOrDefault(link.name(), Long.MIN_VALUE / 2);
+      boolean due = shown.isEmpty() || nowMono - last >= engine.documentMillis(link.name(), news);
+      if (link.up() && due) {
+        publish(link.name(), shown, nowMono);
+      }
+    }
+  }
+
+  private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {
+    out.send(new Send.OfHealth(link, engine.session(), shown));
+    publishedMono.put(link, nowMono);
+  }
+
+  /** Publishes the newest report on a link that came up. */
+  void linkUp(LinkName link, long nowMono) {
+    report.ifPresent(newest -> publish(link, report, nowMono));
+  }
+
+  /**
+   * Returns how many links there are and how many are up. These readings are always OK, because a
+   * node without peers is healthy, but rules may use them.
+   */
+  private List<Reading> links() {
+    List<LinkView> views = engine.views();
+    if (views.isEmpty()) {
+      return List.of();
+    }
+    long up = views.stream().filter(LinkView::up).count();
+    return List.of(
+        new Reading("links", views.size() * 1_000L, HealthState.OK),
+        new Reading(LINKS_UP, up * 1_000L, HealthState.OK));
+  }
+
+  private HealthReport make(List<Reading> measured, long uptimeSeconds, long wallMillis) {
+    Scoring scoring = Scoring.of(measured);
+
+    return new HealthReport(
+        scoring.state(),
+        scoring.score(),
+        clock.stamp(wallMillis),
+        Scoring.forReport(measured),
+        uptimeSeconds,
+        engine.pending(),
+        numbers.openTasks(),
+        numbers.hashPrefix(),
+        board.present(wallMillis).size());
+  }
+}

@@ -1,0 +1,397 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.heal.Decision;
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.heal.Healer;
+import io.echofield.swarmkit.core.heal.HealingState;
+import io.echofield.swarmkit.core.heal.RunningTime;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Writes into the ledger what the rules of this node do: one task for each episode of trouble, and
+ * one attempt for each action. One thread.
+ */
+final class RepairRecorder {
+  /** The running time is stored this often while there is something to remember. */
+  private static final long SAVE_MILLIS = 3_600_000;
+
+  /** A node with this many successful repairs by one rule in a week is degraded itself. */
+  static final int CURES_DEGRADED = 5;
+
+  static final String CURES_READING = "repairs_week";
+
+  // fixed
+  private final Author self;
+  private final Ledger ledger;
+  private final ExecutionGate gate;
+  private final OutcomeBuilder out;
+  private final long boot;
+  private final DisruptionGuard restraint;
+  private final HealingState restored;
+  // durable
+  private final Healer healer;
+  private final RunningTime time;
+  private long savedRun;
+  // while the process runs
+  private Findings found = Findings.of(List.of());
+  private boolean dryRun;
+
+  RepairRecorder(
+      Author self,
+      NodeSettings settings,
+      NodeParts parts,
+      Ledger ledger,
+      HealthBoard board,
+      OutcomeBuilder out,
+      Restored restored) {
+    this.self = self;
+    this.ledger = ledger;
+    this.gate = parts.gate();
+    this.out = out;
+    this.boot = settings.healing().boot();
+    this.time = new RunningTime(restored.healing());
+    this.savedRun = restored.healing().run();
+    this.restored = restored.healing();
+    this.healer =
+        new Healer(
+            settings.rules(),
+            restored.healing(),
+            parts.gate()::care,
+            settings.healing().verifyMillis(),
+            settings.healthMillis(),
+            settings.healing().all(),
+            parts.random());
+    this.restraint =
+        new DisruptionGuard(
+            self,
+            board,
+            parts.gate()::care,
+            settings.sync().beaconMillis(),
+            settings.healing().outward());
+    restraint.resume(healer.episodes());
+  }
+
+  Healer healer() {
+    return healer;
+  }
+
+  DisruptionGuard restraint() {
+    return restraint;
+  }
+
+  private long run(Now now) {
+    return time.at(now.wallMillis(), now.monoMillis());
+  }
+
+  private void save(Now now) {
+    savedRun = run(now);
+    out.healing(new Write.Healing(state(now)));
+  }
+
+  HealingState state(Now now) {
+    return healer.state(run(now), now.wallMillis());
+  }
+
+  /** Returns the stored state, for a node that has not had an event yet. */
+  HealingState restored() {
+    return healer.state(restored.run(), restored.wallMillis());
+  }
+
+  /** Returns the readings that repairs add to this node's health. */
+  List<Reading> readings(Now now) {
+    List<Reading> readings = new ArrayList<>(restraint.turn().readings());
+    long cures =
+        healer.episodes().stream().mapToInt(e -> healer.cures(e, run(now))).max().orElse(0);
+    if (cures >= CURES_DEGRADED) {
+      readings.add(new Reading(CURES_READING, cures * 1_000, HealthState.DEGRADED));
+    }
+    return readings;
+  }
+
+  // ------------------------------------------------------------- after a health cycle
+
+  /**
+   * Applies the rules to the findings of a health cycle.
+   *
+   * @param all the last findings of each check
+   * @param fresh the new part of them
+   * @param late whether they are from a single late check; rules on other readings are skipped
+   * @param begunMono when the new part was begun
+   */
+  void observe(
+      Findings all, Findings fresh, boolean late, long begunMono, LedgerWriter writer, Now now) {
+    found = all;
+    if (!late) {
+      restraint.looked(begunMono, now);
+    }
+    long run = run(now);
+    healer.takeOrphans().forEach(key -> cancel(key, "its rule was changed or removed", writer));
+    healer.episodes().forEach(episode -> followTask(episode, writer));
+    healer.episodes().stream().filter(this::mayActNow).forEach(e -> healer.again(e, run));
+    long begunRun = run - (now.monoMillis() - begunMono);
+    List<Decision> decisions = healer.observe(fresh, late, begunRun, run, now.monoMillis());
+    decisions.forEach(decision -> write(decision, writer, now));
+    restraint.follow(healer.episodes(), now);
+    // A rule that may not begin yet decides the same in each cycle, which needs no write.
+    boolean changed =
+        decisions.stream()
+            .anyMatch(
+                one ->
+                    !(one instanceof Decision.Begin begin) || begin.episode().task().isPresent());
+    if (changed || (run - savedRun >= SAVE_MILLIS && healer.remembers())) {
+      save(now);
+    }
+  }
+
+  /** Returns why this rule only reports what it would do, and what to change; empty if it acts. */
+  Optional<Reason> whyPassive(Episode episode) {
+    return gate.whyPassive(episode.rule().name(), episode.action());
+  }
+
+  /** Whether its task was a dry run, and rules may act now. */
+  private boolean mayActNow(Episode episode) {
+    return episode.phase() == Phase.FINISHED
+        && whyPassive(episode).isEmpty()
+        && episode.task().flatMap(ledger::task).flatMap(RepairNote::wouldDo).isPresent();
+  }
+
+  /**
+   * Reopens a task whose attempts are used up. The new generation needs its own approval if each
+   * action does. If the task cannot be reopened, an operator has cancelled it.
+   */
+  private void followTask(Episode episode, LedgerWriter writer) {
+    Optional<TaskView> settled = episode.task().flatMap(ledger::task).filter(TaskView::settled);
+    if (settled.isEmpty() || episode.phase() != Phase.OPEN) {
+      return;
+    }
+    Optional<Body.Reopen> reopen =
+        settled.filter(task -> task.status() == TaskStatus.FAILED).flatMap(TaskSteps::reopen);
+    reopen.ifPresentOrElse(
+        body -> writer.writeOwn(settled.get().id().bytes(), body),
+        () -> healer.settledByOthers(episode));
+  }
+
+  private void write(Decision decision, LedgerWriter writer, Now now) {
+    if (decision instanceof Decision.Begin begin) {
+      begin(begin.episode(), writer, now);
+    } else if (decision instanceof Decision.Cured cured) {
+      running(cured.task()).ifPresent(task -> done(task, cured.episode(), writer));
+    } else if (decision instanceof Decision.Useless useless) {
+      String reason = "it did not help: " + seen(useless.episode());
+      running(useless.task())
+          .ifPresent(task -> failed(task, RepairNote.of(useless.action(), reason), writer));
+    } else if (decision instanceof Decision.Over over) {
+      boolean seen = over.episode().trouble().isPresent();
+      cancel(
+          over.task(),
+          seen ? "well again without an action" : "nothing more was seen of it",
+          writer);
+    }
+  }
+
+  private void begin(Episode episode, LedgerWriter writer, Now now) {
+    if (othersAct(episode, writer)) {
+      return;
+    }
+    Spec once = Spec.of(new TreeMap<>());
+    int attempts = gate.asksForEach(episode.rule().name()) ? 1 : Spec.ATTEMPTS_MAX;
+    Spec often = new Spec(once.version(), once.priority(), 0, attempts, once.parameters());
+    TaskId task = writer.addTask(new Command.AddTask(episode.action(), self, often, false));
+    Optional<TaskKey> before = episode.state().task();
+    boolean again = healer.begun(episode, task.key(), run(now));
+    if (again) {
+      before.ifPresent(key -> note(key, RepairNote.back(seen(episode)), writer));
+    }
+    String since = again ? "; the last repair did not hold" : "";
+    note(task.key(), RepairNote.fired(episode.rule(), seen(episode) + since), writer);
+  }
+
+  /** Whether any other task for this node already runs the same action. */
+  private boolean othersAct(Episode episode, LedgerWriter writer) {
+    return writer.runner().dueTasks().stream()
+        .map(ledger::task)
+        .flatMap(Optional::stream)
+        .anyMatch(
+            task ->
+                task.target().filter(self::equals).isPresent()
+                    && !task.settled()
+                    && task.body().action().equals(episode.action()));
+  }
+
+  /** Returns the reading that shows the trouble, with its reason. */
+  private String seen(Episode episode) {
+    String name = episode.rule().trouble().reading();
+    String value =
+        DisruptionGuard.reading(found, name)
+            .map(reading -> name + " " + Reading.decimal(reading.milli()))
+            .orElse(name + " was not read");
+    return Optional.ofNullable(found.reasons().get(name))
+        .map(reason -> value + ", " + reason)
+        .orElse(value);
+  }
+
+  private Optional<TaskView> running(TaskKey key) {
+    return ledger.task(key).filter(task -> task.status() == TaskStatus.RUNNING);
+  }
+
+  private void done(TaskView task, Episode episode, LedgerWriter writer) {
+    note(task.id().key(), RepairNote.cured(seen(episode)), writer);
+    writer.writeOwn(task.id().key().bytes(), TaskSteps.done(task.gen(), task.term()));
+  }
+
+  private static void failed(TaskView task, String reason, LedgerWriter writer) {
+    String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
+    writer.writeOwn(task.id().key().bytes(), TaskSteps.failed(task.gen(), task.term(), fitting));
+  }
+
+  private static void note(TaskKey task, String text, LedgerWriter writer) {
+    writer.writeOwn(task.bytes(), new Body.Note(Utf8.clip(text, Body.TEXT_BYTES_MAX)));
+  }
+
+  private void cancel(TaskKey key, String reason, LedgerWriter writer) {
+    ledger
+        .task(key)
+        .ifPresent(
+            task ->
+                TaskSteps.cancel(task, reason)
+                    .ifPresent(body -> writer.writeOwn(task.id().bytes(), body)));
+  }
+
+  // ------------------------------------------------------------- around an action
+
+  /** Returns the episode that a task of this node belongs to. */
+  Optional<Episode> episode(TaskView task) {
+    return healer.of(task.id().key());
+  }
+
+  /** Returns what an episode's next action waits for before an operator needs to approve it. */
+  Optional<NextStep> early(Episode episode, Now now) {
+    return healer.early(episode, run(now)).map(this::waits);
+  }
+
+  private NextStep waits(Healer.Held held) {
+    return new NextStep.WaitsUntil(held.reason(), time.mono(held.untilRun()));
+  }
+
+  /** Returns what holds an episode's next action back; empty if it may start. */
+  Optional<NextStep> held(Episode episode, boolean inDryRun, Now now) {
+    boolean alone = restraint.alone(now);
+    Optional<Healer.Held> held = healer.held(episode, inDryRun, alone, run(now));
+    if (held.isPresent() && healer.fallsBack(episode, held.get(), alone, run(now))) {
+      save(now);
+      return early(episode, now).or(() -> Optional.of(new NextStep.Waits(held.get().reason())));
+    }
+    if (held.isPresent()) {
+      return held.map(this::waits);
+    }
+    boolean verifies =
+        healer.episodes().stream().anyMatch(e -> e != episode && e.phase() == Phase.VERIFIES);
+    if (inDryRun || !restraint.disturbs(episode, found)) {
+      return Optional.empty();
+    }
+    return verifies
+        ? Optional.of(new NextStep.Waits(WaitCode.WAIT_OTHER_REPAIR.reason()))
+        : restraint.held(episode, now);
+  }
+
+  /** Call when the episode's next action starts. */
+  void starts(Episode episode, boolean inDryRun, Now now) {
+    if (!inDryRun && restraint.disturbs(episode, found)) {
+      restraint.acts();
+    }
+    dryRun = inDryRun;
+    healer.acts(episode, inDryRun, run(now), boot);
+    save(now);
+  }
+
+  /**
+   * Call when the action of a task ended.
+   *
+   * @return whether the result was written here, because the task belongs to an episode
+   */
+  boolean ended(Event.RemedyFinished remedied, LedgerWriter writer) {
+    TaskKey key = remedied.task();
+    boolean done = remedied.done();
+    Now now = remedied.now();
+    Optional<Episode> episode = healer.of(key);
+    Optional<TaskView> task = running(key);
+    if (episode.isEmpty() || task.isEmpty()) {
+      return false;
+    }
+    ActionName action = episode.get().action();
+    boolean passes = done && dryRun && mayActLater(episode.get());
+    Healer.Ended ended =
+        remedied.untried()
+            ? healer.untried(episode.get(), run(now))
+            : passes
+                ? healer.passed(episode.get(), run(now))
+                : healer.ended(episode.get(), done, dryRun, run(now));
+    save(now);
+    if (ended == Healer.Ended.DONE) {
+      return false;
+    }
+    if (done) {
+      String result = Utf8.clip(RepairNote.of(action, remedied.text()), Body.TEXT_BYTES_MAX);
+      writer.writeOwn(key.bytes(), new Body.Result(task.get().gen(), task.get().term(), result));
+    }
+    if (ended == Healer.Ended.FAILED) {
+      String reason =
+          passes
+              ? "it only reported what it would do"
+              : done ? "that alone is no cure" : remedied.text();
+      failed(task.get(), RepairNote.of(action, reason), writer);
+    }
+    restraint.follow(healer.episodes(), now);
+    return true;
+  }
+
+  /** Whether an action after the present one may change something. */
+  private boolean mayActLater(Episode episode) {
+    List<ActionName> steps = episode.rule().steps();
+    return steps.stream()
+        .skip(episode.state().step() + 1)
+        .anyMatch(
+            step ->
+                gate.care(step).changes()
+                    && gate.whyPassive(episode.rule().name(), step).isEmpty());
+  }
+
+  /** Call when this node refuses the action for good. */
+  void refused(Episode episode, Now now) {
+    healer.refused(episode, run(now));
+    save(now);
+  }
+
+  /**
+   * Whether a task is rightly running although none of its actions runs in this process, because
+   * the effect of the last one is still being checked.
+   */
+  boolean verifies(Episode episode, Now now) {
+    if (episode.phase() == Phase.ACTS) {
+      healer.interrupted(episode, run(now), boot);
+      save(now);
+    }
+    return episode.phase() == Phase.VERIFIES;
+  }
+}

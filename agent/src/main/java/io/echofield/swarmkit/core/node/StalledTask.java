@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A task that goes on only with a person, as far as the ledger shows it.
+ *
+ * @param machine that runs the task
+ * @param action its next one, if that needs an approval; else the task's own
+ * @param repair why a rule added it; empty if a person did
+ * @param reason why the last attempt failed; may be empty
+ * @param sinceMillis since when it waits
+ * @param mine whether this node may approve it
+ */
+public record StalledTask(
+    For kind,
+    Author machine,
+    TaskKey task,
+    String action,
+    Optional<RepairNote> repair,
+    String reason,
+    long sinceMillis,
+    boolean mine) {
+  /** Unsettled and failed tasks that are searched, of each the newest. */
+  private static final int TASKS_MAX = 50;
+
+  /** Failures after the last action of a rule, from which on it is repeated only every hour. */
+  private static final int QUICK_FAILURES = 3;
+
+  /** What a task waits for. */
+  public enum For {
+    /** Somebody must approve it. */
+    APPROVAL,
+    /** All actions of the rule were tried several times and did not help. */
+    REPAIR,
+    /** It failed, and is not tried again. */
+    FAILED;
+
+    /** The word for JSON. */
+    public String word() {
+      return switch (this) {
+        case APPROVAL -> "approval";
+        case REPAIR -> "repair";
+        case FAILED -> "task";
+      };
+    }
+  }
+
+  /** Returns what tells this plea from others of the same machine. */
+  public String subject() {
+    return task + " " + action;
+  }
+
+  /**
+   * Returns all pleas. The task list must be up to date.
+   *
+   * @param failedAfterMillis tasks that failed earlier are left out: everybody knows them
+   */
+  public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
+    List<StalledTask> pleas = new ArrayList<>();
+    for (TaskPlace place : node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX)) {
+      if (!place.unsettled()) {
+        break;
+      }
+      node.ledger()
+          .task(place.task())
+          .filter(TaskView::counts)
+          .flatMap(task -> ofUnsettled(node, task))
+          .ifPresent(pleas::add);
+    }
+    TaskFilter failed =
+        new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
+    for (TaskPlace place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
+      node.ledger()
+          .task(place.task())
+          .filter(task -> task.counts() && task.settled())
+          .filter(task -> task.updated().wallMillis() >= failedAfterMillis)
+          .flatMap(task -> of(node, For.FAILED, task))
+          .ifPresent(pleas::add);
+    }
+    return pleas;
+  }
+
+  /** Returns the plea of a task that waits at this node for an approval. */
+  public static StalledTask approvalHere(SwarmNode node, TaskView task) {
+    return of(node, For.APPROVAL, task, node.self());
+  }
+
+  private static Optional<StalledTask> ofUnsettled(SwarmNode node, TaskView task) {
+    return RepairNote.isWaiting(task)
+        ? of(node, For.APPROVAL, task)
+        : isTriedOften(task) ? of(node, For.REPAIR, task) : Optional.empty();
+  }
+
+  /**
+   * Whether a rule has tried all its actions, and the last one so often that it pauses for long.
+   */
+  static boolean isTriedOften(TaskView task) {
+    int begun = task.gen() * task.spec().attemptsMax() + task.attempts();
+    int failed = begun - (task.status() == TaskStatus.RUNNING ? 1 : 0);
+    return RepairNote.of(task)
+        .filter(rule -> failed >= rule.steps().size() - 1 + QUICK_FAILURES)
+        .isPresent();
+  }
+
+  private static Optional<StalledTask> of(SwarmNode node, For kind, TaskView task) {
+    return task.target().or(task::holder).map(machine -> of(node, kind, task, machine));
+  }
+
+  private static StalledTask of(SwarmNode node, For kind, TaskView task, Author machine) {
+    return new StalledTask(
+        kind,
+        machine,
+        task.id().key(),
+        RepairNote.asked(task)
+            .filter(asked -> kind == For.APPROVAL)
+            .orElse(task.body().action().text()),
+        RepairNote.of(task),
+        task.reason(),
+        task.updated().wallMillis(),
+        node.ledger().governs(node.self(), task));
+  }
+}
