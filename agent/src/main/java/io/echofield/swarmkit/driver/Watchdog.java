@@ -2,6 +2,7 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -55,9 +56,7 @@ final class Watchdog {
 
   /** Starts a thread that watches until the node has ended. */
   void start(CompletableFuture<?> ended) {
-    Thread thread = new Thread(() -> watch(ended), "watchdog");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("watchdog", () -> watch(ended));
   }
 
   private void watch(CompletableFuture<?> ended) {

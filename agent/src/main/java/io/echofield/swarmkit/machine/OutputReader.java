@@ -27,8 +27,7 @@ final class OutputReader implements Runnable {
 
   private OutputReader(InputStream from) {
     this.from = from;
-    this.thread = new Thread(this, "program-output");
-    thread.setDaemon(true);
+    this.thread = Daemons.thread("program-output", this);
   }
 
   static OutputReader of(InputStream from) {

@@ -31,8 +31,7 @@ public final class Patience {
       throw new TimeoutException();
     }
     FutureTask<T> task = new FutureTask<>(work);
-    Thread thread = new Thread(task, "may-hang");
-    thread.setDaemon(true);
+    Thread thread = Daemons.thread("may-hang", task);
     calling = Optional.of(task);
     thread.start();
     try {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.security;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,17 +55,11 @@ public final class AheadVerifier implements Verifier {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            AheadVerifier::thread);
+            Daemons.named("signatures"));
     others.allowCoreThreadTimeOut(true);
     if (cores < 2) {
       others.shutdown();
     }
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "signatures");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Whether checks are done ahead. */

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,13 +122,10 @@ public final class InboxLink implements Link {
     // Makes the node count the entries that are pending here.
     events.down("a carried medium");
     wake.release();
-    Thread made = new Thread(this::run, "link-" + name);
-    made.setDaemon(true);
+    Thread made = Daemons.thread("link-" + name, this::run);
     thread = made;
     made.start();
-    Thread watch = new Thread(this::watch, "watch-" + name);
-    watch.setDaemon(true);
-    watch.start();
+    Daemons.start("watch-" + name, this::watch);
   }
 
   /** Refuses all frames: live messages do not belong on a stick. */

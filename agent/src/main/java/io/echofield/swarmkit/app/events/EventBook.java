@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentApi;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.FleetMemory;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,13 +36,7 @@ public final class EventBook implements AutoCloseable {
   private final Repairs repairs;
   private final String node;
   private final Difference difference = new Difference();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "events");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("events");
 
   /** The events, oldest first; guarded by this object's monitor. */
   private final Deque<Happening> kept = new ArrayDeque<>();

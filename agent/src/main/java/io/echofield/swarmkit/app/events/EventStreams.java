@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.ApiServer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -40,9 +41,7 @@ public final class EventStreams implements HttpHandler, AutoCloseable {
       ApiServer.answer(exchange, 503, ApiAnswer.error(Exit.UNAVAILABLE, error, "end one of them"));
       return;
     }
-    Thread thread = new Thread(() -> stream(exchange), "event-stream");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("event-stream", () -> stream(exchange));
   }
 
   private void stream(HttpExchange exchange) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.events;
 
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,9 +20,7 @@ public final class Listeners implements AutoCloseable {
   public AutoCloseable add(EventFeed feed, Consumer<Map<String, Object>> listener) {
     CountDownLatch end = new CountDownLatch(1);
     ends.add(end);
-    Thread thread = new Thread(() -> run(feed, listener, end), "listener");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("listener", () -> run(feed, listener, end));
     return end::countDown;
   }
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.history;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,11 +88,7 @@ public final class HealthHistory extends Samples implements AutoCloseable {
             30,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(TASKS_MAX),
-            runnable -> {
-              Thread made = new Thread(runnable, "health-history");
-              made.setDaemon(true);
-              return made;
-            },
+            Daemons.named("health-history"),
             new ThreadPoolExecutor.DiscardPolicy());
   }
 

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryWire;
 import java.io.IOException;
@@ -84,13 +85,7 @@ public final class HistoryExchange implements AutoCloseable {
     this.maxAgeMillis = maxAgeMillis;
     this.thread =
         new ScheduledThreadPoolExecutor(
-            1,
-            runnable -> {
-              Thread made = new Thread(runnable, "health-exchange");
-              made.setDaemon(true);
-              return made;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
+            1, Daemons.named("health-exchange"), new ThreadPoolExecutor.DiscardPolicy());
     thread.setKeepAliveTime(30, TimeUnit.SECONDS);
     thread.allowCoreThreadTimeOut(true);
     thread.setRemoveOnCancelPolicy(true);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.jobs;
 
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +46,7 @@ final class TimedCalls implements Executor {
             IDLE_MILLIS_MAX,
             TimeUnit.MILLISECONDS,
             new SynchronousQueue<>(),
-            runnable -> {
-              Thread thread = new Thread(runnable, threadName);
-              thread.setDaemon(true);
-              return thread;
-            },
+            Daemons.named(threadName),
             // A health cycle may start another check while the agent stops.
             new ThreadPoolExecutor.DiscardPolicy());
   }

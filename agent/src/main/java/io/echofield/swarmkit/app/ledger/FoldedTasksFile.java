@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.CoreModule;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,7 +20,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -62,13 +62,7 @@ public final class FoldedTasksFile implements AutoCloseable {
   // fixed
   private final NodeDriver driver;
   private final Path file;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          runnable -> {
-            Thread made = new Thread(runnable, "folded-tasks");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("folded-tasks");
 
   /** The last arrival that the file includes. */
   private volatile long savedArrivals;

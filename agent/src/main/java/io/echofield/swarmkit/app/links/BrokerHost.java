@@ -24,6 +24,7 @@ import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.PortUser;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
@@ -36,7 +37,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -119,13 +119,7 @@ public final class BrokerHost implements AutoCloseable {
               driver.addLink(links.local(host, port));
               home.ifPresent(devices -> devices.ownBroker(host, port));
             });
-    this.watch =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "broker-watch");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.watch = Daemons.timer("broker-watch");
   }
 
   /**

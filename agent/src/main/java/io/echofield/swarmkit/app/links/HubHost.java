@@ -13,13 +13,13 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.http.HttpHub;
 import io.echofield.swarmkit.link.http.HubSettings;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -44,13 +44,7 @@ public final class HubHost implements AutoCloseable {
   private final HubGuard guard;
   private final Optional<BrokerCertificate> certificate;
   private final HttpHub hub;
-  private final ScheduledExecutorService watch =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "hub-watch");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService watch = Daemons.timer("hub-watch");
 
   // the watching thread
   private int looks;

@@ -23,6 +23,7 @@ import io.echofield.swarmkit.link.nearby.BeaconProbe;
 import io.echofield.swarmkit.link.nearby.Claim;
 import io.echofield.swarmkit.link.nearby.Mdns;
 import io.echofield.swarmkit.link.nearby.Sighting;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
@@ -36,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +68,8 @@ public final class NearbyBrokers implements AutoCloseable {
   private final LinkModule links;
   private final Supplier<Optional<OwnBroker>> own;
   private final ConfiguredLinks configured;
-  private final ScheduledExecutorService watch = executor("nearby");
-  private final ScheduledExecutorService examiner = executor("nearby-probe");
+  private final ScheduledExecutorService watch = Daemons.timer("nearby");
+  private final ScheduledExecutorService examiner = Daemons.timer("nearby-probe");
 
   // the watching thread
   private final Mdns mdns;
@@ -101,15 +101,6 @@ public final class NearbyBrokers implements AutoCloseable {
     this.configured = new ConfiguredLinks(settings.links());
     this.mdns = new Mdns(settings.nodeId(), this::isOurs);
     this.found = new FoundBrokers(LinkNames.all(settings));
-  }
-
-  private static ScheduledExecutorService executor(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
   }
 
   /**

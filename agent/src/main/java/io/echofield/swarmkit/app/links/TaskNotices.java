@@ -6,11 +6,11 @@ import io.echofield.swarmkit.api.TaskChanges;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,13 +28,7 @@ public final class TaskNotices implements AutoCloseable {
   // fixed
   private final NodeDriver driver;
   private final Consumer<Bytes> out;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "task-events");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("task-events");
 
   /** Empty until the node has answered once. Only one thread looks at a time. */
   private Optional<TaskChanges> changes = Optional.empty();

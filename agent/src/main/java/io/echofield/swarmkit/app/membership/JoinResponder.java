@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
@@ -47,11 +48,7 @@ public final class JoinResponder implements EnrolmentDispatcher.Joins, AutoClose
           10,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(WAITING_MAX),
-          task -> {
-            Thread made = new Thread(task, "doorman");
-            made.setDaemon(true);
-            return made;
-          },
+          Daemons.named("doorman"),
           new ThreadPoolExecutor.DiscardPolicy());
 
   /**

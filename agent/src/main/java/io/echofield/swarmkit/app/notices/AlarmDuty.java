@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeText;
 import io.echofield.swarmkit.notice.WayException;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -67,13 +67,7 @@ public final class AlarmDuty implements AutoCloseable {
   private final WaitingFile file;
   private final AlarmWatch watch;
   private final AliveCall alive;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "notices");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("notices");
 
   /** When each message was tried first. */
   private final Map<String, Instant> tried = new HashMap<>();

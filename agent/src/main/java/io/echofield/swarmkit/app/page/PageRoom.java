@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -170,9 +171,7 @@ final class PageRoom implements HttpHandler, AutoCloseable {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     // nginx and others that read this header then pass each event on at once.
     exchange.getResponseHeaders().set("X-Accel-Buffering", "no");
-    Thread thread = new Thread(() -> sendNews(reader.get(), exchange, last), "page-news");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("page-news", () -> sendNews(reader.get(), exchange, last));
   }
 
   private void sendNews(News.Reader reader, HttpExchange exchange, long last) {

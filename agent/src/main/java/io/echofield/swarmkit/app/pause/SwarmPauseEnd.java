@@ -3,11 +3,11 @@ package io.echofield.swarmkit.app.pause;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.Authority;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,13 +25,7 @@ public final class SwarmPauseEnd implements AutoCloseable {
   private final Pauses pauses;
   private final Authority authority;
   private final NodeDriver driver;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "swarm-pause");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("swarm-pause");
 
   private SwarmPauseEnd(Pauses pauses, Authority authority, NodeDriver driver) {
     this.pauses = pauses;

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.Companion;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -47,13 +48,7 @@ final class LedgerWatch implements Companion, AutoCloseable {
   private final AtomicBoolean planned = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
-          1,
-          task -> {
-            Thread made = new Thread(task, "shared-settings");
-            made.setDaemon(true);
-            return made;
-          },
-          new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.named("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
 
   // the node's thread
   private long noticed = -1;

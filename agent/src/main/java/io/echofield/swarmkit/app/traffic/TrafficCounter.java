@@ -9,6 +9,7 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.machine.Daemons;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,13 +41,7 @@ public final class TrafficCounter implements AutoCloseable {
   private final Supplier<Now> clocks = new Clocks();
   private final AccountsFile file;
   private final Accounts accounts;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "traffic");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ScheduledExecutorService thread = Daemons.timer("traffic");
 
   // of the thread
   private SortedMap<LinkName, Kept> written;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
@@ -163,10 +164,7 @@ final class Asker {
    * @return the thread, to be interrupted when the answer is no longer needed
    */
   Thread ask(long deadlineNanos, Listener listener) {
-    Thread thread = new Thread(() -> listener.answered(answer(deadlineNanos)), "reach");
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
+    return Daemons.start("reach", () -> listener.answered(answer(deadlineNanos)));
   }
 
   private Answer answer(long deadlineNanos) {

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RefusedFiles;
 import io.echofield.swarmkit.link.Silence;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FolderDisk;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import java.io.IOException;
@@ -143,9 +144,7 @@ public final class DropLink implements Link {
     choice = new FolderChoice(root, self.node(), key, senderOf);
     events = listener;
     thread.start(this::run);
-    Thread watch = new Thread(this::watch, "watch-" + name());
-    watch.setDaemon(true);
-    watch.start();
+    Daemons.start("watch-" + name(), this::watch);
   }
 
   @Override

@@ -5,11 +5,11 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.http.Caller.Held;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.EnrolWire;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -52,13 +52,7 @@ final class Callers {
   private final Doorkeeper doorkeeper;
   private final Consumer<Caller> missed;
   private final Map<Bytes, Caller> all = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "http-callers");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService clock = Daemons.timer("http-callers");
 
   // set before the first caller
   private volatile BiConsumer<Caller, Held> answer = (caller, held) -> {};

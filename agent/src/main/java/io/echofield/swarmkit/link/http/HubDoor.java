@@ -15,6 +15,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.Outbound.Batch;
 import io.echofield.swarmkit.link.http.Passport.Proof;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
 import java.io.DataInputStream;
@@ -25,7 +26,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +68,7 @@ final class HubDoor {
   private final Challenges challenges = new Challenges();
   private final SecureRandom random = new SecureRandom();
   private final CallThreads threads = new CallThreads("http-hub");
-  private final ScheduledExecutorService watch =
-      Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
+  private final ScheduledExecutorService watch = Daemons.timer("http-hub");
 
   /**
    * Creates a door without a server.
@@ -93,12 +92,6 @@ final class HubDoor {
     callers.serveBy(
         (caller, held) -> threads.execute(() -> answer(caller, held)),
         held -> threads.execute(held.reply()::pulse));
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "http-hub");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Starts to listen. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.nearby;
 
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -196,18 +197,15 @@ public final class Mdns implements AutoCloseable {
     }
 
     void close() {
-      Thread closing =
-          new Thread(
-              () -> {
-                try {
-                  library.close();
-                } catch (IOException e) {
-                  LOG.debug("mdns reason=\"{}\"", e.getMessage());
-                }
-              },
-              "mdns-close");
-      closing.setDaemon(true);
-      closing.start();
+      Daemons.start(
+          "mdns-close",
+          () -> {
+            try {
+              library.close();
+            } catch (IOException e) {
+              LOG.debug("mdns reason=\"{}\"", e.getMessage());
+            }
+          });
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.notice.host;
 
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.WayException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -27,9 +28,7 @@ final class InTime {
    */
   static <T> T call(String name, long deadlineNanos, Call<T> call) throws WayException {
     FutureTask<T> task = new FutureTask<>(call::run);
-    Thread thread = new Thread(task, "notice");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("notice", task);
     try {
       return task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.node.Restored;
 import io.echofield.swarmkit.core.node.Write;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
@@ -96,9 +97,7 @@ public final class MapDbStore implements NodeStore {
   }
 
   private static void inBackground(Runnable work) {
-    Thread thread = new Thread(work, "store-background");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("store-background", work);
   }
 
   /**

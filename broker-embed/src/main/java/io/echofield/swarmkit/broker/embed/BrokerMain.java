@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -45,9 +45,7 @@ final class BrokerMain {
     BrokerSettings settings = ChildProtocol.decode(orders);
     InProcessBroker broker =
         new InProcessBroker(settings, configuration -> {}, step -> report(agent, step));
-    Thread watch = new Thread(() -> obey(orders, broker), "agent-watch");
-    watch.setDaemon(true);
-    watch.start();
+    Daemons.start("agent-watch", () -> obey(orders, broker));
     try {
       agent.write(ChildProtocol.ready(broker.start(state -> {})));
     } catch (BrokerException e) {
@@ -78,8 +76,7 @@ final class BrokerMain {
   private static void obey(InputStream orders, InProcessBroker broker) {
     // Evictions wait for a starting broker and for leaving clients, so they need a thread of their
     // own: new accounts must take effect without delay.
-    ScheduledExecutorService evictions =
-        Executors.newSingleThreadScheduledExecutor(BrokerMain::daemon);
+    ScheduledExecutorService evictions = Daemons.timer("evictions");
     // By then each client of a killed broker has returned or its session has expired.
     ScheduledFuture<?> unused =
         evictions.schedule(
@@ -99,12 +96,6 @@ final class BrokerMain {
     }
     broker.stop();
     halt(EXIT_STOPPED);
-  }
-
-  private static Thread daemon(Runnable body) {
-    Thread thread = new Thread(body, "evictions");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**

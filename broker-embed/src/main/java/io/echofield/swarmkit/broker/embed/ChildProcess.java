@@ -9,6 +9,7 @@ import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -181,15 +182,8 @@ final class ChildProcess {
   }
 
   private void startDrains() {
-    Thread errors = thread("broker-child-err", () -> readAll(process.getErrorStream()));
-    thread("broker-child-out", () -> readToTheEnd(errors));
-  }
-
-  private static Thread thread(String name, Runnable body) {
-    Thread thread = new Thread(body, name);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
+    Thread errors = Daemons.start("broker-child-err", () -> readAll(process.getErrorStream()));
+    Daemons.start("broker-child-out", () -> readToTheEnd(errors));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.Mounts;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
@@ -93,9 +94,7 @@ public final class CleaningRehearsal {
    */
   private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
     CompletableFuture<Optional<String>> result = new CompletableFuture<>();
-    Thread thread = new Thread(() -> clean(parameters, result), "rehearsal");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("rehearsal", () -> clean(parameters, result));
     long left = deadlineNanos - System.nanoTime() + GRACE_NANOS;
     try {
       return new Told(

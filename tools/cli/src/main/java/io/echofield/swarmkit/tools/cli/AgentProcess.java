@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.tools.show.StatusPage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -160,19 +161,16 @@ final class AgentProcess {
   }
 
   private static void endWithStdin(CompletableFuture<Optional<Throwable>> end) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException e) {
-                // An unreadable input counts as ended.
-              }
-              end.complete(Optional.empty());
-            },
-            "stdin");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start(
+        "stdin",
+        () -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException e) {
+            // An unreadable input counts as ended.
+          }
+          end.complete(Optional.empty());
+        });
   }
 
   private static void rethrow(Throwable broken) {

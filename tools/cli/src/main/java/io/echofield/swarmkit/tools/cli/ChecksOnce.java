@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -25,7 +26,7 @@ record ChecksOnce(Findings found, SortedMap<String, String> faults) {
   /** Runs all checks at the same time, each on its own thread, as an agent does. */
   static ChecksOnce run(SortedMap<String, HealthCheck> checks, int timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    ExecutorService threads = Executors.newCachedThreadPool(ChecksOnce::daemon);
+    ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("check"));
     SortedMap<String, Future<Findings>> running = new TreeMap<>();
     checks.forEach((name, check) -> running.put(name, threads.submit(() -> check.look(deadline))));
     Findings found = Findings.of(List.of());
@@ -45,11 +46,5 @@ record ChecksOnce(Findings found, SortedMap<String, String> faults) {
     }
     threads.shutdownNow();
     return new ChecksOnce(found, faults);
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "check");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class ServiceNotices implements AutoCloseable {
   private final Optional<Long> feedMicros;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
-          1, ServiceNotices::daemon, new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.named("service-manager"), new ThreadPoolExecutor.DiscardPolicy());
 
   // used only by the executor's thread
   private boolean failed;
@@ -114,12 +115,6 @@ final class ServiceNotices implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "service-manager");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Has no effect after {@link #close}. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -129,7 +130,7 @@ public final class Cable implements AutoCloseable {
   }
 
   private Thread acceptAll(ServerSocket accepting) {
-    Thread thread = daemon("cable-accept", () -> acceptUntilClosed(accepting));
+    Thread thread = Daemons.thread("cable-accept", () -> acceptUntilClosed(accepting));
     thread.start();
     return thread;
   }
@@ -157,8 +158,8 @@ public final class Cable implements AutoCloseable {
       throw e;
     }
     if (keep(accepting, near, far)) {
-      daemon("cable-there", () -> pump(near, far, bytesThere)).start();
-      daemon("cable-back", () -> pump(far, near, bytesBack)).start();
+      Daemons.start("cable-there", () -> pump(near, far, bytesThere));
+      Daemons.start("cable-back", () -> pump(far, near, bytesBack));
     }
   }
 
@@ -207,11 +208,5 @@ public final class Cable implements AutoCloseable {
       // A socket that fails to close is closed.
       Thread.onSpinWait();
     }
-  }
-
-  private static Thread daemon(String name, Runnable body) {
-    Thread thread = new Thread(body, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }
