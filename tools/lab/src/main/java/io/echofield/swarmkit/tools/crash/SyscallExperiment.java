@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  */
 final class SyscallExperiment implements Experiment {
   /** A process that does not reach its call within this time is killed anyway. */
-  private static final long CALL_MILLIS_MAX = 3_000;
+  private static final long CALL_MILLIS_MAX = 8_000;
 
   /**
    * A system call.
