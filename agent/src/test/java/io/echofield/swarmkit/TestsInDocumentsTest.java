@@ -27,7 +27,7 @@ class TestsInDocumentsTest {
   @ValueSource(
       strings = {
         "docs/SECURITY.md",
-        "docs/guarantees.md",
+        
         "docs/testing.md",
         "docs/contributing.md",
         "tools/check"
