@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,8 +33,7 @@ final class AccountVerbs {
         "  echofield broker account add home --read 'swarm/#' --write 'homeassistant/#'",
         "  echofield broker account add sensor --write 'sensors/temp'"
       })
-  static final class Add implements Callable<Integer> {
-    private final Globals globals;
+  static final class Add extends Subcommand {
 
     @Parameters(
         paramLabel = "NAME",
@@ -56,10 +54,6 @@ final class AccountVerbs {
         arity = "1..*",
         description = "topics that the tool may publish to")
     private List<String> write = new ArrayList<>();
-
-    Add(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -86,8 +80,7 @@ final class AccountVerbs {
             answer.isError()
                 ? new Doc(Map.of())
                 : new Doc(agent.call("broker.certificate", Map.of()).document());
-        return Answers.print(
-            globals, answer, "", (doc, paint, now) -> AccountPages.added(doc, broker));
+        return print(answer, (doc, paint, now) -> AccountPages.added(doc, broker));
       }
     }
   }

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +30,7 @@ final class AgentVerbs {
         "  echofield agent run --node-id node-c --link \"mqtt://127.0.0.1:1883?swarm=true\"",
         "  echofield agent run -c echo_config.yaml"
       })
-  static final class Run implements Callable<Integer> {
-    private final Globals globals;
+  static final class Run extends Subcommand {
     @Mixin private AgentOptions options = new AgentOptions();
 
     @Option(names = "--run-once", description = "run one cycle and exit, as \"agent once\" does")
@@ -40,10 +38,6 @@ final class AgentVerbs {
 
     @Option(names = "--until-stdin-closes", hidden = true)
     private boolean untilStdinCloses;
-
-    Run(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -62,13 +56,8 @@ final class AgentVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield agent once --node-id node-a --sync-path /media/usb/swarm_sync")
-  static final class Once implements Callable<Integer> {
-    private final Globals globals;
+  static final class Once extends Subcommand {
     @Mixin private AgentOptions options = new AgentOptions();
-
-    Once(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -82,14 +71,8 @@ final class AgentVerbs {
       description = "Stops a running node cleanly. It stays a member; peers show it as offline.",
       footerHeading = "%nExamples%n",
       footer = "  echofield agent stop -n node-a")
-  static final class Stop implements Callable<Integer> {
+  static final class Stop extends Subcommand {
     private static final long POLL_MILLIS = 20;
-
-    private final Globals globals;
-
-    Stop(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -111,7 +94,7 @@ final class AgentVerbs {
         // An agent that stops may close the connection before its answer arrives.
         boolean refused = answer.isError() && answer.exit() != Exit.UNAVAILABLE;
         if (refused || (!hasEnded(agent, endNanos) && answer.isError())) {
-          return Answers.print(globals, answer, "", (doc, paint, now) -> List.of());
+          return print(answer, (doc, paint, now) -> List.of());
         }
       }
       if (agent.process().isAlive()) {
@@ -121,11 +104,8 @@ final class AgentVerbs {
       Map<String, Object> document = Answers.document("agent.stop");
       document.put("node", name);
       document.put("pid", agent.pid());
-      return Answers.print(
-          globals,
-          new ApiAnswer(Exit.OK, document),
-          "",
-          (doc, paint, now) -> List.of(name + " has stopped"));
+      return print(
+          new ApiAnswer(Exit.OK, document), (doc, paint, now) -> List.of(name + " has stopped"));
     }
 
     private static boolean hasEnded(RunningAgent agent, long endNanos) throws InterruptedException {

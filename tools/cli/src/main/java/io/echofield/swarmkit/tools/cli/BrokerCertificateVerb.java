@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,10 +26,8 @@ import picocli.CommandLine.Parameters;
       "  echofield broker certificate base.pem",
       "  echofield broker certificate | ssh hall 'cat > base.pem'"
     })
-final class BrokerCertificateVerb implements Callable<Integer> {
+final class BrokerCertificateVerb extends Subcommand {
   private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
-
-  private final Globals globals;
 
   @Parameters(
       paramLabel = "FILE",
@@ -38,28 +35,20 @@ final class BrokerCertificateVerb implements Callable<Integer> {
       description = "file to write (default: standard output)")
   private Path file;
 
-  BrokerCertificateVerb(Globals globals) {
-    this.globals = globals;
-  }
-
   @Override
   public Integer call() {
     try (AgentCalls agent = globals.agent()) {
       ApiAnswer answer = agent.call("broker.certificate", Map.of());
       if (answer.isError() || file == null) {
-        return Answers.print(
-            globals, answer, "", (doc, paint, now) -> doc.text("pem").strip().lines().toList());
+        return print(answer, (doc, paint, now) -> doc.text("pem").strip().lines().toList());
       } else if (globals.isDryRun()) {
         return DryRun.say(globals, "write the certificate to " + file);
       }
       write(answer.text("pem"));
       Map<String, Object> document = new LinkedHashMap<>(answer.document());
       document.put("file", file.toString());
-      return Answers.print(
-          globals,
-          new ApiAnswer(Exit.OK, document),
-          "",
-          (doc, paint, now) -> AccountPages.certificate(doc));
+      return print(
+          new ApiAnswer(Exit.OK, document), (doc, paint, now) -> AccountPages.certificate(doc));
     }
   }
 

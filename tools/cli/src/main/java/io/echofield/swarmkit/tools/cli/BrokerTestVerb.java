@@ -10,7 +10,6 @@ import io.echofield.swarmkit.app.links.BrokerTrial;
 import io.echofield.swarmkit.tools.show.LinkPages;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,22 +28,16 @@ import picocli.CommandLine.Parameters;
       "  echofield broker test 192.0.2.7",
       "  echofield broker test 'mqtts://me@example.org?password_file=mqtt.pw'"
     })
-final class BrokerTestVerb implements Callable<Integer> {
+final class BrokerTestVerb extends Subcommand {
   /** A test sends some messages one after the other, perhaps over a slow line. */
   private static final int MILLIS_MAX = 60_000;
-
-  private final Globals globals;
 
   @Parameters(paramLabel = "BROKER", description = "a host, an address or a configured link")
   private String broker;
 
-  BrokerTestVerb(Globals globals) {
-    this.globals = globals;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
-    return Answers.print(globals, BrokerTrial.judged(test()), "findings", LinkPages::broker);
+    return print(BrokerTrial.judged(test()), "findings", LinkPages::broker);
   }
 
   /** A running agent tests the broker itself: its network, proxy and rights may be others. */

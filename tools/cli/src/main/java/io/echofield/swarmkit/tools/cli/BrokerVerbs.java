@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,8 +53,7 @@ final class BrokerVerbs {
         "  echofield broker run --broker 127.0.0.1:1883",
         "  mosquitto_sub -p 1883 -t 'swarm/health/#' -v"
       })
-  static final class Run implements Callable<Integer> {
-    private final Globals globals;
+  static final class Run extends Subcommand {
 
     @Option(
         names = "--broker",
@@ -73,10 +71,6 @@ final class BrokerVerbs {
 
     @Option(names = "--swarm", paramLabel = "NAME", description = "the swarm's name")
     private String swarm;
-
-    Run(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -99,7 +93,7 @@ final class BrokerVerbs {
                         .terminal()
                         .err()
                         .println("echofield: broker " + state.name().toLowerCase(Locale.ROOT)));
-        print(endpoints, settings.topicRoot());
+        printAddress(endpoints, settings.topicRoot());
       } catch (BrokerException e) {
         hook.close();
         throw failure(e);
@@ -134,15 +128,13 @@ final class BrokerVerbs {
       }
     }
 
-    private void print(BrokerEndpoints endpoints, String root) {
+    private void printAddress(BrokerEndpoints endpoints, String root) {
       Map<String, Object> document = Answers.document("broker.run");
       document.put("host", endpoints.host());
       document.put("port", endpoints.port());
       document.put("pid", endpoints.pid());
-      Answers.print(
-          globals,
+      print(
           new ApiAnswer(Exit.OK, document),
-          "",
           (doc, paint, now) ->
               List.of(
                   "the broker listens on " + endpoints.host() + ":" + endpoints.port(),

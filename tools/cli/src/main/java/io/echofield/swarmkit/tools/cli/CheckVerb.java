@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,7 +39,7 @@ import picocli.CommandLine.Parameters;
       "  echofield check health -w 80: -c 50:      alert if the score is below",
       "  echofield check outbox -w 100 -c 1000     alert if more are pending"
     })
-final class CheckVerb implements Callable<Integer> {
+final class CheckVerb extends Subcommand {
   static final String NAME = "check";
 
   /** Things to check. */
@@ -61,7 +60,6 @@ final class CheckVerb implements Callable<Integer> {
   private static final Map<String, String> OF_PLUGINS = Map.of("-c", "--critical", "-t", TIMEOUT);
   private static final Optional<AlertRange> NONE = Optional.empty();
 
-  private final Globals globals;
   private final PluginResult result = new PluginResult();
 
   @Parameters(paramLabel = "WHAT", description = "what to check")
@@ -81,10 +79,6 @@ final class CheckVerb implements Callable<Integer> {
 
   private Optional<AlertRange> warning = NONE;
   private Optional<AlertRange> critical = NONE;
-
-  CheckVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   /**
    * Replaces the short options that monitoring plugins share by ours: other commands use these

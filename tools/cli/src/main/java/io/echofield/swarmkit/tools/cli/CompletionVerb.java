@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.manual.Completion;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -19,15 +18,10 @@ import picocli.CommandLine.Parameters;
       "  source <(echofield completion zsh)     in ~/.zshrc, after compinit",
       "  echofield completion fish | source     in ~/.config/fish/config.fish"
     })
-final class CompletionVerb implements Callable<Integer> {
-  private final Globals globals;
+final class CompletionVerb extends Subcommand {
 
   @Parameters(paramLabel = "SHELL", description = "your shell")
   private Completion shell;
-
-  CompletionVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,8 +37,7 @@ import picocli.CommandLine.Parameters;
       "  echofield config check /etc/echofield/echo_config.yaml",
       "  echofield config check my_config.yaml --now"
     })
-final class ConfigCheckVerb implements Callable<Integer> {
-  private final Globals globals;
+final class ConfigCheckVerb extends Subcommand {
 
   @Parameters(
       paramLabel = "FILE",
@@ -54,10 +52,6 @@ final class ConfigCheckVerb implements Callable<Integer> {
         "(default: the latest readings of its running agent)"
       })
   private boolean now;
-
-  ConfigCheckVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {
@@ -94,8 +88,7 @@ final class ConfigCheckVerb implements Callable<Integer> {
     }
     warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
     lines.add(verdict(read, warnings.size()));
-    return Answers.print(
-        globals,
+    return print(
         new ApiAnswer(Exit.OK, document),
         "faults",
         (doc, paint, time) -> Paragraph.fit(lines, paint));
@@ -125,8 +118,7 @@ final class ConfigCheckVerb implements Callable<Integer> {
   private int wrong(SettingsResult.Faulty faulty) {
     Map<String, Object> document =
         document(file == null ? globals.config().orElse("") : file, faulty.faults());
-    return Answers.print(
-        globals,
+    return print(
         new ApiAnswer(Exit.CONFIG, document),
         "faults",
         (doc, paint, time) ->

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,8 +36,7 @@ final class ConfigVerbs {
         "  echofield config init && echofield config check",
         "  echofield config init rover.yaml -n rover-07 --data-dir /srv/rover-07"
       })
-  static final class Init implements Callable<Integer> {
-    private final Globals globals;
+  static final class Init extends Subcommand {
 
     @Parameters(
         paramLabel = "FILE",
@@ -46,10 +44,6 @@ final class ConfigVerbs {
         defaultValue = "echo_config.yaml",
         description = "default: ./${DEFAULT-VALUE}")
     private Path file;
-
-    Init(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -66,10 +60,8 @@ final class ConfigVerbs {
       }
       Map<String, Object> document = Answers.document("config.init");
       document.put("file", file.toString());
-      return Answers.print(
-          globals,
+      return print(
           new ApiAnswer(Exit.OK, document),
-          "",
           (doc, paint, now) -> List.of("wrote " + file + "; edit it now, each line is explained"));
     }
 
@@ -98,15 +90,10 @@ final class ConfigVerbs {
         "  echofield config show --effective -n rover-07",
         "  echofield config show --effective -c echo_config.yaml"
       })
-  static final class Show implements Callable<Integer> {
-    private final Globals globals;
+  static final class Show extends Subcommand {
 
     @Option(names = "--effective", description = "show the defaults too")
     private boolean effective;
-
-    Show(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -117,8 +104,7 @@ final class ConfigVerbs {
                   : SettingsInForce.running(globals))
               .flatMap(running -> SettingsInForce.ofAgent(globals, running, effective))
               .orElseGet(() -> ofFiles(AgentChoice.chosen(globals)));
-      return Answers.print(
-          globals,
+      return print(
           new ApiAnswer(Exit.OK, document),
           "settings",
           (doc, paint, now) -> {

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -42,10 +41,9 @@ import picocli.CommandLine.Option;
       "  echofield demo --web                              the same in a browser",
       "  echofield demo --headless --seconds 60 -o json    for programs"
     })
-final class DemoVerb implements Callable<Integer> {
+final class DemoVerb extends Subcommand {
   private static final int INTERRUPTED = 130;
 
-  private final Globals globals;
   private final CountDownLatch interrupted = new CountDownLatch(1);
 
   /** Default length of the partition. */
@@ -89,10 +87,6 @@ final class DemoVerb implements Callable<Integer> {
       names = "--headless",
       description = "print plain lines instead of a live table; end when converged")
   private boolean headless;
-
-  DemoVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() throws InterruptedException {

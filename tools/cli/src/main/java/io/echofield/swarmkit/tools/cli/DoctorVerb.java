@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,7 +43,7 @@ import picocli.CommandLine.Option;
       "  echofield doctor",
       "  echofield doctor --archive report.tar.gz    also a file to send to somebody"
     })
-final class DoctorVerb implements Callable<Integer> {
+final class DoctorVerb extends Subcommand {
   private static final String LINKS = "link.list";
 
   /** Calls whose answers the exams read. The archive contains these and more. */
@@ -53,7 +52,6 @@ final class DoctorVerb implements Callable<Integer> {
   private static final List<String> MORE_CALLS =
       List.of("overview", "outbox.list", "why.health", "health.history", "task.list", "log.list");
 
-  private final Globals globals;
   private final List<Exam> exams = new ArrayList<>();
   private final Map<String, Doc> answers = new LinkedHashMap<>();
 
@@ -64,10 +62,6 @@ final class DoctorVerb implements Callable<Integer> {
           "write all answers, the settings and the log to a new .tar.gz or .zip, without keys, "
               + "passwords and codes")
   private Path archive;
-
-  DoctorVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {
@@ -110,7 +104,7 @@ final class DoctorVerb implements Callable<Integer> {
       document.put("archive", archive.toString());
     }
     ApiAnswer answer = new ApiAnswer(fix ? Exit.FAILED : Exit.OK, document);
-    int exit = Answers.print(globals, answer, "exams", DoctorPage::lines);
+    int exit = print(answer, "exams", DoctorPage::lines);
     if (archive != null) {
       Notes.print(globals, List.of("Wrote " + archive + ". Look into it before you send it."));
     }

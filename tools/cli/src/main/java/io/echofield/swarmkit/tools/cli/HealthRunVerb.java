@@ -18,7 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
@@ -34,12 +33,7 @@ import picocli.CommandLine.Command;
     },
     footerHeading = "%nExamples%n",
     footer = "  echofield health run")
-final class HealthRunVerb implements Callable<Integer> {
-  private final Globals globals;
-
-  HealthRunVerb(Globals globals) {
-    this.globals = globals;
-  }
+final class HealthRunVerb extends Subcommand {
 
   @Override
   public Integer call() {
@@ -55,7 +49,7 @@ final class HealthRunVerb implements Callable<Integer> {
     List<String> faults = new ArrayList<>();
     once.faults().forEach((check, why) -> faults.add(check + ": " + why));
     ApiAnswer answer = new ApiAnswer(Exit.OK, document(node, once.found(), faults));
-    return Answers.print(globals, answer, "readings", HealthPage::lines);
+    return print(answer, "readings", HealthPage::lines);
   }
 
   private static Map<String, Object> document(String node, Findings found, List<String> faults) {

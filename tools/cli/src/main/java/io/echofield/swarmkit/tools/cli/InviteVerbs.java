@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,8 +42,7 @@ final class InviteVerbs {
         "  echofield swarm invite van-2 --file stick/van-2.code",
         "  echofield swarm invite van-2 --file stick/van-2.key --offline"
       })
-  static final class Invite implements Callable<Integer> {
-    private final Globals globals;
+  static final class Invite extends Subcommand {
 
     @Parameters(
         paramLabel = "NODE",
@@ -68,10 +66,6 @@ final class InviteVerbs {
         names = "--offline",
         description = "make NODE a member now, so that join FILE needs no network")
     private boolean offline;
-
-    Invite(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -164,8 +158,7 @@ final class InviteVerbs {
         "  echofield swarm replace van-1 van-3",
         "  echofield swarm replace van-1 van-1    the same name on a new disk"
       })
-  static final class Replace implements Callable<Integer> {
-    private final Globals globals;
+  static final class Replace extends Subcommand {
 
     @Parameters(
         index = "0",
@@ -181,10 +174,6 @@ final class InviteVerbs {
         paramLabel = "FILE",
         description = "write the code to a new file that only its owner can read")
     private Path file;
-
-    Replace(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {

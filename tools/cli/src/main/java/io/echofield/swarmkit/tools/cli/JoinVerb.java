@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "  echofield join CODE --sync-path /srv/swarm_sync        over a shared folder",
       "  echofield join CODE --link mqtts://broker.example.org  over your own broker"
     })
-final class JoinVerb implements Callable<Integer> {
+final class JoinVerb extends Subcommand {
   /** The agent gives up after 90 s and reports the reason. */
   private static final Effort EFFORT = new Effort(Duration.ofSeconds(100), true);
 
@@ -53,8 +52,6 @@ final class JoinVerb implements Callable<Integer> {
    */
   private static final Pattern RELATIVE_FILE =
       Pattern.compile("([?&](?:ca_file|password_file|client_cert|client_key)=)(?:(~/)|(?!/))");
-
-  private final Globals globals;
 
   @Parameters(
       paramLabel = "CODE|FILE|-",
@@ -77,10 +74,6 @@ final class JoinVerb implements Callable<Integer> {
   @Option(names = "--leave", description = "leave the node's present closed swarm")
   private boolean leave;
 
-  JoinVerb(Globals globals) {
-    this.globals = globals;
-  }
-
   @Override
   public Integer call() {
     if (globals.isDryRun()) {
@@ -101,8 +94,7 @@ final class JoinVerb implements Callable<Integer> {
       }
       ApiAnswer answer = Progress.call(globals, agent, "join", arguments, new Tried(agent)::text);
       Optional<String> start = AgentChoice.startCommand(agent);
-      return Answers.print(
-          globals, answer, "", (doc, paint, now) -> SwarmPages.joined(doc, paint, start));
+      return print(answer, (doc, paint, now) -> SwarmPages.joined(doc, paint, start));
     }
   }
 

@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -17,8 +16,7 @@ import picocli.CommandLine.Option;
     },
     footerHeading = "%nExamples%n",
     footer = "  echofield keys init -n node-a")
-final class KeysInitVerb implements Callable<Integer> {
-  private final Globals globals;
+final class KeysInitVerb extends Subcommand {
 
   @Option(
       names = "--swarm",
@@ -30,10 +28,6 @@ final class KeysInitVerb implements Callable<Integer> {
       names = "--no-authority",
       description = "delete the authority's key: then nobody can ever join or leave")
   private boolean noAuthority;
-
-  KeysInitVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {

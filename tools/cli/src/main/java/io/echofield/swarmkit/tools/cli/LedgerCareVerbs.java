@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,12 +37,7 @@ final class LedgerCareVerbs {
       },
       footerHeading = "%nExit code 0 if the ledger is intact, 1 if not.%n%nExamples%n",
       footer = "  echofield ledger verify -n node-a")
-  static final class Verify implements Callable<Integer> {
-    private final Globals globals;
-
-    Verify(Globals globals) {
-      this.globals = globals;
-    }
+  static final class Verify extends Subcommand {
 
     @Override
     public Integer call() {
@@ -53,8 +47,7 @@ final class LedgerCareVerbs {
       Map<String, Object> document = Answers.document("ledger.verify");
       document.putAll(of(report));
       ApiAnswer answer = new ApiAnswer(report.good() ? Exit.OK : Exit.FAILED, document);
-      return Answers.print(
-          globals, answer, "faults", (doc, paint, now) -> LedgerPages.verified(doc, paint));
+      return print(answer, "faults", (doc, paint, now) -> LedgerPages.verified(doc, paint));
     }
   }
 
@@ -72,15 +65,10 @@ final class LedgerCareVerbs {
         "  echofield ledger snapshot /media/stick/node-a.bundle",
         "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
       })
-  static final class Snapshot implements Callable<Integer> {
-    private final Globals globals;
+  static final class Snapshot extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "file to write; replaces an older snapshot")
     private Path file;
-
-    Snapshot(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -97,11 +85,8 @@ final class LedgerCareVerbs {
       document.put("file", written.file().toString());
       document.put("entries", written.entries());
       document.put("bytes", written.bytes());
-      return Answers.print(
-          globals,
-          new ApiAnswer(Exit.OK, document),
-          "",
-          (doc, paint, now) -> LedgerPages.snapshot(doc));
+      return print(
+          new ApiAnswer(Exit.OK, document), (doc, paint, now) -> LedgerPages.snapshot(doc));
     }
   }
 
@@ -120,18 +105,13 @@ final class LedgerCareVerbs {
         "  echofield ledger repair -n node-a",
         "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
       })
-  static final class Repair implements Callable<Integer> {
-    private final Globals globals;
+  static final class Repair extends Subcommand {
 
     @Option(
         names = "--snapshot",
         paramLabel = "FILE",
         description = "a file from ledger snapshot that may supply missing entries")
     private Path snapshot;
-
-    Repair(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -157,8 +137,7 @@ final class LedgerCareVerbs {
       document.put("after", of(repaired.after()));
       boolean good = repaired.after().good() && repaired.snapshotWhole();
       ApiAnswer answer = new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
-      return Answers.print(
-          globals, answer, "done", (doc, paint, now) -> LedgerPages.repaired(doc, paint));
+      return print(answer, "done", (doc, paint, now) -> LedgerPages.repaired(doc, paint));
     }
   }
 
@@ -172,12 +151,7 @@ final class LedgerCareVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield ledger compact -n node-a")
-  static final class Compact implements Callable<Integer> {
-    private final Globals globals;
-
-    Compact(Globals globals) {
-      this.globals = globals;
-    }
+  static final class Compact extends Subcommand {
 
     @Override
     public Integer call() {
@@ -186,7 +160,7 @@ final class LedgerCareVerbs {
       }
       Optional<RunningAgent> running = AgentChoice.running(globals);
       ApiAnswer answer = running.isPresent() ? byAgent(running.get()) : whileStopped();
-      return Answers.print(globals, answer, "", (doc, paint, now) -> LedgerPages.compacted(doc));
+      return print(answer, (doc, paint, now) -> LedgerPages.compacted(doc));
     }
 
     private static ApiAnswer byAgent(RunningAgent agent) {

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.manual.ManPage;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,12 +13,7 @@ import picocli.CommandLine.Command;
     },
     footerHeading = "%nExamples%n",
     footer = "  man <(echofield man-page)")
-final class ManPageVerb implements Callable<Integer> {
-  private final Globals globals;
-
-  ManPageVerb(Globals globals) {
-    this.globals = globals;
-  }
+final class ManPageVerb extends Subcommand {
 
   @Override
   public Integer call() {

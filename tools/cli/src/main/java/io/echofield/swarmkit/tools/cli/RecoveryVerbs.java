@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -30,15 +29,10 @@ final class RecoveryVerbs {
         "  echofield swarm backup /media/stick/north-sea.recovery",
         "  echofield swarm recover /media/stick/north-sea.recovery   on another member"
       })
-  static final class Backup implements Callable<Integer> {
-    private final Globals globals;
+  static final class Backup extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "file to write; must not exist yet")
     private Path file;
-
-    Backup(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -49,21 +43,18 @@ final class RecoveryVerbs {
           NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = agent.call("swarm.backup", Map.of());
         if (answer.isError()) {
-          return Answers.print(globals, answer, "", (doc, paint, now) -> List.of());
+          return print(answer, (doc, paint, now) -> List.of());
         }
         target.write(answer.text("text"));
         ApiAnswer remembered = agent.call("swarm.backup", Map.of("written", true));
         if (remembered.isError()) {
-          return Answers.print(globals, remembered, "", (doc, paint, now) -> List.of());
+          return print(remembered, (doc, paint, now) -> List.of());
         }
         Map<String, Object> document = new LinkedHashMap<>(answer.document());
         document.remove("text");
         document.put("file", file.toString());
-        return Answers.print(
-            globals,
-            new ApiAnswer(Exit.OK, document),
-            "",
-            (doc, paint, now) -> SwarmPages.backedUp(doc));
+        return print(
+            new ApiAnswer(Exit.OK, document), (doc, paint, now) -> SwarmPages.backedUp(doc));
       }
     }
   }
@@ -80,17 +71,12 @@ final class RecoveryVerbs {
         "  echofield swarm recover /media/stick/north-sea.recovery",
         "  echofield swarm remove base            the machine that is lost"
       })
-  static final class Recover implements Callable<Integer> {
-    private final Globals globals;
+  static final class Recover extends Subcommand {
 
     @Parameters(
         paramLabel = "FILE",
         description = "a file from swarm backup, or - for standard input")
     private String file;
-
-    Recover(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -101,7 +87,7 @@ final class RecoveryVerbs {
         String text = SecretText.file(globals, file, "recovery file");
         ApiAnswer answer =
             Progress.call(globals, agent, "swarm.recover", Map.of("text", text), "recovering");
-        return Answers.print(globals, answer, "", (doc, paint, now) -> SwarmPages.recovered(doc));
+        return print(answer, (doc, paint, now) -> SwarmPages.recovered(doc));
       }
     }
   }

@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,8 +22,7 @@ import picocli.CommandLine.Parameters;
       "  echofield swarm create \"North Sea\"",
       "  echofield swarm invite van-2           the line to paste on the next machine"
     })
-final class SwarmCreateVerb implements Callable<Integer> {
-  private final Globals globals;
+final class SwarmCreateVerb extends Subcommand {
 
   @Parameters(
       paramLabel = "TITLE",
@@ -41,10 +39,6 @@ final class SwarmCreateVerb implements Callable<Integer> {
       names = "--no-authority",
       description = "delete the authority's key: then nobody can ever join or leave")
   private boolean noAuthority;
-
-  SwarmCreateVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.SwarmPages;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -21,27 +20,21 @@ import picocli.CommandLine.Command;
     },
     footerHeading = "%nExamples%n",
     footer = "  echofield swarm leave")
-final class SwarmLeaveVerb implements Callable<Integer> {
+final class SwarmLeaveVerb extends Subcommand {
   private static final String CALL = "swarm.leave";
-
-  private final Globals globals;
-
-  SwarmLeaveVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {
     try (AgentCalls agent = globals.agent(Effort.RESTART)) {
       ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
       if (plan.isError() || globals.isDryRun()) {
-        return Answers.print(globals, plan, "", (doc, paint, now) -> SwarmPages.leaving(doc));
+        return print(plan, (doc, paint, now) -> SwarmPages.leaving(doc));
       }
       if (!globals.isYes()) {
         confirm(new Doc(plan.document()));
       }
       ApiAnswer answer = Progress.call(globals, agent, CALL, Map.of(), "leaving the swarm");
-      return Answers.print(globals, answer, "", (doc, paint, now) -> SwarmPages.left(doc));
+      return print(answer, (doc, paint, now) -> SwarmPages.left(doc));
     }
   }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,11 +33,9 @@ import picocli.CommandLine.Parameters;
       "  echofield sync export /media/stick/to-base.bundle --for base",
       "  echofield sync export /media/stick --volume 700M"
     })
-final class SyncExportVerb implements Callable<Integer> {
+final class SyncExportVerb extends Subcommand {
   /** Ends the names of exported files; a number may follow. */
   static final String SUFFIX = ".bundle";
-
-  private final Globals globals;
 
   @Parameters(
       paramLabel = "FILE|DIR",
@@ -56,10 +53,6 @@ final class SyncExportVerb implements Callable<Integer> {
       paramLabel = "SIZE",
       description = "largest size of one file, such as 700M or 4G (default: the limit of FAT)")
   private SizeArgument volume;
-
-  SyncExportVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {
@@ -94,11 +87,8 @@ final class SyncExportVerb implements Callable<Integer> {
     if (peer != null) {
       document.put("for", peer);
     }
-    return Answers.print(
-        globals,
-        new ApiAnswer(Exit.OK, document),
-        "files",
-        (doc, paint, now) -> SyncPages.exported(doc));
+    return print(
+        new ApiAnswer(Exit.OK, document), "files", (doc, paint, now) -> SyncPages.exported(doc));
   }
 
   /** Refuses a read-only file system first: the error of a failed write advises on a full disk. */

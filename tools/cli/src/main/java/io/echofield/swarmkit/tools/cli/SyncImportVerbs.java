@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,15 +27,10 @@ final class SyncImportVerbs {
         "  echofield sync import /media/stick/van-1.bundle",
         "  echofield sync import /media/stick       every file there"
       })
-  static final class Import implements Callable<Integer> {
-    private final Globals globals;
+  static final class Import extends Subcommand {
 
     @Parameters(paramLabel = "FILE|DIR", description = "a file that sync export or an inbox wrote")
     private Path file;
-
-    Import(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {
@@ -56,15 +50,10 @@ final class SyncImportVerbs {
       },
       footerHeading = EXIT_CODES + "%nExamples%n",
       footer = "  echofield sync verify /media/stick/van-1.bundle")
-  static final class Verify implements Callable<Integer> {
-    private final Globals globals;
+  static final class Verify extends Subcommand {
 
     @Parameters(paramLabel = "FILE|DIR", description = "a file that sync export or an inbox wrote")
     private Path file;
-
-    Verify(Globals globals) {
-      this.globals = globals;
-    }
 
     @Override
     public Integer call() {

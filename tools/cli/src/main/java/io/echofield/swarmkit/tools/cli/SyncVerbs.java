@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -58,8 +57,7 @@ final class SyncVerbs {
         "  echofield sync inbox && umount /media/stick",
         "  echofield link remove stick"
       })
-  static final class Inbox implements Callable<Integer> {
-    private final Globals globals;
+  static final class Inbox extends Subcommand {
 
     @Parameters(
         paramLabel = "DIR",
@@ -67,16 +65,12 @@ final class SyncVerbs {
         description = "the folder where disks are mounted")
     private Path folder;
 
-    Inbox(Globals globals) {
-      this.globals = globals;
-    }
-
     @Override
     public Integer call() {
       if (folder == null) {
         try (AgentCalls agent = globals.agent()) {
           ApiAnswer answer = agent.call("sync.inboxes", Map.of());
-          int exit = Answers.print(globals, answer, "links", SyncPages::inboxes);
+          int exit = print(answer, "links", SyncPages::inboxes);
           return exit == Exit.OK && !canBePulledOut(answer) ? Exit.DEGRADED : exit;
         }
       }
@@ -87,7 +81,7 @@ final class SyncVerbs {
       try (AgentCalls agent = globals.agent()) {
         ApiAnswer answer = agent.call("sync.inbox", Map.of("folder", place.toString()));
         Optional<String> start = AgentChoice.startCommand(agent);
-        return Answers.print(globals, answer, "", (doc, paint, now) -> SyncPages.inbox(doc, start));
+        return print(answer, (doc, paint, now) -> SyncPages.inbox(doc, start));
       }
     }
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A word of the command line and its subcommands.
@@ -16,6 +17,17 @@ public record Verb(String name, Function<Globals, Object> command, List<Verb> be
   /** Returns a command that does something. */
   public static Verb of(String name, Function<Globals, Object> command) {
     return new Verb(name, command, List.of());
+  }
+
+  /** Returns a command of this package, which gets the global options here. */
+  static Verb of(String name, Supplier<Subcommand> constructor) {
+    return of(
+        name,
+        globals -> {
+          Subcommand command = constructor.get();
+          command.globals = globals;
+          return command;
+        });
   }
 
   /**

@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.Exit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,12 +13,7 @@ import picocli.CommandLine.Command;
     description = "Prints the version of this program, and the Java that runs it.",
     footerHeading = "%nExamples%n",
     footer = {"  echofield version", "  echofield --version    the same"})
-public final class VersionVerb implements Callable<Integer> {
-  private final Globals globals;
-
-  VersionVerb(Globals globals) {
-    this.globals = globals;
-  }
+public final class VersionVerb extends Subcommand {
 
   /**
    * Returns the version of this build; {@code unknown} when the program runs from loose classes.
@@ -35,10 +29,8 @@ public final class VersionVerb implements Callable<Integer> {
     document.put("version", version());
     document.put("java", System.getProperty("java.version"));
     document.put("platform", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
-    return Answers.print(
-        globals,
+    return print(
         new ApiAnswer(Exit.OK, document),
-        "",
         (doc, paint, now) ->
             List.of(
                 "echofield %s (Java %s, %s)"

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
@@ -31,14 +30,8 @@ import picocli.CommandLine.Command;
       "  echofield watch | tee -a changes.log    one line per change",
       "  echofield watch -o jsonl                the same for programs"
     })
-final class WatchVerb implements Callable<Integer> {
+final class WatchVerb extends Subcommand {
   private static final int EVENTS_MAX = 200;
-
-  private final Globals globals;
-
-  WatchVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

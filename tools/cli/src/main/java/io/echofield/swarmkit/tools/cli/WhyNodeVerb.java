@@ -10,7 +10,6 @@ import io.echofield.swarmkit.tools.show.WhyPages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,27 +22,21 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples%n",
     footer = "  echofield why node van-2")
-class WhyNodeVerb implements Callable<Integer> {
+class WhyNodeVerb extends Subcommand {
   /** Fields to copy from the node's row in the overview. */
   private static final List<String> OF_ROW =
       List.of(
           "since", "since_s", "age_s", "link", "via", "away_until", "late_since", "comes_and_goes");
 
-  private final Globals globals;
-
   @Parameters(paramLabel = "NODE", description = "a name from node list")
   private String node;
 
-  WhyNodeVerb(Globals globals) {
-    this.globals = globals;
-  }
-
   @Override
   public Integer call() {
-    return print(globals, node);
+    return explain(globals, node);
   }
 
-  static int print(Globals globals, String node) {
+  static int explain(Globals globals, String node) {
     try (AgentCalls agent = globals.agent()) {
       // Fails if no node or several nodes have this name.
       ApiAnswer health =
@@ -112,9 +105,5 @@ class WhyNodeVerb implements Callable<Integer> {
       customSynopsis = "echofield why peer NODE [-o json]",
       footerHeading = "%nExamples%n",
       footer = "  echofield why peer van-2")
-  static final class Peer extends WhyNodeVerb {
-    Peer(Globals globals) {
-      super(globals);
-    }
-  }
+  static final class Peer extends WhyNodeVerb {}
 }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -23,15 +22,10 @@ import picocli.CommandLine.Parameters;
       "  echofield why outbox          all links for which something waits",
       "  echofield why outbox ridge    one of them"
     })
-final class WhyOutboxVerb implements Callable<Integer> {
-  private final Globals globals;
+final class WhyOutboxVerb extends Subcommand {
 
   @Parameters(paramLabel = "LINK", arity = "0..1", description = "a name from link list")
   private String link;
-
-  WhyOutboxVerb(Globals globals) {
-    this.globals = globals;
-  }
 
   @Override
   public Integer call() {
@@ -51,7 +45,7 @@ final class WhyOutboxVerb implements Callable<Integer> {
       }
       Map<String, Object> document = Answers.document("why.outbox");
       document.put("links", rows);
-      return Answers.print(globals, new ApiAnswer(Exit.OK, document), "links", WhyPages::outbox);
+      return print(new ApiAnswer(Exit.OK, document), "links", WhyPages::outbox);
     }
   }
 

@@ -65,7 +65,7 @@ final class WhyVerbs {
 
     @Override
     public Integer call() {
-      return node == null ? super.call() : WhyNodeVerb.print(globals(), node);
+      return node == null ? super.call() : WhyNodeVerb.explain(globals(), node);
     }
 
     @Override

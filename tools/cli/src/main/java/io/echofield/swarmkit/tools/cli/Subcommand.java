@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import java.util.concurrent.Callable;
+
+/** A command below {@code echofield}. Picocli fills its options, then calls it. */
+abstract class Subcommand implements Callable<Integer> {
+
+  /** Set by {@link Verb}, before picocli parses the arguments. */
+  Globals globals;
+
+  /** Prints an answer that has no list, and returns the exit code. */
+  final int print(ApiAnswer answer, Page page) {
+    return print(answer, "", page);
+  }
+
+  /** See {@link Answers#print(Globals, ApiAnswer, String, Page)}. */
+  final int print(ApiAnswer answer, String listField, Page page) {
+    return Answers.print(globals, answer, listField, page);
+  }
+}
