@@ -2,16 +2,11 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.NoticePages;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -69,7 +64,7 @@ final class AbsenceVerbs {
         "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
         "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
       })
-  static final class Away extends AgentVerb {
+  static final class Away extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name from node list")
     private String node;
 
@@ -79,33 +74,15 @@ final class AbsenceVerbs {
         description = "when it should be back (default: in 7 days)")
     private String until;
 
-    /** Read once, because times such as 12h depend on the moment. */
-    private Instant time;
-
-    Away(Globals globals) {
-      super(globals, "node.away");
-    }
-
     @Override
     public Integer call() {
-      time = time(until, node, "if " + node + " is back: echofield node back " + node);
-      return super.call();
-    }
-
-    @Override
-    String intent() {
-      return "declare " + node + " away until " + ComingTime.exact(time, ZoneId.systemDefault());
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("node", node);
-      arguments.put("until", time.toString());
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return NoticePages.away(answer, paint, now);
+      Instant time = time(until, node, "if " + node + " is back: echofield node back " + node);
+      return request("node.away")
+          .with("node", node)
+          .with("until", time.toString())
+          .intent(
+              "declare " + node + " away until " + ComingTime.exact(time, ZoneId.systemDefault()))
+          .print(NoticePages::away);
     }
   }
 
@@ -118,27 +95,16 @@ final class AbsenceVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield node back van-2")
-  static final class Back extends AgentVerb {
+  static final class Back extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name from node list")
     private String node;
 
-    Back(Globals globals) {
-      super(globals, "node.back");
-    }
-
     @Override
-    String intent() {
-      return "end the absence of " + node;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("node", node);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return NoticePages.back(answer);
+    public Integer call() {
+      return request("node.back")
+          .with("node", node)
+          .intent("end the absence of " + node)
+          .print((doc, paint, now) -> NoticePages.back(doc));
     }
   }
 
@@ -157,7 +123,7 @@ final class AbsenceVerbs {
         "  echofield ack van-2 battery_pct --reason \"new battery is ordered\"",
         "  echofield ack van-2 --undo                it needs a person again"
       })
-  static final class Ack extends AgentVerb {
+  static final class Ack extends Subcommand {
     @Parameters(index = "0", paramLabel = "NODE", description = "a name from node list")
     private String node;
 
@@ -180,39 +146,28 @@ final class AbsenceVerbs {
     @Option(names = "--undo", description = "take it back")
     private boolean undo;
 
-    private Instant time;
-
-    Ack(Globals globals) {
-      super(globals, "ack", "problems");
-    }
-
     @Override
     public Integer call() {
       if (undo && (until != null || reason != null)) {
         throw new Failure(Exit.USAGE, "--undo takes no time and no reason", "leave them out");
       }
-      time = time(until, node, "to take it back: echofield ack " + node + " --undo");
-      return super.call();
-    }
-
-    @Override
-    String intent() {
+      Instant time = time(until, node, "to take it back: echofield ack " + node + " --undo");
       String what = (about == null ? "the problems" : about) + " of " + node;
-      return undo
-          ? "let " + what + " need a person again"
-          : "declare " + what + " known until " + ComingTime.exact(time, ZoneId.systemDefault());
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.putAll(Map.of("node", node, "until", time.toString(), "undo", undo));
-      Optional.ofNullable(about).ifPresent(text -> arguments.put("about", text));
-      Optional.ofNullable(reason).ifPresent(text -> arguments.put("reason", text));
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return NoticePages.known(answer, paint);
+      String intent =
+          undo
+              ? "let " + what + " need a person again"
+              : "declare "
+                  + what
+                  + " known until "
+                  + ComingTime.exact(time, ZoneId.systemDefault());
+      return request("ack")
+          .with("node", node)
+          .with("until", time.toString())
+          .with("undo", undo)
+          .with("about", about)
+          .with("reason", reason)
+          .intent(intent)
+          .print("problems", (doc, paint, now) -> NoticePages.known(doc, paint));
     }
   }
 }

@@ -5,8 +5,6 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.AccountPages;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,14 +89,11 @@ final class AccountVerbs {
       description = "Lists the accounts of other tools on this node's broker.",
       footerHeading = "%nExamples%n",
       footer = "  echofield broker account list")
-  static final class Listing extends AgentVerb {
-    Listing(Globals globals) {
-      super(globals, "broker.account.list", "accounts");
-    }
-
+  static final class Listing extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return AccountPages.list(answer, paint);
+    public Integer call() {
+      return request("broker.account.list")
+          .print("accounts", (doc, paint, now) -> AccountPages.list(doc, paint));
     }
   }
 
@@ -108,27 +103,16 @@ final class AccountVerbs {
       description = "Deletes an account and disconnects the tool that uses it.",
       footerHeading = "%nExamples%n",
       footer = "  echofield broker account remove home")
-  static final class Remove extends AgentVerb {
+  static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "as broker account list shows it")
     private String name;
 
-    Remove(Globals globals) {
-      super(globals, "broker.account.remove");
-    }
-
     @Override
-    String intent() {
-      return "remove the account " + name;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("name", name);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of("the account " + answer.text("name") + " is removed");
+    public Integer call() {
+      return request("broker.account.remove")
+          .with("name", name)
+          .intent("remove the account " + name)
+          .print((doc, paint, now) -> List.of("the account " + doc.text("name") + " is removed"));
     }
   }
 }

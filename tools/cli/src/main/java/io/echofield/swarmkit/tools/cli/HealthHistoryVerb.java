@@ -1,12 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.HistoryPage;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "  echofield health history disk_pct --since 7d   how full the disk was",
       "  echofield health history --on van-2            what happened to van-2"
     })
-final class HealthHistoryVerb extends AgentVerb {
+final class HealthHistoryVerb extends Subcommand {
   /** Fits a small terminal. */
   private static final int TERMINAL_POINTS = 20;
 
@@ -54,51 +49,19 @@ final class HealthHistoryVerb extends AgentVerb {
   @Option(names = "--fetch", description = "fetch it even over a metered link")
   private boolean fetch;
 
-  HealthHistoryVerb(Globals globals) {
-    super(globals, "health.history");
-  }
-
   @Override
-  void arguments(Map<String, Object> arguments) {
-    if (on != null) {
-      arguments.put("node", on);
-    }
-    if (fetch) {
-      arguments.put("wait_s", FETCH_WAIT.toSeconds());
-    }
-    if (reading != null) {
-      arguments.put("reading", reading);
-    }
-    if (since != null) {
-      arguments.put("since_s", Math.max(1, since.toSeconds()));
-    }
-    if (reading != null && globals().format() == Format.TABLE) {
-      arguments.put("points", TERMINAL_POINTS);
-    }
-  }
-
-  @Override
-  String callName() {
-    return fetch ? "health.fetch" : super.callName();
-  }
-
-  @Override
-  Effort effort() {
-    return on == null ? Effort.USUAL : new Effort(FETCH_WAIT.plus(Effort.USUAL.timeout()), false);
-  }
-
-  @Override
-  String intent() {
-    return fetch && on != null ? "fetch the health history of " + on : "";
-  }
-
-  @Override
-  String listField() {
-    return reading == null ? "periods" : "points";
-  }
-
-  @Override
-  List<String> lines(Doc answer, Paint paint, Instant now) {
-    return HistoryPage.lines(answer, paint);
+  public Integer call() {
+    Duration wait = on == null ? Duration.ZERO : FETCH_WAIT;
+    return request(fetch ? "health.fetch" : "health.history")
+        .with("node", on)
+        .withIf(fetch, "wait_s", FETCH_WAIT.toSeconds())
+        .with("reading", reading)
+        .with("since_s", since == null ? null : Math.max(1, since.toSeconds()))
+        .withIf(reading != null && globals.format() == Format.TABLE, "points", TERMINAL_POINTS)
+        .effort(new Effort(wait.plus(Effort.USUAL.timeout()), false))
+        .intent(fetch && on != null ? "fetch the health history of " + on : "")
+        .print(
+            reading == null ? "periods" : "points",
+            (doc, paint, now) -> HistoryPage.lines(doc, paint));
   }
 }

@@ -1,11 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.HealthPage;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,27 +17,16 @@ final class HealthVerbs {
         "  echofield health show           this node",
         "  echofield health show node-b    another one"
       })
-  static final class Show extends AgentVerb {
+  static final class Show extends Subcommand {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
         description = "a node's name (default: this node)")
     private String node;
 
-    Show(Globals globals) {
-      super(globals, "health.show");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      if (node != null) {
-        arguments.put("node", node);
-      }
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return HealthPage.lines(answer, paint, now);
+    public Integer call() {
+      return request("health.show").with("node", node).print(HealthPage::lines);
     }
   }
 }

@@ -5,14 +5,12 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.SwarmPages;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -72,13 +70,6 @@ final class InviteVerbs {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "invite " + (node == null ? "a machine" : node));
       }
-      Map<String, Object> arguments = new LinkedHashMap<>();
-      if (node != null) {
-        arguments.put("node", node);
-      }
-      if (uses != null) {
-        arguments.put("uses", uses);
-      }
       if (offline) {
         if (node == null || file == null || uses != null) {
           throw new Failure(
@@ -88,7 +79,7 @@ final class InviteVerbs {
         }
         return membership(globals, node, file);
       }
-      return printed(globals, "swarm.invite", arguments, Optional.ofNullable(file));
+      return printed(globals, request("swarm.invite").with("node", node).with("uses", uses), file);
     }
   }
 
@@ -102,7 +93,7 @@ final class InviteVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = {"  echofield swarm withdraw van-2", "  echofield swarm withdraw --all"})
-  static final class Withdraw extends AgentVerb {
+  static final class Withdraw extends Subcommand {
     @Parameters(
         paramLabel = "NODE|ID|CODE",
         arity = "0..1",
@@ -112,36 +103,21 @@ final class InviteVerbs {
     @Option(names = "--all", description = "withdraw all open invitations")
     private boolean all;
 
-    Withdraw(Globals globals) {
-      super(globals, "swarm.withdraw", "invitations");
-    }
-
     @Override
-    Effort effort() {
-      return Effort.RESTART;
-    }
-
-    @Override
-    String intent() {
-      return all ? "withdraw all open invitations" : "withdraw the invitation " + which;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      if ((which == null) != all) {
+    public Integer call() {
+      if (globals.isDryRun()) {
+        return DryRun.say(
+            globals, all ? "withdraw all open invitations" : "withdraw the invitation " + which);
+      } else if ((which == null) != all) {
         throw new Failure(
             Exit.USAGE,
             "name one invitation, or all of them",
             "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
       }
-      if (!all) {
-        arguments.put("which", SecretText.bare(which));
-      }
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return SwarmPages.withdrawn(answer);
+      return request("swarm.withdraw")
+          .with("which", all ? null : SecretText.bare(which))
+          .effort(Effort.RESTART)
+          .print("invitations", (doc, paint, now) -> SwarmPages.withdrawn(doc));
     }
   }
 
@@ -180,10 +156,8 @@ final class InviteVerbs {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "remove " + old + " and invite " + next);
       }
-      Map<String, Object> arguments = new LinkedHashMap<>();
-      arguments.put("old", old);
-      arguments.put("new", next);
-      return printed(globals, "swarm.replace", arguments, Optional.ofNullable(file));
+
+      return printed(globals, request("swarm.replace").with("old", old).with("new", next), file);
     }
   }
 
@@ -211,24 +185,24 @@ final class InviteVerbs {
     }
   }
 
-  private static int printed(
-      Globals globals, String call, Map<String, Object> arguments, Optional<Path> file) {
+  /** Prints the invitation that the request makes. {@code file}: for its code, or null. */
+  private static int printed(Globals globals, AgentRequest request, Path file) {
     try (AgentCalls agent = globals.agent(Effort.RESTART)) {
-      if (file.isEmpty()) {
-        ApiAnswer answer = Progress.call(globals, agent, call, arguments, "inviting");
+      if (file == null) {
+        ApiAnswer answer = request.doing("inviting").send(agent);
         int exit =
             Answers.print(globals, answer, "", (doc, paint, now) -> List.of(doc.text("command")));
         Notes.print(globals, SwarmPages.invited(new Doc(answer.document()), Instant.now()));
         return exit;
       }
-      try (NewFile target = NewFile.at(file.get(), SecretText.BYTES_MAX)) {
-        ApiAnswer answer = Progress.call(globals, agent, call, arguments, "inviting");
+      try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
+        ApiAnswer answer = request.doing("inviting").send(agent);
         if (!answer.isError()) {
           target.write(answer.document().get("code") + "\n");
         }
         return Answers.print(
             globals,
-            written(answer, file.get()),
+            written(answer, file),
             "",
             (doc, paint, now) -> SwarmPages.invitedByFile(doc, now));
       }

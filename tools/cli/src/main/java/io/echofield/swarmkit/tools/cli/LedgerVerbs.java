@@ -1,8 +1,5 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,14 +20,10 @@ final class LedgerVerbs {
         "  echofield ledger hash -n a",
         "  [ \"$$(echofield ledger hash -n a)\" = \"$$(echofield ledger hash -n b)\" ]"
       })
-  static final class Hash extends AgentVerb {
-    Hash(Globals globals) {
-      super(globals, "ledger.hash");
-    }
-
+  static final class Hash extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of(answer.text("ledger"));
+    public Integer call() {
+      return request("ledger.hash").print((doc, paint, now) -> List.of(doc.text("ledger")));
     }
   }
 
@@ -44,14 +37,10 @@ final class LedgerVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield ledger heads -n node-a")
-  static final class Heads extends AgentVerb {
-    Heads(Globals globals) {
-      super(globals, "ledger.heads");
-    }
-
+  static final class Heads extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of(answer.text("heads"));
+    public Integer call() {
+      return request("ledger.heads").print((doc, paint, now) -> List.of(doc.text("heads")));
     }
   }
 }

@@ -1,12 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.LinkPages;
 import io.echofield.swarmkit.tools.show.Lists;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -25,14 +21,10 @@ final class LinkVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield link list -n node-a")
-  static final class Listing extends AgentVerb {
-    Listing(Globals globals) {
-      super(globals, "link.list", "links");
-    }
-
+  static final class Listing extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return Lists.links(answer, paint, now);
+    public Integer call() {
+      return request("link.list").print("links", Lists::links);
     }
   }
 
@@ -45,27 +37,16 @@ final class LinkVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield link show mast")
-  static final class Show extends AgentVerb {
+  static final class Show extends Subcommand {
     @Parameters(
         paramLabel = "NAME",
         arity = "0..1",
         description = "a name from link list; not needed if there is only one link")
     private String name;
 
-    Show(Globals globals) {
-      super(globals, "link.show");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      if (name != null) {
-        arguments.put("link", name);
-      }
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return LinkPages.link(answer, paint, now);
+    public Integer call() {
+      return request("link.show").with("link", name).print(LinkPages::link);
     }
   }
 
@@ -78,32 +59,17 @@ final class LinkVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield link remove base")
-  static final class Remove extends AgentVerb {
+  static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "a name from link list")
     private String name;
 
-    Remove(Globals globals) {
-      super(globals, "link.remove");
-    }
-
     @Override
-    String intent() {
-      return "remove the link " + name;
-    }
-
-    @Override
-    Effort effort() {
-      return Effort.RESTART;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("name", name);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of("the link " + answer.text("name") + " is removed");
+    public Integer call() {
+      return request("link.remove")
+          .with("name", name)
+          .effort(Effort.RESTART)
+          .intent("remove the link " + name)
+          .print((doc, paint, now) -> List.of("the link " + doc.text("name") + " is removed"));
     }
   }
 }

@@ -1,11 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.Lists;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,14 +22,10 @@ final class NodeVerbs {
         "  echofield node list",
         "  echofield node list -o jsonl | grep '\"state\":\"offline\"'"
       })
-  static final class Listing extends AgentVerb {
-    Listing(Globals globals) {
-      super(globals, "node.list", "nodes");
-    }
-
+  static final class Listing extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return Lists.nodes(answer, paint, now);
+    public Integer call() {
+      return request("node.list").print("nodes", Lists::nodes);
     }
   }
 
@@ -47,29 +39,17 @@ final class NodeVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield node forget van-1")
-  static final class Forget extends AgentVerb {
+  static final class Forget extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name from node list")
     private String node;
 
-    Forget(Globals globals) {
-      super(globals, "node.forget");
-    }
-
     @Override
-    String intent() {
-      return "forget " + node;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("node", node);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of(
-          answer.text("node")
-              + " is removed from the lists; it returns if it sends messages again");
+    public Integer call() {
+      String removed = " is removed from the lists; it returns if it sends messages again";
+      return request("node.forget")
+          .with("node", node)
+          .intent("forget " + node)
+          .print((doc, paint, now) -> List.of(doc.text("node") + removed));
     }
   }
 }

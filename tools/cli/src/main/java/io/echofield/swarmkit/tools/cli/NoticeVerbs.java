@@ -4,10 +4,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.NoticePages;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Commands about the messages that people get. */
@@ -27,14 +24,11 @@ final class NoticeVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield notices")
-  static class Listing extends AgentVerb {
-    Listing(Globals globals) {
-      super(globals, "notices.list", "destinations");
-    }
-
+  static class Listing extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return NoticePages.list(answer, paint);
+    public Integer call() {
+      return request("notices.list")
+          .print("destinations", (doc, paint, now) -> NoticePages.list(doc, paint));
     }
   }
 
@@ -47,11 +41,7 @@ final class NoticeVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = {"  echofield notices", "  echofield notices test"})
-  static final class Notices extends Listing {
-    Notices(Globals globals) {
-      super(globals);
-    }
-  }
+  static final class Notices extends Listing {}
 
   @Command(
       name = "test",
@@ -63,36 +53,21 @@ final class NoticeVerbs {
       footerHeading =
           "%nExit code 0 if all destinations accepted the message, else 1.%n%nExamples%n",
       footer = "  echofield notices test")
-  static final class Test extends AgentVerb {
-    Test(Globals globals) {
-      super(globals, "notices.test", "destinations");
+  static final class Test extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("notices.test")
+          .effort(TEST)
+          .intent("send a message to each destination")
+          .doing("sending")
+          .judgedBy(Test::judge)
+          .print("destinations", (doc, paint, now) -> NoticePages.tested(doc, paint));
     }
 
-    @Override
-    Effort effort() {
-      return TEST;
-    }
-
-    @Override
-    String intent() {
-      return "send a message to each destination";
-    }
-
-    @Override
-    String doing() {
-      return "sending";
-    }
-
-    @Override
-    ApiAnswer judge(ApiAnswer answer) {
+    private static ApiAnswer judge(ApiAnswer answer) {
       return answer.exit() == Exit.OK && !new Doc(answer.document()).flag("accepted")
           ? new ApiAnswer(Exit.FAILED, answer.document())
           : answer;
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return NoticePages.tested(answer, paint);
     }
   }
 }

@@ -2,11 +2,8 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,33 +21,30 @@ import picocli.CommandLine.Option;
       "  echofield open --print      prints the link alone, as over ssh",
       "  echofield open --renew      a new link; earlier ones open nothing any more"
     })
-final class OpenVerb extends AgentVerb {
+final class OpenVerb extends Subcommand {
   @Option(names = "--print", description = "print the link only; start no browser")
   private boolean print;
 
   @Option(names = "--renew", description = "create a new link; earlier links stop working")
   private boolean renew;
 
-  OpenVerb(Globals globals) {
-    super(globals, "page.link");
+  @Override
+  public Integer call() {
+    return request("page.link")
+        .with("renew", renew)
+        .judgedBy(this::openInBrowser)
+        .print((doc, paint, now) -> lines(doc));
   }
 
-  @Override
-  void arguments(Map<String, Object> arguments) {
-    arguments.put("renew", renew);
-  }
-
-  @Override
-  ApiAnswer judge(ApiAnswer answer) {
-    boolean people = globals().format() == Format.TABLE && globals().terminal().outIsTerminal();
+  private ApiAnswer openInBrowser(ApiAnswer answer) {
+    boolean people = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
     if (!answer.isError() && !print && people) {
       Browser.open(answer.text("link"));
     }
     return answer;
   }
 
-  @Override
-  List<String> lines(Doc answer, Paint paint, Instant now) {
+  private static List<String> lines(Doc answer) {
     List<String> lines = new ArrayList<>();
     lines.add(answer.text("link"));
     List<String> elsewhere = answer.texts("elsewhere");

@@ -1,12 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.LinkPages;
 import io.echofield.swarmkit.tools.show.Lists;
-import io.echofield.swarmkit.tools.show.Paint;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,14 +15,10 @@ final class OutboxVerbs {
       description = "Lists the number of pending entries of each link, and the age of the oldest.",
       footerHeading = "%nExamples%n",
       footer = "  echofield outbox list")
-  static final class Listing extends AgentVerb {
-    Listing(Globals globals) {
-      super(globals, "outbox.list", "links");
-    }
-
+  static final class Listing extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return Lists.outbox(answer, paint);
+    public Integer call() {
+      return request("outbox.list").print("links", (doc, paint, now) -> Lists.outbox(doc, paint));
     }
   }
 
@@ -40,27 +31,16 @@ final class OutboxVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield outbox show mast")
-  static final class Show extends AgentVerb {
+  static final class Show extends Subcommand {
     @Parameters(
         paramLabel = "LINK",
         arity = "0..1",
         description = "a name from link list; not needed if there is only one link")
     private String link;
 
-    Show(Globals globals) {
-      super(globals, "outbox.show");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      if (link != null) {
-        arguments.put("link", link);
-      }
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return LinkPages.outbox(answer, paint, now);
+    public Integer call() {
+      return request("outbox.show").with("link", link).print(LinkPages::outbox);
     }
   }
 }

@@ -2,9 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Option;
 
 /**
@@ -13,14 +11,12 @@ import picocli.CommandLine.Option;
  *
  * <p>Programs get the whole list; a terminal gets the beginning and a hint on how to see the rest.
  */
-abstract class PagedVerb extends AgentVerb {
+abstract class PagedVerb extends Subcommand {
   /** Costs the agent a few hundredths of a second. */
   private static final long PAGE_ROWS = 250;
 
   /** Rows on a terminal without {@code --limit}. */
   private static final long TERMINAL_ROWS = 100;
-
-  private final String listField;
 
   @Option(
       names = "--limit",
@@ -34,39 +30,35 @@ abstract class PagedVerb extends AgentVerb {
       description = "continue after this point of an earlier list")
   private String after;
 
-  PagedVerb(Globals globals, String verb, String listField) {
-    super(globals, verb, listField);
-    this.listField = listField;
-  }
-
   /** Converts the value of {@code --after} for the agent. */
   Object place(String typed) {
     return typed;
   }
 
-  @Override
-  public Integer call() {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments(arguments);
+  /**
+   * Prints all pages and returns the exit code.
+   *
+   * @param listField field of each answer with its part of the list
+   */
+  final int printPages(AgentRequest request, String listField, Page page) {
     if (after != null) {
-      arguments.put("after", place(after));
+      request.with("after", place(after));
     }
-    ListPrinter printer = new ListPrinter(globals(), listField, this::lines);
-    try (AgentCalls agent = globals().agent(effort())) {
+    ListPrinter printer = new ListPrinter(globals, listField, page);
+    try (AgentCalls agent = globals.agent()) {
       long left = rowsWanted();
       while (true) {
-        arguments.put("limit", Math.min(left, PAGE_ROWS));
-        ApiAnswer page = judge(ask(agent, arguments));
-        Answers.check(page);
+        ApiAnswer answer = request.with("limit", Math.min(left, PAGE_ROWS)).send(agent);
+        Answers.check(answer);
         List<?> rows =
-            page.document().get(listField) instanceof List<?> list ? newRows(list) : List.of();
+            answer.document().get(listField) instanceof List<?> list ? newRows(list) : List.of();
         left -= rows.size();
-        Object next = page.document().get("next");
+        Object next = answer.document().get("next");
         boolean more = next != null && left > 0;
-        if (!printer.print(page.document(), rows, more) || !more) {
-          return page.exit();
+        if (!printer.print(answer.document(), rows, more) || !more) {
+          return answer.exit();
         }
-        arguments.put("after", next);
+        request.with("after", next);
       }
     }
   }
@@ -77,7 +69,7 @@ abstract class PagedVerb extends AgentVerb {
   }
 
   private long rowsWanted() {
-    boolean people = globals().format() == Format.TABLE && globals().terminal().outIsTerminal();
+    boolean people = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
     long usual = people ? TERMINAL_ROWS : Long.MAX_VALUE;
     return limit != null ? limit : usual;
   }

@@ -2,14 +2,11 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,28 +14,6 @@ import picocli.CommandLine.Option;
 /** Commands that pause and resume nodes. */
 final class PauseVerbs {
   private PauseVerbs() {}
-
-  /** A call that prints one line. */
-  private abstract static class Pause extends AgentVerb {
-    private final String intent;
-
-    Pause(Globals globals, String verb, String intent) {
-      super(globals, verb);
-      this.intent = intent;
-    }
-
-    @Override
-    String intent() {
-      return intent;
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of(done(answer));
-    }
-
-    abstract String done(Doc answer);
-  }
 
   /** When a pause ends by itself, and what it is for. */
   private static final class Term {
@@ -54,25 +29,21 @@ final class PauseVerbs {
         description = "what it is for; all nodes show it")
     private String reason;
 
-    void put(Map<String, Object> arguments) {
+    AgentRequest addTo(AgentRequest request) {
       if (span != null) {
-        Instant until = Instant.now().plus(span).truncatedTo(ChronoUnit.SECONDS);
-        arguments.put("until", until.toString());
+        request.with("until", Instant.now().plus(span).truncatedTo(ChronoUnit.SECONDS).toString());
       }
-      if (reason != null) {
-        arguments.put("reason", reason);
-      }
+      return request.with("reason", reason);
     }
   }
 
   /** Returns {@code until 18:00}; empty without an end. */
-  private static Optional<String> until(Doc answer) {
-    return answer.has("until")
-        ? Optional.of(
-            " until "
-                + ComingTime.text(
-                    Instant.parse(answer.text("until")), Instant.now(), ZoneId.systemDefault()))
-        : Optional.empty();
+  private static String until(Doc answer) {
+    if (!answer.has("until")) {
+      return "";
+    }
+    Instant end = Instant.parse(answer.text("until"));
+    return " until " + ComingTime.text(end, Instant.now(), ZoneId.systemDefault());
   }
 
   @Command(
@@ -89,7 +60,7 @@ final class PauseVerbs {
         "  echofield agent pause --for 2h --reason \"new pump\"",
         "  echofield agent pause --for 30m --service web    only what concerns web",
       })
-  static final class OfAgent extends Pause {
+  static final class OfAgent extends Subcommand {
     @Mixin private Term term;
 
     @Option(
@@ -98,26 +69,21 @@ final class PauseVerbs {
         description = "pause only the check of this service, and the rules that use its readings")
     private String service;
 
-    OfAgent(Globals globals) {
-      super(globals, "agent.pause", "keep this node from starting actions");
+    @Override
+    public Integer call() {
+      return term.addTo(request("agent.pause"))
+          .with("service", service)
+          .intent("keep this node from starting actions")
+          .print((doc, paint, now) -> List.of(done(doc)));
     }
 
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      term.put(arguments);
-      if (service != null) {
-        arguments.put("service", service);
-      }
-    }
-
-    @Override
-    String done(Doc answer) {
+    private static String done(Doc answer) {
       String what =
           answer.has("service")
               ? answer.text("node") + " starts no repairs of " + answer.text("service")
               : answer.text("node") + " starts no more actions";
       return what
-          + until(answer).orElse("")
+          + until(answer)
           + "; to undo this: echofield agent resume"
           + (answer.has("service") ? " --service " + answer.text("service") : "");
     }
@@ -132,26 +98,22 @@ final class PauseVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield agent resume -n node-a")
-  static final class ResumeAgent extends Pause {
+  static final class ResumeAgent extends Subcommand {
     @Option(
         names = "--service",
         paramLabel = "NAME",
         description = "end only the pause of this service")
     private String service;
 
-    ResumeAgent(Globals globals) {
-      super(globals, "agent.resume", "let this node start actions again");
+    @Override
+    public Integer call() {
+      return request("agent.resume")
+          .with("service", service)
+          .intent("let this node start actions again")
+          .print((doc, paint, now) -> List.of(done(doc)));
     }
 
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      if (service != null) {
-        arguments.put("service", service);
-      }
-    }
-
-    @Override
-    String done(Doc answer) {
+    private static String done(Doc answer) {
       if (answer.has("service")) {
         return answer.text("node") + " may repair " + answer.text("service");
       }
@@ -173,23 +135,18 @@ final class PauseVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield swarm pause --for 2h --reason \"new router\"")
-  static final class OfSwarm extends Pause {
+  static final class OfSwarm extends Subcommand {
     @Mixin private Term term;
 
-    OfSwarm(Globals globals) {
-      super(globals, "swarm.pause", "keep all members from starting actions");
+    @Override
+    public Integer call() {
+      return term.addTo(request("swarm.pause"))
+          .intent("keep all members from starting actions")
+          .print((doc, paint, now) -> List.of(done(doc)));
     }
 
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      term.put(arguments);
-    }
-
-    @Override
-    String done(Doc answer) {
-      return "the swarm is paused"
-          + until(answer).orElse("")
-          + "; to undo this: echofield swarm resume";
+    private static String done(Doc answer) {
+      return "the swarm is paused" + until(answer) + "; to undo this: echofield swarm resume";
     }
   }
 
@@ -202,14 +159,13 @@ final class PauseVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield swarm resume")
-  static final class ResumeSwarm extends Pause {
-    ResumeSwarm(Globals globals) {
-      super(globals, "swarm.resume", "let all members start actions again");
-    }
-
+  static final class ResumeSwarm extends Subcommand {
     @Override
-    String done(Doc answer) {
-      return "the swarm is not paused; each member resumes as soon as this reaches it";
+    public Integer call() {
+      String done = "the swarm is not paused; each member resumes as soon as this reaches it";
+      return request("swarm.resume")
+          .intent("let all members start actions again")
+          .print((doc, paint, now) -> List.of(done));
     }
   }
 }

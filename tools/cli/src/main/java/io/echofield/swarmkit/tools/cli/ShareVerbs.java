@@ -6,15 +6,11 @@ import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.app.settings.yaml.FileText;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.SharedPages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,7 +35,7 @@ final class ShareVerbs {
         "  echofield config share north.yaml --label site=north",
         "  echofield config share --stop --label site=north"
       })
-  static final class Share extends AgentVerb {
+  static final class Share extends Subcommand {
     @Parameters(
         paramLabel = "FILE",
         arity = "0..1",
@@ -58,28 +54,25 @@ final class ShareVerbs {
     @Option(names = "--stop", description = "take the shared settings back")
     private boolean stop;
 
-    Share(Globals globals) {
-      super(globals, "config.share", "faults");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
+    public Integer call() {
       if (Stream.of(file != null, previous, stop).filter(given -> given).count() != 1) {
         throw new Failure(
             Exit.USAGE,
             "give one of FILE, --previous and --stop",
             "for example: echofield config share checks.yaml");
       }
+      AgentRequest request = request("config.share");
       if (file != null) {
-        arguments.put("file", file.toString());
-        arguments.put("text", text());
+        request.with("file", file.toString()).with("text", text());
       }
-      if (label != null) {
-        arguments.put("label", label);
-      }
-      arguments.put("previous", previous);
-      arguments.put("stop", stop);
-      arguments.put("check", globals().isDryRun());
+      return request
+          .with("label", label)
+          .with("previous", previous)
+          .with("stop", stop)
+          .with("check", globals.isDryRun())
+          .judgedBy(Share::judge)
+          .print("faults", (doc, paint, now) -> SharedPages.share(doc, paint));
     }
 
     private String text() {
@@ -97,16 +90,10 @@ final class ShareVerbs {
       }
     }
 
-    @Override
-    ApiAnswer judge(ApiAnswer answer) {
+    private static ApiAnswer judge(ApiAnswer answer) {
       return new Doc(answer.document()).docs("faults").isEmpty()
           ? answer
           : new ApiAnswer(Exit.CONFIG, answer.document());
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return SharedPages.share(answer, paint);
     }
   }
 
@@ -119,27 +106,23 @@ final class ShareVerbs {
       },
       footerHeading = "%nExit code 2 if a machine has refused them.%n%nExamples%n",
       footer = {"  echofield config shared", "  echofield config shared --text"})
-  static final class Shared extends AgentVerb {
+  static final class Shared extends Subcommand {
     @Option(names = "--text", description = "print the shared files instead")
     private boolean text;
 
-    Shared(Globals globals) {
-      super(globals, "config.shared", "settings");
+    @Override
+    public Integer call() {
+      Page page = text ? (doc, paint, now) -> SharedPages.texts(doc) : SharedPages::shared;
+      return request("config.shared").judgedBy(this::judge).print("settings", page);
     }
 
-    @Override
-    ApiAnswer judge(ApiAnswer answer) {
+    private ApiAnswer judge(ApiAnswer answer) {
       boolean refused =
           new Doc(answer.document())
               .docs("settings").stream()
                   .flatMap(settings -> settings.docs("nodes").stream())
                   .anyMatch(node -> node.text("state").equals("refused"));
       return refused && !text ? new ApiAnswer(Exit.DEGRADED, answer.document()) : answer;
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return text ? SharedPages.texts(answer) : SharedPages.shared(answer, paint, now);
     }
   }
 }

@@ -4,10 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.StatusPage;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,45 +21,29 @@ import picocli.CommandLine.Option;
       "  echofield status -n node-a -o json    for programs",
       "  echofield status --need-link          a node without a link is a fault too"
     })
-final class StatusVerb extends AgentVerb {
+final class StatusVerb extends Subcommand {
   @Option(
       names = "--need-link",
       description = "exit with code 2 also if no link is up or no agent runs")
   private boolean needLink;
 
-  StatusVerb(Globals globals) {
-    super(globals, "status");
-  }
-
   @Override
   public Integer call() {
-    if (globals().format() != Format.TABLE) {
-      return super.call();
-    }
-    try (AgentCalls agent = globals().agent()) {
-      ApiAnswer answer = judge(ask(agent, Map.of()));
-      Doc status = new Doc(answer.document());
-      Doc overview =
-          new Doc(status.flag("running") ? agent.call("overview", Map.of()).document() : Map.of());
-      boolean isKnown = overview.has("headline");
-      return Answers.print(
-          globals(),
+    try (AgentCalls agent = globals.agent()) {
+      ApiAnswer answer = judge(request("status").send(agent));
+      boolean wanted =
+          globals.format() == Format.TABLE && new Doc(answer.document()).flag("running");
+      Doc overview = new Doc(wanted ? agent.call("overview", Map.of()).document() : Map.of());
+      return print(
           answer,
-          "",
           (doc, paint, now) ->
-              isKnown
+              overview.has("headline")
                   ? StatusPage.lines(doc, overview, paint, now)
                   : StatusPage.lines(doc, paint, now));
     }
   }
 
-  @Override
-  List<String> lines(Doc answer, Paint paint, Instant now) {
-    return StatusPage.lines(answer, paint, now);
-  }
-
-  @Override
-  ApiAnswer judge(ApiAnswer answer) {
+  private ApiAnswer judge(ApiAnswer answer) {
     boolean linked =
         new Doc(answer.document())
             .docs("links").stream().anyMatch(link -> link.text("state").equals("up"));

@@ -9,6 +9,11 @@ abstract class Subcommand implements Callable<Integer> {
   /** Set by {@link Verb}, before picocli parses the arguments. */
   Globals globals;
 
+  /** Begins a call to the agent. {@code name}: such as {@code task.list}. */
+  final AgentRequest request(String name) {
+    return new AgentRequest(globals, name);
+  }
+
   /** Prints an answer that has no list, and returns the exit code. */
   final int print(ApiAnswer answer, Page page) {
     return print(answer, "", page);

@@ -1,11 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.SwarmPages;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,14 +18,10 @@ final class SwarmVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield swarm members")
-  static final class Members extends AgentVerb {
-    Members(Globals globals) {
-      super(globals, "swarm.members", "members");
-    }
-
+  static final class Members extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return SwarmPages.members(answer, paint, now);
+    public Integer call() {
+      return request("swarm.members").print("members", SwarmPages::members);
     }
   }
 
@@ -44,37 +36,18 @@ final class SwarmVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield swarm remove van-1")
-  static final class Remove extends AgentVerb {
+  static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
     private String node;
 
-    Remove(Globals globals) {
-      super(globals, "swarm.remove");
-    }
-
     @Override
-    Effort effort() {
-      return Effort.RESTART;
-    }
-
-    @Override
-    String doing() {
-      return "removing " + node;
-    }
-
-    @Override
-    String intent() {
-      return "remove " + node + " and change the swarm's key";
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("node", node);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return SwarmPages.removed(answer);
+    public Integer call() {
+      return request("swarm.remove")
+          .with("node", node)
+          .effort(Effort.RESTART)
+          .doing("removing " + node)
+          .intent("remove " + node + " and change the swarm's key")
+          .print((doc, paint, now) -> SwarmPages.removed(doc));
     }
   }
 
@@ -88,24 +61,14 @@ final class SwarmVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield swarm rotate")
-  static final class Rotate extends AgentVerb {
-    Rotate(Globals globals) {
-      super(globals, "swarm.rotate");
-    }
-
+  static final class Rotate extends Subcommand {
     @Override
-    Effort effort() {
-      return Effort.RESTART;
-    }
-
-    @Override
-    String intent() {
-      return "change the swarm's key";
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return List.of("the swarm has a new key; its members receive it automatically");
+    public Integer call() {
+      String done = "the swarm has a new key; its members receive it automatically";
+      return request("swarm.rotate")
+          .effort(Effort.RESTART)
+          .intent("change the swarm's key")
+          .print((doc, paint, now) -> List.of(done));
     }
   }
 }

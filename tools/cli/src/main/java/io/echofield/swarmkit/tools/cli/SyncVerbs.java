@@ -3,12 +3,8 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.SyncPages;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -27,14 +23,10 @@ final class SyncVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield sync now")
-  static final class Now extends AgentVerb {
-    Now(Globals globals) {
-      super(globals, "sync.now");
-    }
-
+  static final class Now extends Subcommand {
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return SyncPages.now(answer);
+    public Integer call() {
+      return request("sync.now").print((doc, paint, now) -> SyncPages.now(doc));
     }
   }
 

@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TaskPages;
 import java.time.Duration;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "  echofield task add update-maps --on van-2 --wait",
       "  echofield task add collect-diagnostics --any --after 3f2a"
     })
-final class TaskAddVerb extends AgentVerb {
+final class TaskAddVerb extends Subcommand {
   @Parameters(paramLabel = "ACTION", description = "the action to run; the node must know it")
   private String action;
 
@@ -103,10 +102,6 @@ final class TaskAddVerb extends AgentVerb {
       description = "wait for its end and print its result; exit code 1 unless it is done")
   private boolean waits;
 
-  TaskAddVerb(Globals globals) {
-    super(globals, "task.add");
-  }
-
   @Override
   public Integer call() {
     if (on != null && (any || !labels.isEmpty())) {
@@ -118,76 +113,59 @@ final class TaskAddVerb extends AgentVerb {
       throw new Failure(
           Exit.USAGE, "--idempotent and --exclusive contradict each other", "use one of them");
     }
-    return globals().isDryRun() ? check() : waits ? addAndWait() : super.call();
+    return globals.isDryRun()
+        ? check()
+        : waits ? addAndWait() : task("task.add").print((doc, paint, now) -> lines(doc, now));
   }
 
   private int addAndWait() {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments(arguments);
-    try (AgentCalls agent = globals().agent(Effort.RUNNING)) {
-      ApiAnswer answer = ask(agent, arguments);
+
+    try (AgentCalls agent = globals.agent(Effort.RUNNING)) {
+      ApiAnswer answer = task("task.add").send(agent);
       Answers.check(answer);
       Doc added = new Doc(answer.document());
-      Notes.print(globals(), lines(added, globals().paint(), Instant.now()));
-      return new TaskWait(globals(), agent, added.text("id")).untilEnd();
+      Notes.print(globals, lines(added, Instant.now()));
+      return new TaskWait(globals, agent, added.text("id")).untilEnd();
     }
   }
 
   /** Lets the agent check the task without adding it, with the same errors. */
   private int check() {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments(arguments);
-    try (AgentCalls agent = globals().agent(effort())) {
-      ApiAnswer answer = Progress.call(globals(), agent, "task.check", arguments, doing());
+
+    try (AgentCalls agent = globals.agent()) {
+      ApiAnswer answer = task("task.check").send(agent);
       Answers.check(answer);
       notice(new Doc(answer.document()));
     }
     String where = any || !labels.isEmpty() ? "any node" : on == null ? "this node" : on;
-    return DryRun.say(globals(), "add a task \"" + action + "\" for " + where);
+    return DryRun.say(globals, "add a task \"" + action + "\" for " + where);
   }
 
-  @Override
-  void arguments(Map<String, Object> arguments) {
-    arguments.put("action", action);
-    if (on != null) {
-      arguments.put("on", on);
-    }
-    if (any) {
-      arguments.put("any", true);
-    }
-    if (!labels.isEmpty()) {
-      arguments.put("labels", new LinkedHashMap<>(labels));
-    }
-    arguments.put("params", new LinkedHashMap<>(parameters));
-    if (priority != null) {
-      arguments.put("priority", priority);
-    }
-    if (expires != null) {
-      arguments.put("expires_s", expires.toSeconds());
-    }
-    if (after != null) {
-      arguments.put("after", after);
-    }
-    if (exclusive) {
-      arguments.put("exclusive", true);
-    }
-    if (exclusive && globals().isYes()) {
-      arguments.put("risked", true);
-    }
-    arguments.put(unchecked ? "unchecked" : "check", true);
+  private AgentRequest task(String call) {
+    return request(call)
+        .with("action", action)
+        .with("on", on)
+        .withIf(any, "any", true)
+        .withIf(!labels.isEmpty(), "labels", labels)
+        .with("params", parameters)
+        .with("priority", priority)
+        .with("expires_s", expires == null ? null : expires.toSeconds())
+        .with("after", after)
+        .withIf(exclusive, "exclusive", true)
+        .withIf(exclusive && globals.isYes(), "risked", true)
+        .with(unchecked ? "unchecked" : "check", true);
   }
 
-  @Override
-  List<String> lines(Doc answer, Paint paint, Instant now) {
+  private List<String> lines(Doc answer, Instant now) {
     notice(answer);
-    Notes.print(globals(), TaskPages.addedBefore(answer, now));
+    Notes.print(globals, TaskPages.addedBefore(answer, now));
     return TaskPages.added(answer);
   }
 
   private void notice(Doc answer) {
-    if (answer.has("notice") && !globals().isQuiet()) {
+    if (answer.has("notice") && !globals.isQuiet()) {
       String notice = Table.printable(answer.text("notice"));
-      globals().terminal().err().println("echofield: " + notice);
+      globals.terminal().err().println("echofield: " + notice);
     }
   }
 }

@@ -72,23 +72,21 @@ final class TaskVerbs {
       }
     }
 
-    Listing(Globals globals) {
-      super(globals, "task.list", "tasks");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      putIfGiven(arguments, "status", status);
-      putIfGiven(arguments, "node", node);
-      putIfGiven(arguments, "action", action);
-      putIfGiven(arguments, "search", search);
+    public Integer call() {
+      AgentRequest request =
+          request("task.list")
+              .with("status", status)
+              .with("node", node)
+              .with("action", action)
+              .with("search", search);
+      return printPages(request.judgedBy(this::judge), "tasks", this::lines);
     }
 
     /**
      * Refuses a list that was not filtered: an agent of the first release ignores these options.
      */
-    @Override
-    ApiAnswer judge(ApiAnswer answer) {
+    private ApiAnswer judge(ApiAnswer answer) {
       boolean filtered = node != null || action != null || search != null;
       return filtered && !answer.isError() && !answer.document().containsKey("counts")
           ? ApiAnswer.error(
@@ -111,8 +109,7 @@ final class TaskVerbs {
       return over ? !unsettled.contains(id) : unsettled.add(id);
     }
 
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
+    private List<String> lines(Doc answer, Paint paint, Instant now) {
       boolean all = status == null && node == null && action == null && search == null;
       return answer.docs("tasks").isEmpty() && !all
           ? List.of("no such tasks; all: echofield task list")
@@ -129,67 +126,37 @@ final class TaskVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = {"  echofield task actions", "  echofield task actions van-2"})
-  static final class Actions extends AgentVerb {
+  static final class Actions extends Subcommand {
     @Parameters(paramLabel = "NODE", arity = "0..1", description = "a node's name")
     private String node;
 
-    Actions(Globals globals) {
-      super(globals, "task.actions", "actions");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      putIfGiven(arguments, "node", node);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return ActionPage.lines(answer, paint);
+    public Integer call() {
+      return request("task.actions")
+          .with("node", node)
+          .print("actions", (doc, paint, now) -> ActionPage.lines(doc, paint));
     }
   }
 
   /** A command about one task. */
-  private abstract static class OneTask extends AgentVerb {
+  private abstract static class OneTask extends Subcommand {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
     private String id;
 
-    OneTask(Globals globals, String verb) {
-      super(globals, verb);
+    final AgentRequest ofTask(String call) {
+      return request(call).with("id", id);
     }
-
-    final String id() {
-      return id;
-    }
-
-    @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("id", id);
-    }
-  }
-
-  /** A command that changes one task. */
-  private abstract static class Change extends OneTask {
-    private final String intent;
-    private final String done;
 
     /**
-     * @param intent text for {@code --dry-run}, with a placeholder for the ID
+     * Changes the task.
+     *
+     * @param deed word for {@code --dry-run}: {@code cancel}
      * @param done text for the result, which precedes the ID
      */
-    Change(Globals globals, String verb, String intent, String done) {
-      super(globals, verb);
-      this.intent = intent;
-      this.done = done;
-    }
-
-    @Override
-    String intent() {
-      return intent.formatted(id());
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return TaskPages.changed(done, answer, id());
+    final int change(AgentRequest request, String deed, String done) {
+      return request
+          .intent(deed + " task " + id)
+          .print((doc, paint, now) -> TaskPages.changed(done, doc, id));
     }
   }
 
@@ -200,13 +167,9 @@ final class TaskVerbs {
       footerHeading = "%nExamples%n",
       footer = "  echofield task show 3f2a")
   static final class Show extends OneTask {
-    Show(Globals globals) {
-      super(globals, "task.show");
-    }
-
     @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return TaskPages.show(answer, paint, now);
+    public Integer call() {
+      return ofTask("task.show").print(TaskPages::show);
     }
   }
 
@@ -220,13 +183,12 @@ final class TaskVerbs {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
     private String id;
 
-    History(Globals globals) {
-      super(globals, "task.history", "entries");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("id", id);
+    public Integer call() {
+      return printPages(
+          request("task.history").with("id", id),
+          "entries",
+          (doc, paint, now) -> TaskPages.history(doc, paint));
     }
 
     @Override
@@ -238,11 +200,6 @@ final class TaskVerbs {
             Exit.USAGE, "--after is the number that an earlier list ended with", "", e);
       }
     }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return TaskPages.history(answer, paint);
-    }
   }
 
   @Command(
@@ -251,18 +208,13 @@ final class TaskVerbs {
       description = "Cancels a task. What has been done stays done.",
       footerHeading = "%nExamples%n",
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
-  static final class Cancel extends Change {
+  static final class Cancel extends OneTask {
     @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
     private String reason;
 
-    Cancel(Globals globals) {
-      super(globals, "task.cancel", "cancel task %s", "cancelled");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      super.arguments(arguments);
-      putIfGiven(arguments, "reason", reason);
+    public Integer call() {
+      return change(ofTask("task.cancel").with("reason", reason), "cancel", "cancelled");
     }
   }
 
@@ -277,9 +229,10 @@ final class TaskVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield task approve 3f2a")
-  static final class Approve extends Change {
-    Approve(Globals globals) {
-      super(globals, "task.approve", "approve task %s", "approved");
+  static final class Approve extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.approve"), "approve", "approved");
     }
   }
 
@@ -289,9 +242,10 @@ final class TaskVerbs {
       description = "Gives a failed task one more attempt.",
       footerHeading = "%nExamples%n",
       footer = "  echofield task retry 3f2a")
-  static final class Retry extends Change {
-    Retry(Globals globals) {
-      super(globals, "task.retry", "retry task %s", "one more attempt for");
+  static final class Retry extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.retry"), "retry", "one more attempt for");
     }
   }
 
@@ -304,15 +258,10 @@ final class TaskVerbs {
       },
       footerHeading = "%nExamples%n",
       footer = "  echofield task reopen 3f2a")
-  static final class Reopen extends Change {
-    Reopen(Globals globals) {
-      super(globals, "task.reopen", "reopen task %s", "reopened");
-    }
-  }
-
-  private static void putIfGiven(Map<String, Object> arguments, String name, Object value) {
-    if (value != null) {
-      arguments.put(name, value);
+  static final class Reopen extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.reopen"), "reopen", "reopened");
     }
   }
 }

@@ -19,15 +19,17 @@ public record Verb(String name, Function<Globals, Object> command, List<Verb> be
     return new Verb(name, command, List.of());
   }
 
-  /** Returns a command of this package, which gets the global options here. */
   static Verb of(String name, Supplier<Subcommand> constructor) {
-    return of(
-        name,
-        globals -> {
-          Subcommand command = constructor.get();
-          command.globals = globals;
-          return command;
-        });
+    return of(name, withGlobals(constructor));
+  }
+
+  /** Returns a function that creates a command of this package and gives it the global options. */
+  static Function<Globals, Object> withGlobals(Supplier<Subcommand> constructor) {
+    return globals -> {
+      Subcommand command = constructor.get();
+      command.globals = globals;
+      return command;
+    };
   }
 
   /**

@@ -64,7 +64,7 @@ final class Verbs {
               Verb.of("forget", NodeVerbs.Forget::new)),
           new Verb(
               "notices",
-              NoticeVerbs.Notices::new,
+              Verb.withGlobals(NoticeVerbs.Notices::new),
               List.of(
                   Verb.of("list", NoticeVerbs.Listing::new),
                   Verb.of("test", NoticeVerbs.Test::new))),

@@ -1,12 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.TaskPages;
 import io.echofield.swarmkit.tools.show.WhyHealthPage;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,22 +15,13 @@ final class WhyVerbs {
       description = "Explains the state of a task: reason, since when, and next step.",
       footerHeading = "%nExamples%n",
       footer = "  echofield why task 3f2a")
-  static final class Task extends AgentVerb {
+  static final class Task extends Subcommand {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
     private String id;
 
-    Task(Globals globals) {
-      super(globals, "why.task");
-    }
-
     @Override
-    void arguments(Map<String, Object> arguments) {
-      arguments.put("id", id);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return TaskPages.why(answer, paint, now);
+    public Integer call() {
+      return request("why.task").with("id", id).print(TaskPages::why);
     }
   }
 
@@ -52,25 +38,18 @@ final class WhyVerbs {
         "  echofield why health          this machine",
         "  echofield why health van-2    another one"
       })
-  static final class Health extends AgentVerb {
+  static final class Health extends Subcommand {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
         description = "a node's name (default: this node)")
     private String node;
 
-    Health(Globals globals) {
-      super(globals, "why.health", "troubles");
-    }
-
     @Override
     public Integer call() {
-      return node == null ? super.call() : WhyNodeVerb.explain(globals(), node);
-    }
-
-    @Override
-    List<String> lines(Doc answer, Paint paint, Instant now) {
-      return WhyHealthPage.lines(answer, paint, now);
+      return node == null
+          ? request("why.health").print("troubles", WhyHealthPage::lines)
+          : WhyNodeVerb.explain(globals, node);
     }
   }
 }

@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** One call of a command to its agent. */
+final class AgentRequest {
+
+  private final Globals globals;
+  private final String name;
+  private final Map<String, Object> arguments = new LinkedHashMap<>();
+
+  private Effort effort = Effort.USUAL;
+  private String doing = "waiting";
+  private String intent = "";
+  private UnaryOperator<ApiAnswer> judge = UnaryOperator.identity();
+
+  AgentRequest(Globals globals, String name) {
+    this.globals = globals;
+    this.name = name;
+  }
+
+  /** Sets an argument, unless its value is null, as that of an option that was not typed. */
+  AgentRequest with(String argument, Object value) {
+    if (value != null) {
+      arguments.put(argument, value);
+    }
+    return this;
+  }
+
+  /** Like {@link #with}, only if the condition holds. */
+  AgentRequest withIf(boolean condition, String argument, Object value) {
+    return condition ? with(argument, value) : this;
+  }
+
+  /** Sets what the call needs, if it is more than a quick answer. */
+  AgentRequest effort(Effort needed) {
+    effort = needed;
+    return this;
+  }
+
+  /** Sets the progress text for a terminal, such as {@code joining}. */
+  AgentRequest doing(String text) {
+    doing = text;
+    return this;
+  }
+
+  /** Sets what {@code --dry-run} prints instead of the call; empty if the call changes nothing. */
+  AgentRequest intent(String text) {
+    intent = text;
+    return this;
+  }
+
+  /** Lets the command see each answer first, and change its exit code. */
+  AgentRequest judgedBy(UnaryOperator<ApiAnswer> function) {
+    judge = function;
+    return this;
+  }
+
+  /** Makes the call to an agent that the command has opened, even with {@code --dry-run}. */
+  ApiAnswer send(AgentCalls agent) {
+    return judge.apply(Progress.call(globals, agent, name, arguments, doing));
+  }
+
+  /** Like {@link #print(String, Page)}, for an answer that has no list. */
+  int print(Page page) {
+    return print("", page);
+  }
+
+  /**
+   * Opens the agent, makes the call, prints the answer and returns the exit code.
+   *
+   * @param listField field whose elements {@code -o jsonl} prints one by one
+   */
+  int print(String listField, Page page) {
+    if (globals.isDryRun() && !intent.isEmpty()) {
+      return DryRun.say(globals, intent);
+    }
+    try (AgentCalls agent = globals.agent(effort)) {
+      return Answers.print(globals, send(agent), listField, page);
+    }
+  }
+}
