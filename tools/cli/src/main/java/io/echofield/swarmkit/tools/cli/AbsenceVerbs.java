@@ -48,7 +48,6 @@ final class AbsenceVerbs {
   }
 
   @Command(
-      name = "away",
       customSynopsis = "echofield node away NODE [--until TIME] [-o json]",
       description = {
         "Declares a machine away, so that its silence is no alarm.",
@@ -57,7 +56,6 @@ final class AbsenceVerbs {
         "Times are those of this machine. A day without an hour ends at 23:59; \"monday\" is the",
         "next Monday."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield node away van-2                       for 7 days",
         "  echofield node away van-2 --until monday",
@@ -87,13 +85,11 @@ final class AbsenceVerbs {
   }
 
   @Command(
-      name = "back",
       customSynopsis = "echofield node back NODE [-o json]",
       description = {
         "Ends the absence of a machine: its silence is an alarm again.",
         "Type it when a machine is back before the time that was given to \"node away\"."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield node back van-2")
   static final class Back extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name from node list")
@@ -109,7 +105,6 @@ final class AbsenceVerbs {
   }
 
   @Command(
-      name = "ack",
       customSynopsis = "echofield ack NODE [PROBLEM] [--until TIME] [--reason TEXT] [--undo]",
       description = {
         "Says that a problem is known, so that it needs nobody for a while.",
@@ -117,7 +112,6 @@ final class AbsenceVerbs {
         "gets worse, or until it is over. A problem that several machines share is known for all of them. In a",
         "closed swarm, only the machine itself and operators can say so."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield ack van-2 --until friday        all that is wrong with van-2 now",
         "  echofield ack van-2 battery_pct --reason \"new battery is ordered\"",

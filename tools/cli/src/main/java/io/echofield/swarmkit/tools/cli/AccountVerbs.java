@@ -18,7 +18,6 @@ final class AccountVerbs {
   private AccountVerbs() {}
 
   @Command(
-      name = "add",
       customSynopsis = "echofield broker account add NAME [--read FILTER...] [--write FILTER...]",
       description = {
         "Creates an account on this node's broker for another tool.",
@@ -26,7 +25,6 @@ final class AccountVerbs {
         "its filters, and no others. Quote the filters: # begins a comment in a shell. The",
         "swarm's own topics can be read, never written."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield broker account add home --read 'swarm/#' --write 'homeassistant/#'",
         "  echofield broker account add sensor --write 'sensors/temp'"
@@ -84,10 +82,8 @@ final class AccountVerbs {
   }
 
   @Command(
-      name = "list",
       customSynopsis = "echofield broker account list [-o json|jsonl]",
       description = "Lists the accounts of other tools on this node's broker.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield broker account list")
   static final class Listing extends Subcommand {
     @Override
@@ -98,10 +94,8 @@ final class AccountVerbs {
   }
 
   @Command(
-      name = "remove",
       customSynopsis = "echofield broker account remove NAME [-o json]",
       description = "Deletes an account and disconnects the tool that uses it.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield broker account remove home")
   static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "as broker account list shows it")

@@ -16,14 +16,12 @@ final class AgentVerbs {
   private AgentVerbs() {}
 
   @Command(
-      name = "run",
       customSynopsis = "echofield agent run [-n NODE] [--sync-path DIR] [--link URI] [--broker]",
       description = {
         "Runs a node until SIGTERM, Ctrl-C or \"echofield agent stop\".",
         "It starts without any link: tasks are stored on disk and reach other nodes when a link",
         "comes up."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield agent run --node-id node-a --sync-path /tmp/swarm_sync",
         "  echofield agent run --node-id node-b --broker 127.0.0.1:1883",
@@ -47,14 +45,12 @@ final class AgentVerbs {
   }
 
   @Command(
-      name = "once",
       customSynopsis = "echofield agent once [-n NODE] [--sync-path DIR] [--link URI] [-o json]",
       description = {
         "Runs one cycle of a node and exits: for cron, and for machines that sleep.",
         "The node checks its health, runs the tasks that are due, and syncs on every link that",
         "comes up."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield agent once --node-id node-a --sync-path /media/usb/swarm_sync")
   static final class Once extends Subcommand {
     @Mixin private AgentOptions options = new AgentOptions();
@@ -66,10 +62,8 @@ final class AgentVerbs {
   }
 
   @Command(
-      name = "stop",
       customSynopsis = "echofield agent stop [-n NODE]",
       description = "Stops a running node cleanly. It stays a member; peers show it as offline.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield agent stop -n node-a")
   static final class Stop extends Subcommand {
     private static final long POLL_MILLIS = 20;

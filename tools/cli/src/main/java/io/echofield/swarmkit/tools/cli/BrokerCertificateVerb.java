@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "certificate",
     customSynopsis = "echofield broker certificate [FILE] [-o json]",
     description = {
       "Prints the certificate of this node's broker, for other tools.",
@@ -21,7 +20,6 @@ import picocli.CommandLine.Parameters;
       "as the CA certificate: mosquitto_sub --cafile, \"CA certificate\" in Home Assistant and",
       "Node-RED."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield broker certificate base.pem",
       "  echofield broker certificate | ssh hall 'cat > base.pem'"

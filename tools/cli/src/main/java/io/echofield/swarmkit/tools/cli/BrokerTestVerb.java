@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "test",
     customSynopsis = "echofield broker test HOST[:PORT] | ADDRESS | LINK [-o json]",
     description = {
       "Tests whether nodes can use an MQTT broker, and which features it has.",
@@ -23,7 +22,6 @@ import picocli.CommandLine.Parameters;
       "--link takes; LINK is a link of the configuration. Exit code: 0 if nodes can use the",
       "broker, 1 if not, 69 if it refuses this client."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield broker test 192.0.2.7",
       "  echofield broker test 'mqtts://me@example.org?password_file=mqtt.pw'"

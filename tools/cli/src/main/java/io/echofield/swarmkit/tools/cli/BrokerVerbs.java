@@ -41,14 +41,12 @@ final class BrokerVerbs {
   }
 
   @Command(
-      name = "run",
       customSynopsis = "echofield broker run [--broker HOST:PORT] [--swarm NAME] [-o json]",
       description = {
         "Runs the MQTT broker without a node, until Ctrl-C.",
         "Nodes of its swarm can connect. A client without a name can read the health topics and",
         "nothing else."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield broker run --broker 127.0.0.1:1883",
         "  mosquitto_sub -p 1883 -t 'swarm/health/#' -v"

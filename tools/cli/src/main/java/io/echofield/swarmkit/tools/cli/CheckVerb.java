@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "check",
     customSynopsis = "echofield check health|swarm|ledger|outbox|tasks [-w RANGE] [-c RANGE]",
     description = {
       "A plugin for Nagios, Icinga and others: one line, and an exit code.",

@@ -6,13 +6,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "completion",
     customSynopsis = "echofield completion bash|zsh|fish",
     description = {
       "Prints a script that lets your shell complete commands, options and values.",
       "The Debian package installs it automatically."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  source <(echofield completion bash)    for this shell, or in ~/.bashrc",
       "  source <(echofield completion zsh)     in ~/.zshrc, after compinit",

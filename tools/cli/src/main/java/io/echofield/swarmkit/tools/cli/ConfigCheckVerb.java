@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 
 /** Checks a configuration file, and explains what an agent would do with it. */
 @Command(
-    name = "check",
     customSynopsis = "echofield config check [FILE] [--now] [-o json]",
     description = {
       "Lists every fault in a configuration file, with line and column.",

@@ -25,13 +25,11 @@ final class ConfigVerbs {
   private ConfigVerbs() {}
 
   @Command(
-      name = "init",
       customSynopsis = "echofield config init [FILE] [-n NODE] [--data-dir DIR]",
       description = {
         "Writes a configuration file with the default settings and comments.",
         "With -n and --data-dir, the file names your node and its data folder."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield config init && echofield config check",
         "  echofield config init rover.yaml -n rover-07 --data-dir /srv/rover-07"
@@ -79,13 +77,11 @@ final class ConfigVerbs {
   }
 
   @Command(
-      name = "show",
       customSynopsis = "echofield config show [--effective] [-n NODE] [-c FILE] [-o json|jsonl]",
       description = {
         "Shows the settings that differ from the defaults, and where each comes from.",
         "For a running node: the settings it runs with. With -c: those of that file."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield config show --effective -n rover-07",
         "  echofield config show --effective -c echo_config.yaml"

@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "demo",
     customSynopsis = {
       "echofield demo [--nodes N] [--broker-per-node] [--cut TIME]",
       "               [--seconds N] [--headless] [--web] [--report FILE]"

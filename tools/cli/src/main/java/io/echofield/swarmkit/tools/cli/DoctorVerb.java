@@ -31,7 +31,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "doctor",
     customSynopsis = "echofield doctor [--archive FILE] [-o json]",
     description = {
       "Finds out what keeps a node from working, and says what to type.",

@@ -7,7 +7,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "history",
     customSynopsis = "echofield health history [READING] [--on NODE [--fetch]] [--since TIME]",
     description = {
       "Shows what was wrong with a machine and when, or one reading over time.",
@@ -15,7 +14,6 @@ import picocli.CommandLine.Parameters;
       "weeks, and hourly summaries for a year. Times are UTC. Other machines send their",
       "summaries of 10 minutes, up to about 37 kB a day; never by radio."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield health history                       what was wrong today",
       "  echofield health history disk_pct --since 7d   how full the disk was",

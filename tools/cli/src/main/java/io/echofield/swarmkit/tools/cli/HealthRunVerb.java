@@ -24,14 +24,12 @@ import picocli.CommandLine.Command;
  * Runs the health checks in this process. No agent takes part, so the result cannot create tasks.
  */
 @Command(
-    name = "run",
     customSynopsis = "echofield health run [-o json]",
     description = {
       "Checks the health of this machine now and shows the readings.",
       "It uses the thresholds of the configuration, needs no running agent, and never creates",
       "tasks."
     },
-    footerHeading = "%nExamples%n",
     footer = "  echofield health run")
 final class HealthRunVerb extends Subcommand {
 

@@ -9,10 +9,8 @@ final class HealthVerbs {
   private HealthVerbs() {}
 
   @Command(
-      name = "show",
       customSynopsis = "echofield health show [NODE] [-o json]",
       description = "Shows the readings behind a node's state, as the node last reported them.",
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield health show           this node",
         "  echofield health show node-b    another one"

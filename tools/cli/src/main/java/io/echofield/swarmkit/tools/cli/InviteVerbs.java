@@ -20,7 +20,6 @@ final class InviteVerbs {
   private InviteVerbs() {}
 
   @Command(
-      name = "invite",
       customSynopsis = {
         "echofield swarm invite [NODE] [--uses N] [--file FILE] [-o json]",
         "echofield swarm invite NODE --file FILE --offline"
@@ -32,7 +31,6 @@ final class InviteVerbs {
         "line alone. With --offline, the file contains the membership itself, for a machine",
         "without any link: whoever has the file can act as NODE."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield swarm invite van-2              for the machine that shall be van-2",
         "  echofield swarm invite --uses 10          for ten machines and their names",
@@ -84,14 +82,12 @@ final class InviteVerbs {
   }
 
   @Command(
-      name = "withdraw",
       customSynopsis = "echofield swarm withdraw NODE|ID|CODE|--all [-o json]",
       description = {
         "Withdraws an invitation, so that no further machine can join with it.",
         "Machines that have joined with it stay members. \"swarm members\" lists the open",
         "invitations with their IDs."
       },
-      footerHeading = "%nExamples%n",
       footer = {"  echofield swarm withdraw van-2", "  echofield swarm withdraw --all"})
   static final class Withdraw extends Subcommand {
     @Parameters(
@@ -122,14 +118,12 @@ final class InviteVerbs {
   }
 
   @Command(
-      name = "replace",
       customSynopsis = "echofield swarm replace OLD NEW [--file FILE] [-o json]",
       description = {
         "Removes a machine and prints the line with which another one replaces it.",
         "Open tasks for the old machine go to the new one. The line is valid once, within 24",
         "hours; keep it secret until then."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield swarm replace van-1 van-3",
         "  echofield swarm replace van-1 van-1    the same name on a new disk"

@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "join",
     customSynopsis = {"echofield join [CODE|FILE|-] [--link URI] [--sync-path DIR] [--leave]"},
     description = {
       "Makes this machine a member of a closed swarm, with an invitation.",

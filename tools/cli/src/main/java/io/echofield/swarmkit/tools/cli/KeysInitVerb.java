@@ -8,13 +8,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "init",
     customSynopsis = "echofield keys init [-n NODE] [--swarm NAME] [--no-authority] [-o json]",
     description = {
       "The older name of \"swarm create\".",
       "It does the same, and names the swarm after the first level of its topics."
     },
-    footerHeading = "%nExamples%n",
     footer = "  echofield keys init -n node-a")
 final class KeysInitVerb extends Subcommand {
 

@@ -27,7 +27,6 @@ final class LedgerCareVerbs {
   private LedgerCareVerbs() {}
 
   @Command(
-      name = "verify",
       customSynopsis = "echofield ledger verify [-o json|jsonl]",
       description = {
         "Checks that everything in the ledger is intact and consistent.",
@@ -52,7 +51,6 @@ final class LedgerCareVerbs {
   }
 
   @Command(
-      name = "snapshot",
       customSynopsis = "echofield ledger snapshot FILE [-o json]",
       description = {
         "Writes the whole ledger to one file.",
@@ -60,7 +58,6 @@ final class LedgerCareVerbs {
         "when it is complete. The agent may run meanwhile. The file contains no keys: it can",
         "repair a ledger, but not restore a node."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield ledger snapshot /media/stick/node-a.bundle",
         "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
@@ -91,7 +88,6 @@ final class LedgerCareVerbs {
   }
 
   @Command(
-      name = "repair",
       customSynopsis = "echofield ledger repair [--snapshot FILE] [-o json]",
       description = {
         "Repairs a damaged ledger; stop the agent first.",
@@ -142,14 +138,12 @@ final class LedgerCareVerbs {
   }
 
   @Command(
-      name = "compact",
       customSynopsis = "echofield ledger compact [-o json]",
       description = {
         "Rewrites the ledger's files as one and frees disk space.",
         "It removes values that were overwritten later, but no entry: the history stays complete.",
         "The agent may run meanwhile. The command needs as much free space as the ledger has."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield ledger compact -n node-a")
   static final class Compact extends Subcommand {
 

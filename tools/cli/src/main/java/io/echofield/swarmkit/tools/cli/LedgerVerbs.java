@@ -8,14 +8,12 @@ final class LedgerVerbs {
   private LedgerVerbs() {}
 
   @Command(
-      name = "hash",
       customSynopsis = "echofield ledger hash [-o json]",
       description = {
         "Prints one hash over the states of all tasks.",
         "Two nodes with equal hashes show the same tasks. To compare their histories too, use",
         "\"ledger heads\"."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield ledger hash -n a",
         "  [ \"$$(echofield ledger hash -n a)\" = \"$$(echofield ledger hash -n b)\" ]"
@@ -28,14 +26,12 @@ final class LedgerVerbs {
   }
 
   @Command(
-      name = "heads",
       customSynopsis = "echofield ledger heads [-o json]",
       description = {
         "Prints one hash over the complete history.",
         "Two nodes with equal hashes have the same entries and head signatures in every log,",
         "including entries that no longer determine any task state."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield ledger heads -n node-a")
   static final class Heads extends Subcommand {
     @Override

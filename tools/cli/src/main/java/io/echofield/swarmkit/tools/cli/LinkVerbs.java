@@ -11,7 +11,6 @@ final class LinkVerbs {
   private LinkVerbs() {}
 
   @Command(
-      name = "list",
       customSynopsis = "echofield link list [-o json|jsonl]",
       description = {
         "Lists every link: up or down, since when, and why.",
@@ -19,7 +18,6 @@ final class LinkVerbs {
         "confirms that it has it. Today, this month and what a month costs at this pace count",
         "every byte on the wire."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield link list -n node-a")
   static final class Listing extends Subcommand {
     @Override
@@ -29,13 +27,11 @@ final class LinkVerbs {
   }
 
   @Command(
-      name = "show",
       customSynopsis = "echofield link show [NAME] [-o json]",
       description = {
         "Shows everything about one link.",
         "Its address, state and traffic, the peers on it, its limits, and what it cannot carry."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield link show mast")
   static final class Show extends Subcommand {
     @Parameters(
@@ -51,13 +47,11 @@ final class LinkVerbs {
   }
 
   @Command(
-      name = "remove",
       customSynopsis = "echofield link remove NAME [-o json]",
       description = {
         "Removes a link that \"join\" has saved, for example to a lost machine.",
         "To remove a link of the configuration file, delete it there."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield link remove base")
   static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "a name from link list")

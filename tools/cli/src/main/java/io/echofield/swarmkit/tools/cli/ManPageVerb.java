@@ -5,13 +5,11 @@ import io.echofield.swarmkit.tools.manual.ManPage;
 import picocli.CommandLine.Command;
 
 @Command(
-    name = "man-page",
     customSynopsis = "echofield man-page",
     description = {
       "Prints the manual page of this program.",
       "The Debian package installs it automatically: man echofield."
     },
-    footerHeading = "%nExamples%n",
     footer = "  man <(echofield man-page)")
 final class ManPageVerb extends Subcommand {
 

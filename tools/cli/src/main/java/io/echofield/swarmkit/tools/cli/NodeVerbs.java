@@ -10,14 +10,12 @@ final class NodeVerbs {
   private NodeVerbs() {}
 
   @Command(
-      name = "list",
       customSynopsis = "echofield node list [-o json|jsonl]",
       description = {
         "Lists every node that this one knows, with its state and the reason.",
         "No node is ever forgotten because of time: one that stays away shows as silent or",
         "offline."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield node list",
         "  echofield node list -o jsonl | grep '\"state\":\"offline\"'"
@@ -30,14 +28,12 @@ final class NodeVerbs {
   }
 
   @Command(
-      name = "forget",
       customSynopsis = "echofield node forget NODE [-o json]",
       description = {
         "Removes a node that is gone for good from the lists.",
         "Its tasks stay. If it returns, it is listed again; in a closed swarm, use \"swarm",
         "remove\" to keep it out."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield node forget van-1")
   static final class Forget extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name from node list")

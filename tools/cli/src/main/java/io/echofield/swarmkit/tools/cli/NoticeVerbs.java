@@ -16,13 +16,11 @@ final class NoticeVerbs {
 
   /** Also runs if {@code notices} has no subcommand. */
   @Command(
-      name = "list",
       customSynopsis = "echofield notices list [-o json]",
       description = {
         "Shows where messages to people go, how many wait, and why.",
         "\"echofield notices\" does the same."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield notices")
   static class Listing extends Subcommand {
     @Override
@@ -33,18 +31,15 @@ final class NoticeVerbs {
   }
 
   @Command(
-      name = "notices",
       customSynopsis = "echofield notices [list|test]",
       description = {
         "Shows where messages to people go, how many wait, and why.",
         "People get a message when a machine falls silent, needs help or is back."
       },
-      footerHeading = "%nExamples%n",
       footer = {"  echofield notices", "  echofield notices test"})
   static final class Notices extends Listing {}
 
   @Command(
-      name = "test",
       customSynopsis = "echofield notices test [-o json]",
       description = {
         "Sends a message to each destination and shows the answers.",

@@ -8,14 +8,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "open",
     customSynopsis = "echofield open [-n NODE] [--print] [--renew] [-o json]",
     description = {
       "Opens the web page of a running node, and prints its link.",
       "Anyone with the link can see machines and tasks, but change nothing. To use it from",
       "phones and other machines, set http.page: 0.0.0.0:8443 in the configuration."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield open              opens the page and prints its link",
       "  echofield open --print      prints the link alone, as over ssh",

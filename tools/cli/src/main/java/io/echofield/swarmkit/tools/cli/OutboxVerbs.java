@@ -10,10 +10,8 @@ final class OutboxVerbs {
   private OutboxVerbs() {}
 
   @Command(
-      name = "list",
       customSynopsis = "echofield outbox list [-o json|jsonl]",
       description = "Lists the number of pending entries of each link, and the age of the oldest.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield outbox list")
   static final class Listing extends Subcommand {
     @Override
@@ -23,13 +21,11 @@ final class OutboxVerbs {
   }
 
   @Command(
-      name = "show",
       customSynopsis = "echofield outbox show [LINK] [-o json]",
       description = {
         "Lists the entries that are pending on one link, and the reason.",
         "Shows the task, size and age of each entry, and the frames that the link cannot carry."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield outbox show mast")
   static final class Show extends Subcommand {
     @Parameters(

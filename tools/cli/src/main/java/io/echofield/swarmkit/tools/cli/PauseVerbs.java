@@ -47,7 +47,6 @@ final class PauseVerbs {
   }
 
   @Command(
-      name = "pause",
       customSynopsis = "echofield agent pause [--for TIME] [--reason TEXT] [--service NAME]",
       description = {
         "Keeps this node from starting actions, for example during maintenance.",
@@ -55,7 +54,6 @@ final class PauseVerbs {
         "ends normally. The node stays paused after a restart. With --for, the pause",
         "ends by itself, and until then nobody is told that the node is silent or in trouble."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield agent pause --for 2h --reason \"new pump\"",
         "  echofield agent pause --for 30m --service web    only what concerns web",
@@ -90,13 +88,11 @@ final class PauseVerbs {
   }
 
   @Command(
-      name = "resume",
       customSynopsis = "echofield agent resume [--service NAME] [-n NODE]",
       description = {
         "Lets a paused node start actions again, and ends the pauses of its services.",
         "Waiting tasks run then, unless they expired or were cancelled."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield agent resume -n node-a")
   static final class ResumeAgent extends Subcommand {
     @Option(
@@ -124,7 +120,6 @@ final class PauseVerbs {
   }
 
   @Command(
-      name = "pause",
       customSynopsis = "echofield swarm pause [--for TIME] [--reason TEXT]",
       description = {
         "Keeps all members from starting actions that change something.",
@@ -133,7 +128,6 @@ final class PauseVerbs {
         "give the order. With --for, that node also ends the pause. If it is away",
         "then, the pause lasts until it is back."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield swarm pause --for 2h --reason \"new router\"")
   static final class OfSwarm extends Subcommand {
     @Mixin private Term term;
@@ -151,13 +145,11 @@ final class PauseVerbs {
   }
 
   @Command(
-      name = "resume",
       customSynopsis = "echofield swarm resume",
       description = {
         "Lets the members of a paused swarm start actions again.",
         "Waiting tasks run then, unless they expired or were cancelled."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield swarm resume")
   static final class ResumeSwarm extends Subcommand {
     @Override

@@ -16,7 +16,6 @@ final class RecoveryVerbs {
   private RecoveryVerbs() {}
 
   @Command(
-      name = "backup",
       customSynopsis = "echofield swarm backup FILE [-o json]",
       description = {
         "Writes the recovery file of this closed swarm.",
@@ -24,7 +23,6 @@ final class RecoveryVerbs {
         "the file on another machine, and treat it like a master key: whoever has it decides who",
         "is a member. Only its owner can read it."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield swarm backup /media/stick/north-sea.recovery",
         "  echofield swarm recover /media/stick/north-sea.recovery   on another member"
@@ -60,13 +58,11 @@ final class RecoveryVerbs {
   }
 
   @Command(
-      name = "recover",
       customSynopsis = "echofield swarm recover FILE [-o json]",
       description = {
         "Lets this member invite and remove machines, with the recovery file.",
         "Use it on a member when the machine that managed the members is lost."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield swarm recover /media/stick/north-sea.recovery",
         "  echofield swarm remove base            the machine that is lost"

@@ -21,7 +21,6 @@ final class ShareVerbs {
   private ShareVerbs() {}
 
   @Command(
-      name = "share",
       customSynopsis = "echofield config share FILE | --previous | --stop [--label KEY=VALUE]",
       description = {
         "Gives the checks, limits and rules of a file to all machines of a closed swarm.",
@@ -98,7 +97,6 @@ final class ShareVerbs {
   }
 
   @Command(
-      name = "shared",
       customSynopsis = "echofield config shared [--text] [-o json]",
       description = {
         "Shows the shared settings, and which machines have applied them.",

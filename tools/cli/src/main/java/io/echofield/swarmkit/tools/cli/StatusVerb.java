@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "status",
     customSynopsis = "echofield status [-n NODE] [--need-link] [-o json]",
     description = "Shows a node's health, links, peers and pending entries, and what to do.",
     footerHeading =

@@ -2,8 +2,14 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 
-/** A command below {@code echofield}. Picocli fills its options, then calls it. */
+/**
+ * A command below {@code echofield}. Picocli fills its options, then calls it.
+ *
+ * <p>It gets its name from {@link Verbs}. The footer of its help has the examples.
+ */
+@Command(footerHeading = "%nExamples%n")
 abstract class Subcommand implements Callable<Integer> {
 
   /** Set by {@link Verb}, before picocli parses the arguments. */

@@ -9,7 +9,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "create",
     customSynopsis = "echofield swarm create TITLE [--port N] [--no-authority] [-o json]",
     description = {
       "Closes the swarm of this machine: from now on only invited machines take part.",
@@ -17,7 +16,6 @@ import picocli.CommandLine.Parameters;
       "machines, encrypted. Nodes of the present open swarm lose the connection until they",
       "join: the command lists them and asks first."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield swarm create \"North Sea\"",
       "  echofield swarm invite van-2           the line to paste on the next machine"

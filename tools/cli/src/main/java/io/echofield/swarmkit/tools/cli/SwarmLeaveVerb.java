@@ -10,7 +10,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 
 @Command(
-    name = "leave",
     customSynopsis = "echofield swarm leave [--yes] [-o json]",
     description = {
       "Lets this machine leave its closed swarm.",
@@ -18,7 +17,6 @@ import picocli.CommandLine.Command;
       "swarm. The last machine dissolves the swarm. To leave for another swarm, type \"join",
       "--leave CODE\"."
     },
-    footerHeading = "%nExamples%n",
     footer = "  echofield swarm leave")
 final class SwarmLeaveVerb extends Subcommand {
   private static final String CALL = "swarm.leave";

@@ -10,13 +10,11 @@ final class SwarmVerbs {
   private SwarmVerbs() {}
 
   @Command(
-      name = "members",
       customSynopsis = "echofield swarm members [-o json|jsonl]",
       description = {
         "Lists the members of this closed swarm.",
         "Also shows open invitations and the number of removed machines."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield swarm members")
   static final class Members extends Subcommand {
     @Override
@@ -26,7 +24,6 @@ final class SwarmVerbs {
   }
 
   @Command(
-      name = "remove",
       customSynopsis = "echofield swarm remove NODE [-o json]",
       description = {
         "Removes a machine from the swarm.",
@@ -34,7 +31,6 @@ final class SwarmVerbs {
         "what it writes from now on. Each member applies this as soon as it reaches it over a",
         "link."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield swarm remove van-1")
   static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
@@ -52,14 +48,12 @@ final class SwarmVerbs {
   }
 
   @Command(
-      name = "rotate",
       customSynopsis = "echofield swarm rotate [-o json]",
       description = {
         "Gives the swarm a new key.",
         "All members receive it automatically, also those that are away now. You need this only",
         "if somebody may have read a member's disk: \"swarm remove\" changes the key too."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield swarm rotate")
   static final class Rotate extends Subcommand {
     @Override

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "export",
     customSynopsis = "echofield sync export FILE|DIR [--for NODE] [--volume SIZE]",
     description = {
       "Writes this node's entries to a file that you carry to other nodes.",
@@ -27,7 +26,6 @@ import picocli.CommandLine.Parameters;
       "disk cannot hold such a large file, the export continues in FILE.2, FILE.3 ... In a DIR,",
       "the file is named after the node."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield sync export /media/stick",
       "  echofield sync export /media/stick/to-base.bundle --for base",

@@ -13,7 +13,6 @@ final class SyncImportVerbs {
   private SyncImportVerbs() {}
 
   @Command(
-      name = "import",
       customSynopsis = "echofield sync import FILE|DIR [-o json|jsonl]",
       description = {
         "Reads entries from a file that another node of this swarm wrote.",
@@ -42,7 +41,6 @@ final class SyncImportVerbs {
   }
 
   @Command(
-      name = "verify",
       customSynopsis = "echofield sync verify FILE|DIR [-o json|jsonl]",
       description = {
         "Shows which node wrote a file and when, and checks that it is intact.",

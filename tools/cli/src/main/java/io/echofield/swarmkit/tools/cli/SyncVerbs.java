@@ -15,13 +15,11 @@ final class SyncVerbs {
   private SyncVerbs() {}
 
   @Command(
-      name = "now",
       customSynopsis = "echofield sync now [-o json]",
       description = {
         "Reconciles with every reachable node now, and looks for a mounted stick.",
         "Nodes do this automatically; the command only saves the wait for the next beacon."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield sync now")
   static final class Now extends Subcommand {
     @Override
@@ -31,7 +29,6 @@ final class SyncVerbs {
   }
 
   @Command(
-      name = "inbox",
       customSynopsis = "echofield sync inbox [DIR] [-o json|jsonl]",
       description = {
         "Names a folder where removable disks are mounted.",

@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "add",
     customSynopsis = {
       "echofield task add ACTION [--on NODE | --any | --label KEY=VALUE...]",
       "                        [--param KEY=VALUE]... [--priority N] [--expires TIME]",
@@ -28,7 +27,6 @@ import picocli.CommandLine.Parameters;
       "Other nodes receive it when a link allows. \"echofield task actions\" lists the possible",
       "actions. If no answer comes in time, type the same command again: it adds nothing twice."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield task add notify --param text=\"check the pump\"",
       "  echofield task add notify --on node-b --param text=hello --expires 2h",

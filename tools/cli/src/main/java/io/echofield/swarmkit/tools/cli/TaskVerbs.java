@@ -23,13 +23,11 @@ final class TaskVerbs {
   private TaskVerbs() {}
 
   @Command(
-      name = "list",
       customSynopsis = {
         "echofield task list [--status STATUS] [--on NODE] [--action ACTION]",
         "                         [--search WORDS]"
       },
       description = "Lists tasks and their states: open ones first, then the newest.",
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield task list --status open --on van-2",
         "  echofield task list --search pump",
@@ -118,13 +116,11 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "actions",
       customSynopsis = "echofield task actions [NODE] [-o json]",
       description = {
         "Lists the actions that a node can run, each with an example to copy.",
         "Without NODE: this node's. Other nodes report theirs in a closed swarm."
       },
-      footerHeading = "%nExamples%n",
       footer = {"  echofield task actions", "  echofield task actions van-2"})
   static final class Actions extends Subcommand {
     @Parameters(paramLabel = "NODE", arity = "0..1", description = "a node's name")
@@ -161,10 +157,8 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "show",
       customSynopsis = "echofield task show ID [-o json]",
       description = "Shows everything about one task.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield task show 3f2a")
   static final class Show extends OneTask {
     @Override
@@ -174,10 +168,8 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "history",
       customSynopsis = "echofield task history ID [--limit N] [-o json|jsonl]",
       description = "Lists every entry of one task: author, time and change.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield task history 3f2a")
   static final class History extends PagedVerb {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
@@ -203,10 +195,8 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "cancel",
       customSynopsis = "echofield task cancel ID [--reason TEXT]",
       description = "Cancels a task. What has been done stays done.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
   static final class Cancel extends OneTask {
     @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
@@ -219,7 +209,6 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "approve",
       customSynopsis = "echofield task approve ID",
       description = {
         "Lets a task run on a node that asks first.",
@@ -227,7 +216,6 @@ final class TaskVerbs {
         "every operator may approve. \"task list --status open\" lists tasks that wait for approval. A",
         "reopened task needs approval again."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield task approve 3f2a")
   static final class Approve extends OneTask {
     @Override
@@ -237,10 +225,8 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "retry",
       customSynopsis = "echofield task retry ID",
       description = "Gives a failed task one more attempt.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield task retry 3f2a")
   static final class Retry extends OneTask {
     @Override
@@ -250,13 +236,11 @@ final class TaskVerbs {
   }
 
   @Command(
-      name = "reopen",
       customSynopsis = "echofield task reopen ID",
       description = {
         "Reopens a task that is done, cancelled or finally failed.",
         "Its history stays."
       },
-      footerHeading = "%nExamples%n",
       footer = "  echofield task reopen 3f2a")
   static final class Reopen extends OneTask {
     @Override

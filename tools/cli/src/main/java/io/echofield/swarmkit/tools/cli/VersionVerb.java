@@ -8,10 +8,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 
 @Command(
-    name = "version",
     customSynopsis = "echofield version [-o json]",
     description = "Prints the version of this program, and the Java that runs it.",
-    footerHeading = "%nExamples%n",
     footer = {"  echofield version", "  echofield --version    the same"})
 public final class VersionVerb extends Subcommand {
 

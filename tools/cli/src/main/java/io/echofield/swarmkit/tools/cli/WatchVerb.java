@@ -17,14 +17,12 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
 @Command(
-    name = "watch",
     customSynopsis = "echofield watch [-n NODE] [-o jsonl]",
     description = {
       "Shows the state of all machines on a live screen.",
       "Keys: h health, t tasks, l links; press the same key again to return, q to quit. If the",
       "output is a pipe or a file, it prints one line for each change instead."
     },
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield watch",
       "  echofield watch | tee -a changes.log    one line per change",

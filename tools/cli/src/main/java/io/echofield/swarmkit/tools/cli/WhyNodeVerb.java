@@ -14,13 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "node",
     customSynopsis = "echofield why node NODE [-o json]",
     description = {
       "Explains the state of a machine: reason, since when, and next step.",
       "It shows what this node knows. \"peer\" is another name of the same command."
     },
-    footerHeading = "%nExamples%n",
     footer = "  echofield why node van-2")
 class WhyNodeVerb extends Subcommand {
   /** Fields to copy from the node's row in the overview. */
@@ -101,9 +99,7 @@ class WhyNodeVerb extends Subcommand {
 
   /** An alias of this command. */
   @Command(
-      name = "peer",
       customSynopsis = "echofield why peer NODE [-o json]",
-      footerHeading = "%nExamples%n",
       footer = "  echofield why peer van-2")
   static final class Peer extends WhyNodeVerb {}
 }

@@ -14,10 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "outbox",
     customSynopsis = "echofield why outbox [LINK] [-o json]",
     description = "Explains why entries are pending, since when, and what to do.",
-    footerHeading = "%nExamples%n",
     footer = {
       "  echofield why outbox          all links for which something waits",
       "  echofield why outbox ridge    one of them"

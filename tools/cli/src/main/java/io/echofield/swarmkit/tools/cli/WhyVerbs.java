@@ -10,10 +10,8 @@ final class WhyVerbs {
   private WhyVerbs() {}
 
   @Command(
-      name = "task",
       customSynopsis = "echofield why task ID",
       description = "Explains the state of a task: reason, since when, and next step.",
-      footerHeading = "%nExamples%n",
       footer = "  echofield why task 3f2a")
   static final class Task extends Subcommand {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
@@ -26,14 +24,12 @@ final class WhyVerbs {
   }
 
   @Command(
-      name = "health",
       customSynopsis = "echofield why health [NODE] [-o json]",
       description = {
         "Explains why a machine is unwell, since when, and what its rules do.",
         "Also shows earlier attempts, and what helped other nodes with the same problem. For",
         "another machine it shows what this node knows, as \"why node\" does."
       },
-      footerHeading = "%nExamples%n",
       footer = {
         "  echofield why health          this machine",
         "  echofield why health van-2    another one"
