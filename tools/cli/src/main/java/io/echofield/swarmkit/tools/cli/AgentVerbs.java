@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import java.util.List;
 import java.util.Map;
@@ -88,18 +89,15 @@ final class AgentVerbs {
         // An agent that stops may close the connection before its answer arrives.
         boolean refused = answer.isError() && answer.exit() != Exit.UNAVAILABLE;
         if (refused || (!hasEnded(agent, endNanos) && answer.isError())) {
-          return print(answer, (doc, paint, now) -> List.of());
+          Answers.check(answer);
         }
       }
       if (agent.process().isAlive()) {
         throw new Failure(
             Exit.UNAVAILABLE, name + " is still stopping", "wait longer with --timeout");
       }
-      Map<String, Object> document = Answers.document("agent.stop");
-      document.put("node", name);
-      document.put("pid", agent.pid());
-      return print(
-          new ApiAnswer(Exit.OK, document), (doc, paint, now) -> List.of(name + " has stopped"));
+      Row document = Answers.document("agent.stop").with("node", name).with("pid", agent.pid());
+      return print(document.ok(), (doc, paint, now) -> List.of(name + " has stopped"));
     }
 
     private static boolean hasEnded(RunningAgent agent, long endNanos) throws InterruptedException {

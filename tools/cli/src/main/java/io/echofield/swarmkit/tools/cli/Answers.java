@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.JsonText;
 import io.echofield.swarmkit.tools.show.Table;
@@ -15,15 +16,12 @@ import java.util.Optional;
 
 /** Prints answers and errors in the format that the user chose. */
 public final class Answers {
-  private static final String ERROR_SCHEMA = "echofield.error/1";
 
   private Answers() {}
 
   /** Returns a new document with its schema. {@code name}: {@code sync.export}. */
-  static Map<String, Object> document(String name) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("schema", "echofield." + name + "/1");
-    return document;
+  static Row document(String name) {
+    return new Row().with("schema", "echofield." + name + "/1");
   }
 
   /**
@@ -34,8 +32,7 @@ public final class Answers {
    * @return the exit code
    */
   public static int print(Globals globals, ApiAnswer answer, String listField, Page page) {
-    check(answer);
-    Doc doc = new Doc(answer.document());
+    Doc doc = check(answer);
     PrintStream out = globals.terminal().out();
     switch (globals.format()) {
       case TABLE -> page.lines(doc, globals.paint(), Instant.now()).forEach(out::println);
@@ -53,18 +50,19 @@ public final class Answers {
   }
 
   /**
-   * Throws the error that an answer reports, if any.
+   * Returns the fields of an answer.
    *
    * @throws Failure if the answer is an error
    */
-  static void check(ApiAnswer answer) {
+  static Doc check(ApiAnswer answer) {
     Doc doc = new Doc(answer.document());
-    if (doc.text("schema").equals(ERROR_SCHEMA)) {
+    if (answer.isError()) {
       throw new Failure(
           answer.exit() == Exit.OK ? Exit.FAILED : answer.exit(),
           doc.text("error"),
           doc.text("next"));
     }
+    return doc;
   }
 
   /**
@@ -74,7 +72,7 @@ public final class Answers {
   static int print(Globals globals, Failure failure) {
     if (globals.format() != Format.TABLE) {
       Map<String, Object> document = new LinkedHashMap<>();
-      document.put("schema", ERROR_SCHEMA);
+      document.put("schema", ApiAnswer.ERROR_SCHEMA);
       document.put("error", failure.what());
       if (!failure.next().isEmpty()) {
         document.put("next", failure.next());

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -18,7 +18,6 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -127,18 +126,18 @@ final class BrokerVerbs {
     }
 
     private void printAddress(BrokerEndpoints endpoints, String root) {
-      Map<String, Object> document = Answers.document("broker.run");
-      document.put("host", endpoints.host());
-      document.put("port", endpoints.port());
-      document.put("pid", endpoints.pid());
-      print(
-          new ApiAnswer(Exit.OK, document),
-          (doc, paint, now) ->
-              List.of(
-                  "the broker listens on " + endpoints.host() + ":" + endpoints.port(),
-                  Texts.format(
-                      "watch: mosquitto_sub -h %s -p %d -t '%s/health/#' -v",
-                      endpoints.host(), endpoints.port(), root)));
+      Row document =
+          Answers.document("broker.run")
+              .with("host", endpoints.host())
+              .with("port", endpoints.port())
+              .with("pid", endpoints.pid());
+      List<String> lines =
+          List.of(
+              "the broker listens on " + endpoints.host() + ":" + endpoints.port(),
+              Texts.format(
+                  "watch: mosquitto_sub -h %s -p %d -t '%s/health/#' -v",
+                  endpoints.host(), endpoints.port(), root));
+      print(document.ok(), (doc, paint, now) -> lines);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.doctor.AlertRange;
@@ -116,9 +115,7 @@ final class CheckVerb extends Subcommand {
       return unknown(globals, e.getMessage());
     }
     try (AgentCalls agent = globals.agent(Effort.RUNNING)) {
-      ApiAnswer answer = agent.call("overview", Map.of());
-      Answers.check(answer);
-      Doc overview = new Doc(answer.document());
+      Doc overview = Answers.check(agent.call("overview", Map.of()));
       return switch (what) {
         case HEALTH -> health(overview, agent);
         case SWARM -> swarm(overview);

@@ -44,13 +44,12 @@ final class ClosingCall {
     Map<String, Object> dry = new LinkedHashMap<>(arguments);
     dry.put("dry_run", true);
     ApiAnswer plan = agent.call(CALL, dry);
-    if (plan.isError()) {
-      return Answers.print(globals, plan, "", (doc, paint, now) -> List.of());
-    } else if (globals.isDryRun()) {
+    List<Doc> cutOff = Answers.check(plan).docs("cut_off");
+    if (globals.isDryRun()) {
       return Answers.print(
           globals, named(plan, schema), "", (doc, paint, now) -> SwarmPages.planned(doc));
     }
-    List<Doc> cutOff = new Doc(plan.document()).docs("cut_off");
+
     if (!cutOff.isEmpty()) {
       confirm(cutOff);
     }

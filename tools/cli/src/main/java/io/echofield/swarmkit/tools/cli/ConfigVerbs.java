@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.RunningAgent;
@@ -56,10 +57,9 @@ final class ConfigVerbs {
       } catch (IOException e) {
         throw Failure.cannotWrite(file, e, "name another file");
       }
-      Map<String, Object> document = Answers.document("config.init");
-      document.put("file", file.toString());
+      Row document = Answers.document("config.init").with("file", file.toString());
       return print(
-          new ApiAnswer(Exit.OK, document),
+          document.ok(),
           (doc, paint, now) -> List.of("wrote " + file + "; edit it now, each line is explained"));
     }
 

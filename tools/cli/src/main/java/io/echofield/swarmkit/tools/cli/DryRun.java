@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.JsonText;
 import java.io.PrintStream;
-import java.util.Map;
 
 /** Prints what a command would do, for {@code --dry-run}. */
 public final class DryRun {
@@ -14,9 +13,7 @@ public final class DryRun {
     if (globals.format() == Format.TABLE) {
       out.println("would " + deed + "; nothing was changed");
     } else {
-      Map<String, Object> document = Answers.document("dry-run");
-      document.put("would", deed);
-      out.println(JsonText.of(document));
+      out.println(JsonText.of(Answers.document("dry-run").with("would", deed)));
     }
     return Exit.OK;
   }

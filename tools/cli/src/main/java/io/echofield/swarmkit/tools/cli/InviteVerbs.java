@@ -167,15 +167,9 @@ final class InviteVerbs {
         String undo = "then undo it: echofield swarm remove " + node;
         throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
       }
-      Map<String, Object> document = new LinkedHashMap<>(answer.document());
-      document.remove("membership");
-      document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
-      document.put("file", file.toString());
+      ApiAnswer shown = written(answer, "membership", file);
       return Answers.print(
-          globals,
-          new ApiAnswer(answer.exit(), document),
-          "",
-          (doc, paint, now) -> SwarmPages.membershipWritten(doc));
+          globals, shown, "", (doc, paint, now) -> SwarmPages.membershipWritten(doc));
     }
   }
 
@@ -191,27 +185,19 @@ final class InviteVerbs {
       }
       try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = request.doing("inviting").send(agent);
-        if (!answer.isError()) {
-          target.write(answer.document().get("code") + "\n");
-        }
+        Answers.check(answer);
+        target.write(answer.document().get("code") + "\n");
+        ApiAnswer shown = written(answer, "code", file);
         return Answers.print(
-            globals,
-            written(answer, file),
-            "",
-            (doc, paint, now) -> SwarmPages.invitedByFile(doc, now));
+            globals, shown, "", (doc, paint, now) -> SwarmPages.invitedByFile(doc, now));
       }
     }
   }
 
-  /**
-   * Replaces the code by the name of its file, so that the secret does not appear on a screen too.
-   */
-  private static ApiAnswer written(ApiAnswer answer, Path file) {
-    if (answer.isError()) {
-      return answer;
-    }
+  /** Replaces a secret by the name of its file, so that it does not appear on a screen too. */
+  private static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
     Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.remove("code");
+    document.remove(secretField);
     document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
     document.put("file", file.toString());
     return new ApiAnswer(answer.exit(), document);

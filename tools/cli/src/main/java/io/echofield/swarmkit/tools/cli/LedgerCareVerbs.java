@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.ledger.LedgerCare;
@@ -10,9 +11,7 @@ import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.StoreCheck;
 import io.echofield.swarmkit.tools.show.LedgerPages;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -78,12 +77,12 @@ final class LedgerCareVerbs {
               line ->
                   LedgerPlace.read(
                       globals, care -> care.snapshot(file, globals.isYes(), line::at)));
-      Map<String, Object> document = Answers.document("ledger.snapshot");
-      document.put("file", written.file().toString());
-      document.put("entries", written.entries());
-      document.put("bytes", written.bytes());
-      return print(
-          new ApiAnswer(Exit.OK, document), (doc, paint, now) -> LedgerPages.snapshot(doc));
+      Row document =
+          Answers.document("ledger.snapshot")
+              .with("file", written.file().toString())
+              .with("entries", written.entries())
+              .with("bytes", written.bytes());
+      return print(document.ok(), (doc, paint, now) -> LedgerPages.snapshot(doc));
     }
   }
 
@@ -187,17 +186,11 @@ final class LedgerCareVerbs {
     document.put("runs", report.runs());
     document.put("missing", report.missing());
     document.put("fault_count", report.faultCount());
-    List<Object> faults = new ArrayList<>();
-    report
-        .faults()
-        .forEach(
-            fault -> {
-              Map<String, Object> row = new LinkedHashMap<>();
-              row.put("place", fault.place());
-              row.put("what", fault.what());
-              faults.add(row);
-            });
-    document.put("faults", faults);
+    document.put(
+        "faults",
+        report.faults().stream()
+            .map(fault -> new Row().with("place", fault.place()).with("what", fault.what()))
+            .toList());
     return document;
   }
 }

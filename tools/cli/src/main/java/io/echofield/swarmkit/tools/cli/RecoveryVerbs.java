@@ -6,7 +6,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.SwarmPages;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -40,14 +39,9 @@ final class RecoveryVerbs {
       try (AgentCalls agent = globals.agent();
           NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = agent.call("swarm.backup", Map.of());
-        if (answer.isError()) {
-          return print(answer, (doc, paint, now) -> List.of());
-        }
+        Answers.check(answer);
         target.write(answer.text("text"));
-        ApiAnswer remembered = agent.call("swarm.backup", Map.of("written", true));
-        if (remembered.isError()) {
-          return print(remembered, (doc, paint, now) -> List.of());
-        }
+        Answers.check(agent.call("swarm.backup", Map.of("written", true)));
         Map<String, Object> document = new LinkedHashMap<>(answer.document());
         document.remove("text");
         document.put("file", file.toString());

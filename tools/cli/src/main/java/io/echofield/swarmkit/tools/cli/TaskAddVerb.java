@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.Table;
@@ -119,9 +118,7 @@ final class TaskAddVerb extends Subcommand {
   private int addAndWait() {
 
     try (AgentCalls agent = globals.agent(Effort.RUNNING)) {
-      ApiAnswer answer = task("task.add").send(agent);
-      Answers.check(answer);
-      Doc added = new Doc(answer.document());
+      Doc added = Answers.check(task("task.add").send(agent));
       Notes.print(globals, lines(added, Instant.now()));
       return new TaskWait(globals, agent, added.text("id")).untilEnd();
     }
@@ -131,9 +128,7 @@ final class TaskAddVerb extends Subcommand {
   private int check() {
 
     try (AgentCalls agent = globals.agent()) {
-      ApiAnswer answer = task("task.check").send(agent);
-      Answers.check(answer);
-      notice(new Doc(answer.document()));
+      notice(Answers.check(task("task.check").send(agent)));
     }
     String where = any || !labels.isEmpty() ? "any node" : on == null ? "this node" : on;
     return DryRun.say(globals, "add a task \"" + action + "\" for " + where);

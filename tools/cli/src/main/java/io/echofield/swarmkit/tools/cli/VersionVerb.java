@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
@@ -23,15 +21,14 @@ public final class VersionVerb extends Subcommand {
 
   @Override
   public Integer call() {
-    Map<String, Object> document = Answers.document("version");
-    document.put("version", version());
-    document.put("java", System.getProperty("java.version"));
-    document.put("platform", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
-    return print(
-        new ApiAnswer(Exit.OK, document),
-        (doc, paint, now) ->
-            List.of(
-                "echofield %s (Java %s, %s)"
-                    .formatted(doc.text("version"), doc.text("java"), doc.text("platform"))));
+    String java = System.getProperty("java.version");
+    String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
+    Row document =
+        Answers.document("version")
+            .with("version", version())
+            .with("java", java)
+            .with("platform", platform);
+    String line = "echofield %s (Java %s, %s)".formatted(version(), java, platform);
+    return print(document.ok(), (doc, paint, now) -> List.of(line));
   }
 }

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.JsonText;
@@ -77,8 +76,6 @@ final class WatchVerb extends Subcommand {
   }
 
   private static Doc ask(AgentCalls agent, String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.call(verb, arguments);
-    Answers.check(answer);
-    return new Doc(answer.document());
+    return Answers.check(agent.call(verb, arguments));
   }
 }

@@ -37,15 +37,13 @@ class WhyNodeVerb extends Subcommand {
   static int explain(Globals globals, String node) {
     try (AgentCalls agent = globals.agent()) {
       // Fails if no node or several nodes have this name.
-      ApiAnswer health =
-          Progress.call(globals, agent, "health.show", Map.of("node", node), "asking");
-      Answers.check(health);
-      ApiAnswer overview = Progress.call(globals, agent, "overview", Map.of(), "asking");
-      Answers.check(overview);
-      Map<String, Object> document =
-          document(node, new Doc(health.document()), new Doc(overview.document()));
+      Doc health =
+          Answers.check(
+              Progress.call(globals, agent, "health.show", Map.of("node", node), "asking"));
+      Doc overview = Answers.check(Progress.call(globals, agent, "overview", Map.of(), "asking"));
+      Map<String, Object> document = document(node, health, overview);
       if (Lists.isGone(new Doc(document))) {
-        boolean closed = overview.document().containsKey("title");
+        boolean closed = overview.fields().containsKey("title");
         document.put(
             "forget",
             (closed ? "echofield swarm remove " : "echofield node forget ")

@@ -71,8 +71,6 @@ final class WhyOutboxVerb extends Subcommand {
   }
 
   private Doc ask(AgentCalls agent, String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = Progress.call(globals, agent, verb, arguments, "asking");
-    Answers.check(answer);
-    return new Doc(answer.document());
+    return Answers.check(Progress.call(globals, agent, verb, arguments, "asking"));
   }
 }
