@@ -175,11 +175,7 @@ final class FileImport {
   }
 
   private Row row(Path file) {
-    return Progress.during(globals, line -> row(file, line));
-  }
-
-  private Row row(Path file, ProgressLine line) {
-    try {
+    try (ProgressLine line = Progress.line(globals)) {
       return row(new BundleTaker(agent, Optional.empty(), line::at), file);
     } catch (CarryException e) {
       // Any other code is a fault of the node, such as a full disk: it would refuse all files.

@@ -39,9 +39,7 @@ final class LedgerCareVerbs {
 
     @Override
     public Integer call() {
-      StoreCheck.Report report =
-          Progress.during(
-              globals, line -> LedgerPlace.read(globals, care -> care.verify(line::at)));
+      StoreCheck.Report report = LedgerPlace.read(globals, (care, line) -> care.verify(line::at));
       Map<String, Object> document = Answers.document("ledger.verify");
       document.putAll(of(report));
       ApiAnswer answer = new ApiAnswer(report.good() ? Exit.OK : Exit.FAILED, document);
@@ -72,11 +70,7 @@ final class LedgerCareVerbs {
         return DryRun.say(globals, "write the ledger to " + file);
       }
       LedgerCare.Snapshot written =
-          Progress.during(
-              globals,
-              line ->
-                  LedgerPlace.read(
-                      globals, care -> care.snapshot(file, globals.isYes(), line::at)));
+          LedgerPlace.read(globals, (care, line) -> care.snapshot(file, globals.isYes(), line::at));
       Row document =
           Answers.document("ledger.snapshot")
               .with("file", written.file().toString())
@@ -114,14 +108,12 @@ final class LedgerCareVerbs {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "repair the ledger in " + settings.dataDir());
       }
-      Logging.setUp("error", globals.isVerbose());
+
       LedgerCare.Repaired repaired =
-          Progress.during(
+          LedgerPlace.whileStopped(
               globals,
-              line ->
-                  LedgerPlace.whileStopped(
-                      settings,
-                      care -> care.repair(settings, Optional.ofNullable(snapshot), line::at)));
+              settings,
+              (care, line) -> care.repair(settings, Optional.ofNullable(snapshot), line::at));
       Map<String, Object> document = Answers.document("ledger.repair");
       document.put("done", repaired.done());
       if (repaired.entriesBefore() >= 0) {
@@ -164,10 +156,9 @@ final class LedgerCareVerbs {
 
     private ApiAnswer whileStopped() {
       Settings settings = AgentChoice.settingsToWrite(globals);
-      Logging.setUp("error", globals.isVerbose());
+
       NodeStore.Compacted compacted =
-          Progress.during(
-              globals, line -> LedgerPlace.whileStopped(settings, care -> care.compact(line::at)));
+          LedgerPlace.whileStopped(globals, settings, (care, line) -> care.compact(line::at));
       Map<String, Object> document = Answers.document("ledger.compact");
       document.put("bytes_before", compacted.bytesBefore());
       document.put("bytes_after", compacted.bytesAfter());

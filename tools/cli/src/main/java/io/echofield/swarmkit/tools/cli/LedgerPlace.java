@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.ledger.LedgerCare;
 import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
@@ -17,26 +18,37 @@ final class LedgerPlace {
 
   private LedgerPlace() {}
 
-  /** Work on a ledger. */
+  /** Work on a ledger, which reports its progress to the line. */
   interface Work<T> {
-    T run(LedgerCare care) throws AgentException;
+    T run(LedgerCare care, ProgressLine line) throws AgentException;
   }
 
   /** Reads a ledger, also while its agent is running. */
   static <T> T read(Globals globals, Work<T> work) {
-    Optional<RunningAgent> running = AgentChoice.running(globals);
-    return running.isPresent()
-        ? besideAgent(globals, running.get(), work)
-        : whileStopped(AgentChoice.settingsOfStopped(globals), work);
-  }
-
-  /** Works on the ledger of a stopped node. */
-  static <T> T whileStopped(Settings settings, Work<T> work) {
-    try {
-      return work.run(LedgerCare.of(settings.dataDir(), settings.topicRoot(), HOLDER));
+    try (ProgressLine line = Progress.line(globals)) {
+      Optional<RunningAgent> running = AgentChoice.running(globals);
+      LedgerCare care =
+          running.isPresent()
+              ? besideAgent(globals, running.get())
+              : alone(AgentChoice.settingsOfStopped(globals));
+      return work.run(care, line);
     } catch (AgentException e) {
       throw new Failure(e);
     }
+  }
+
+  /** Works on the ledger of a stopped node. */
+  static <T> T whileStopped(Globals globals, Settings settings, Work<T> work) {
+    Logging.setUp("error", globals.isVerbose());
+    try (ProgressLine line = Progress.line(globals)) {
+      return work.run(alone(settings), line);
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+
+  private static LedgerCare alone(Settings settings) throws AgentException {
+    return LedgerCare.of(settings.dataDir(), settings.topicRoot(), HOLDER);
   }
 
   /**
@@ -57,7 +69,7 @@ final class LedgerPlace {
   }
 
   /** Asks the agent for the swarm's name, because the entry IDs of an open swarm depend on it. */
-  private static <T> T besideAgent(Globals globals, RunningAgent agent, Work<T> work) {
+  private static LedgerCare besideAgent(Globals globals, RunningAgent agent) throws AgentException {
     if (!Files.isReadable(agent.dataDir())) {
       throw new Failure(
           Exit.UNAVAILABLE,
@@ -72,9 +84,7 @@ final class LedgerPlace {
         throw new Failure(
             Exit.UNAVAILABLE, agent.node().text() + " does not answer", status.text("error"));
       }
-      return work.run(LedgerCare.of(agent.dataDir(), swarm, HOLDER));
-    } catch (AgentException e) {
-      throw new Failure(e);
+      return LedgerCare.of(agent.dataDir(), swarm, HOLDER);
     }
   }
 }

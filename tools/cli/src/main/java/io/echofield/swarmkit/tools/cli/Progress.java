@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Shows the progress of long work on the terminal, unless {@code --quiet} is set. */
@@ -17,13 +16,13 @@ final class Progress {
 
   private Progress() {}
 
-  /** Runs work that reports its progress to the given line. */
-  static <T> T during(Globals globals, Function<ProgressLine, T> work) {
-    Terminal terminal = globals.terminal();
-    boolean shown = terminal.errIsTerminal() && !globals.isQuiet();
-    try (ProgressLine line = new ProgressLine(terminal.err(), shown, System::nanoTime)) {
-      return work.apply(line);
-    }
+  /** Returns a line to which work reports its progress. */
+  static ProgressLine line(Globals globals) {
+    return new ProgressLine(globals.terminal().err(), isShown(globals), System::nanoTime);
+  }
+
+  private static boolean isShown(Globals globals) {
+    return globals.terminal().errIsTerminal() && !globals.isQuiet();
   }
 
   /**
@@ -47,14 +46,13 @@ final class Progress {
       String verb,
       Map<String, Object> arguments,
       Supplier<String> doing) {
-    Terminal terminal = globals.terminal();
-    if (!terminal.errIsTerminal() || globals.isQuiet()) {
+    if (!isShown(globals)) {
       return agent.call(verb, arguments);
     }
     CompletableFuture<ApiAnswer> answer =
         CompletableFuture.supplyAsync(() -> agent.call(verb, arguments));
     long start = System.nanoTime();
-    try (ProgressLine line = new ProgressLine(terminal.err(), true, System::nanoTime)) {
+    try (ProgressLine line = line(globals)) {
       while (true) {
         try {
           return answer.get(TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -72,12 +72,9 @@ final class SyncExportVerb extends Subcommand {
     }
     Optional<SeqRanges> unconfirmed = Optional.ofNullable(peer).map(this::unconfirmedBy);
     BundleFiles.Written written =
-        Progress.during(
+        LedgerPlace.read(
             globals,
-            line ->
-                LedgerPlace.read(
-                    globals,
-                    care -> care.export(target, globals.isYes(), bytesMax, unconfirmed, line::at)));
+            (care, line) -> care.export(target, globals.isYes(), bytesMax, unconfirmed, line::at));
     Map<String, Object> document = Answers.document("sync.export");
     document.put("files", written.files().stream().map(Path::toString).toList());
     document.put("entries", written.entries());
