@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import java.math.BigDecimal;
+import java.util.HexFormat;
 import java.util.Map;
 
 /**
@@ -10,7 +11,6 @@ import java.util.Map;
  * writes {@code null} values.
  */
 public final class JsonText {
-  private static final String HEX = "0123456789abcdef";
 
   private JsonText() {}
 
@@ -79,10 +79,7 @@ public final class JsonText {
         case '\t' -> text.append("\\t");
         default -> {
           if (mustEscape(c)) {
-            text.append("\\u");
-            for (int shift = 12; shift >= 0; shift -= 4) {
-              text.append(HEX.charAt((c >> shift) & 15));
-            }
+            text.append("\\u").append(HexFormat.of().toHexDigits(c));
           } else {
             text.append(c);
           }

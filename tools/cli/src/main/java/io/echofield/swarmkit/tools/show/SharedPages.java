@@ -44,9 +44,9 @@ public final class SharedPages {
                   + ")"
               : answer.text("file") + " is valid";
       String counts =
-          Stream.of("checks", "rules")
-              .filter(kind -> answer.number(kind) > 0)
-              .map(kind -> count(answer, kind))
+          Stream.of("check", "rule")
+              .filter(noun -> answer.number(noun + "s") > 0)
+              .map(noun -> answer.counted(noun + "s", noun))
               .collect(Collectors.joining(", "));
       lines.addAll(Paragraph.lines(what + (counts.isEmpty() ? "" : ": " + counts) + "."));
       String how = done ? "Shared as settings " : "Would be shared as settings ";
@@ -57,11 +57,6 @@ public final class SharedPages {
     }
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
     return lines;
-  }
-
-  private static String count(Doc answer, String plural) {
-    long count = answer.number(plural);
-    return count + " " + (count == 1 ? plural.substring(0, plural.length() - 1) : plural);
   }
 
   private static String whom(Doc settings) {

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.show;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Formats tasks. */
@@ -119,41 +118,28 @@ public final class TaskPages {
   /** Shows one task: a sentence first, then the details. */
   public static List<String> show(Doc answer, Paint paint, Instant now) {
     Doc task = answer.doc("task");
-    List<String> lines = new ArrayList<>();
-    lines.add(paint.bold(task.text("action")) + " is " + paint.state(status(task)) + reason(task));
-    lines.add("  id        " + task.text("id"));
-    lines.add("  for       " + Table.printable(target(task)));
-    lines.add("  added by  " + Table.printable(task.text("creator")) + proven(task));
-    lines.addAll(holder(task));
-    lines.add("  created   " + TimeText.exact(task.text("created")));
-    lines.add(
-        "  updated   "
-            + TimeText.exact(task.text("updated"))
-            + ", "
-            + TimeText.age(task.text("updated"), now)
-            + " ago");
-    if (task.has("expires")) {
-      lines.add("  expires   " + TimeText.exact(task.text("expires")));
-    }
-    if (task.has("after")) {
-      String blocked = task.has("blocked") ? ": " + task.text("blocked") : "";
-      lines.add("  after     " + task.text("after") + blocked);
-    }
-    if (task.flag("exclusive")) {
-      lines.add("  exclusive: never repeated automatically once started");
-    }
-    lines.add("  priority  " + task.number("priority"));
-    lines.add(
-        "  attempts  "
-            + task.number("attempts")
-            + " of "
-            + task.number("attempts_max")
-            + doubles(task));
-    for (Map.Entry<String, Object> parameter : task.doc("parameters").fields().entrySet()) {
-      lines.add(Table.printable("  " + parameter.getKey() + " = " + parameter.getValue()));
-    }
-    lines.addAll(remarks(task, paint));
-    return Paragraph.fit(lines, paint);
+    String state = paint.bold(task.text("action")) + " is " + paint.state(status(task));
+    String age = TimeText.age(task.text("updated"), now);
+    String blocked = task.has("blocked") ? ": " + task.text("blocked") : "";
+    String attempts = task.number("attempts") + " of " + task.number("attempts_max");
+    Lines lines =
+        new Lines()
+            .painted(state + reason(task))
+            .add("  id        " + task.text("id"))
+            .add("  for       " + target(task))
+            .add("  added by  " + task.text("creator") + proven(task))
+            .addIf(task.has("holder"), holder(task))
+            .add("  created   " + TimeText.exact(task.text("created")))
+            .add("  updated   " + TimeText.exact(task.text("updated")) + ", " + age + " ago")
+            .addIf(task.has("expires"), "  expires   " + TimeText.exact(task.text("expires")))
+            .addIf(task.has("after"), "  after     " + task.text("after") + blocked)
+            .addIf(task.flag("exclusive"), "  exclusive: never repeated automatically once started")
+            .add("  priority  " + task.number("priority"))
+            .add("  attempts  " + attempts + doubles(task));
+    task.doc("parameters")
+        .fields()
+        .forEach((name, value) -> lines.add("  " + name + " = " + value));
+    return lines.all(remarks(task, paint)).fit(paint);
   }
 
   /** Returns the reason as a sentence. Agents of earlier versions send a shorter one. */
@@ -190,10 +176,7 @@ public final class TaskPages {
   }
 
   /** Names the node that claimed, runs or ran the task. */
-  private static List<String> holder(Doc task) {
-    if (!task.has("holder")) {
-      return List.of();
-    }
+  private static String holder(Doc task) {
     String until =
         task.has("lease_until") ? ", lease until " + TimeText.exact(task.text("lease_until")) : "";
     String how =
@@ -202,7 +185,7 @@ public final class TaskPages {
           case "failed" -> "tried by  ";
           default -> "held by   ";
         };
-    return List.of("  " + how + Table.printable(task.text("holder") + until));
+    return "  " + how + task.text("holder") + until;
   }
 
   private static String doubles(Doc task) {
@@ -210,45 +193,30 @@ public final class TaskPages {
       return "";
     }
     String nodes = String.join(" and ", task.texts("starters"));
-    return ", ran on " + (nodes.isEmpty() ? "two nodes" : Table.printable(nodes));
+    return ", ran on " + (nodes.isEmpty() ? "two nodes" : nodes);
   }
 
   private static List<String> remarks(Doc task, Paint paint) {
-    List<Doc> plain = task.docs("remarks").stream().filter(remark -> !isOutput(remark)).toList();
-    List<String> lines = new ArrayList<>(remarkTable(plain, paint));
-    for (Doc output : task.docs("remarks").stream().filter(TaskPages::isOutput).toList()) {
-      lines.add("");
-      lines.add(
-          Table.printable(output.text("author"))
-              + " reported at "
-              + TimeText.exact(output.text("time"))
-              + ":");
-      output.text("text").lines().forEach(line -> lines.add("  " + Table.printable(line)));
+    Table table = new Table(paint, "TIME", "AUTHOR", "KIND", "TEXT");
+    Lines outputs = new Lines();
+    for (Doc remark : task.docs("remarks")) {
+      String time = TimeText.exact(remark.text("time"));
+      if (isOutput(remark)) {
+        outputs.add("", remark.text("author") + " reported at " + time + ":");
+        remark.text("text").lines().forEach(line -> outputs.add("  " + line));
+      } else {
+        table.row(time, remark.text("author"), remark.text("kind"), remark.text("text"));
+      }
     }
-    return lines;
+    return new Lines()
+        .section(table.isEmpty() ? List.of() : table.lines())
+        .all(outputs.list())
+        .list();
   }
 
   /** What a script printed keeps its lines, which a table has no room for. */
   private static boolean isOutput(Doc remark) {
     return remark.text("kind").equals("result") && remark.text("text").contains("\n");
-  }
-
-  private static List<String> remarkTable(List<Doc> remarks, Paint paint) {
-    if (remarks.isEmpty()) {
-      return List.of();
-    }
-    Table table = new Table(paint, "TIME", "AUTHOR", "KIND", "TEXT");
-    for (Doc remark : remarks) {
-      table.row(
-          TimeText.exact(remark.text("time")),
-          remark.text("author"),
-          remark.text("kind"),
-          remark.text("text"));
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add("");
-    lines.addAll(table.lines());
-    return lines;
   }
 
   /** Lists the entries of a task, each as a sentence. */
@@ -258,9 +226,7 @@ public final class TaskPages {
       String note = entry.flag("proven") ? "" : " (not verified yet)";
       table.row(TimeText.exact(entry.text("time")), sentence(entry).replace("\n", " | ") + note);
     }
-    List<String> lines = new ArrayList<>(table.lines());
-    lines.addAll(Lists.more(answer));
-    return lines;
+    return new Lines().all(table.lines()).all(Lists.more(answer)).list();
   }
 
   /** Agents of earlier versions send no sentence. */
