@@ -13,6 +13,9 @@ import io.echofield.swarmkit.tools.show.Drawing;
 import io.echofield.swarmkit.tools.show.JsonText;
 import io.echofield.swarmkit.tools.show.Paint;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -188,7 +191,9 @@ final class DemoVerb extends Subcommand {
 
   private Screen screen() {
     if (globals.isQuiet()) {
-      return Screen.none();
+      return new PlainScreen(
+          new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
+          Terminal.COLUMNS);
     }
     Terminal terminal = globals.terminal();
     if (toStdout() && terminal.redraws() && !headless) {

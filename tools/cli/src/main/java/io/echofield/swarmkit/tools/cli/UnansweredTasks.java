@@ -1,14 +1,13 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.app.agents.PrivateText;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,12 +122,7 @@ final class UnansweredTasks {
   }
 
   private static String hash(String command) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(command.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, HASH_DIGITS / 2);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] hash = SwarmHash.sha256().digest(command.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, HASH_DIGITS / 2);
   }
 }

@@ -130,9 +130,7 @@ public final class Cable implements AutoCloseable {
   }
 
   private Thread acceptAll(ServerSocket accepting) {
-    Thread thread = Daemons.thread("cable-accept", () -> acceptUntilClosed(accepting));
-    thread.start();
-    return thread;
+    return Daemons.start("cable-accept", () -> acceptUntilClosed(accepting));
   }
 
   private void acceptUntilClosed(ServerSocket accepting) {

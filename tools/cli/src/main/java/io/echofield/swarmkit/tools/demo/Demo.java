@@ -30,7 +30,7 @@ public final class Demo implements AutoCloseable {
       DemoOptions options, Screen screen, Paint paint, Function<Path, Optional<AgentCalls>> finder)
       throws DemoException {
     this.options = options;
-    this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode(), finder::apply);
+    this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode(), finder);
     this.story = new DemoStory(swarm, options, screen, paint);
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One agent of the demo, with its own process and data folder. */
@@ -29,19 +30,16 @@ final class DemoNode {
   private final String name;
   private final Path dataDir;
   private final Path log;
-  private final AgentFinder finder;
+
+  /** Finds the agent that runs on a data folder, if it has started. */
+  private final Function<Path, Optional<AgentCalls>> finder;
 
   // while the process runs
   private Process process;
   private List<ProcessHandle> children = List.of();
   private Optional<AgentCalls> calls = Optional.empty();
 
-  /** Finds the agent that runs on a data folder, if it has started. */
-  interface AgentFinder {
-    Optional<AgentCalls> find(Path dataDir);
-  }
-
-  DemoNode(String name, Path folder, AgentFinder finder) {
+  DemoNode(String name, Path folder, Function<Path, Optional<AgentCalls>> finder) {
     this.name = name;
     this.dataDir = folder.resolve(name);
     this.log = folder.resolve(name + ".log");
@@ -169,7 +167,7 @@ final class DemoNode {
 
   private Optional<AgentCalls> door() {
     if (calls.isEmpty()) {
-      calls = finder.find(dataDir);
+      calls = finder.apply(dataDir);
     }
     return calls;
   }

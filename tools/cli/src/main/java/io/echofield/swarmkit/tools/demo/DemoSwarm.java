@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
@@ -19,9 +20,11 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /**
  * The swarm of a demo: a temporary folder, temporary keys, agents as processes, and a cable to the
@@ -57,7 +60,8 @@ final class DemoSwarm implements AutoCloseable {
   /**
    * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
    */
-  DemoSwarm(int count, boolean brokerPerNode, DemoNode.AgentFinder finder) throws DemoException {
+  DemoSwarm(int count, boolean brokerPerNode, Function<Path, Optional<AgentCalls>> finder)
+      throws DemoException {
     program = DemoNode.program();
     try {
       for (int i = 0; brokerPerNode && i < count; i++) {
@@ -95,10 +99,6 @@ final class DemoSwarm implements AutoCloseable {
   /** Returns the node that is disconnected during the demo. */
   DemoNode last() {
     return nodes.get(nodes.size() - 1);
-  }
-
-  Path folder() {
-    return folder;
   }
 
   /**

@@ -12,24 +12,4 @@ public interface Screen {
 
   /** Shows the table at an important moment. */
   void keep(Fitted table);
-
-  /** Returns a screen that shows nothing. */
-  static Screen none() {
-    return new Screen() {
-      @Override
-      public void say(Fitted sentence) {
-        // shows nothing
-      }
-
-      @Override
-      public void refresh(Fitted table) {
-        // shows nothing
-      }
-
-      @Override
-      public void keep(Fitted table) {
-        // shows nothing
-      }
-    };
-  }
 }

@@ -4,24 +4,9 @@ import java.util.stream.Collectors;
 
 /** Shells with a completion script. */
 public enum Completion {
-  BASH {
-    @Override
-    public String script(VerbText program) {
-      return BashCompletion.script(program);
-    }
-  },
-  ZSH {
-    @Override
-    public String script(VerbText program) {
-      return ZshCompletion.script(program);
-    }
-  },
-  FISH {
-    @Override
-    public String script(VerbText program) {
-      return FishCompletion.script(program);
-    }
-  };
+  BASH,
+  ZSH,
+  FISH;
 
   private static final String VALUES =
       """
@@ -37,7 +22,13 @@ public enum Completion {
       "# Completes the words of echofield. Written by: echofield completion ";
 
   /** Returns the script. It depends only on the commands. */
-  public abstract String script(VerbText program);
+  public String script(VerbText program) {
+    return switch (this) {
+      case BASH -> BashCompletion.script(program);
+      case ZSH -> ZshCompletion.script(program);
+      case FISH -> FishCompletion.script(program);
+    };
+  }
 
   static String names(VerbText verb) {
     return verb.options().stream()
