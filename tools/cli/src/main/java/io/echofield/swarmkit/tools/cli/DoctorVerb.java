@@ -126,14 +126,13 @@ final class DoctorVerb extends Subcommand {
     try {
       SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
       String file = loaded.file().map(Path::toString).orElse("no file, so the defaults apply");
-      exams.add(new Exam("settings", Exam.Verdict.OK, file, "", ""));
+      exams.add(Exam.ok("settings", file));
       return Optional.of(loaded);
     } catch (Failure e) {
       if (e.exit() != Exit.CONFIG) {
         throw e;
       }
-      exams.add(
-          new Exam("settings", Exam.Verdict.FIX, e.what(), "correct it", "echofield config check"));
+      exams.add(Exam.fix("settings", e.what(), "correct it", "echofield config check"));
       return Optional.empty();
     }
   }
@@ -146,9 +145,8 @@ final class DoctorVerb extends Subcommand {
         if (answer.isError() && answers.isEmpty()) {
           String why = new Doc(answer.document()).text("error");
           exams.add(
-              new Exam(
+              Exam.fix(
                   "agent",
-                  Exam.Verdict.FIX,
                   "process " + running.pid() + " does not answer: " + why,
                   "restart it if this continues",
                   "echofield agent stop"));
@@ -159,14 +157,11 @@ final class DoctorVerb extends Subcommand {
       long millis = (System.nanoTime() - start) / 1_000_000;
       String where = ServiceNode.owns(running.dataDir()) ? "runs as a service" : "runs";
       exams.add(
-          new Exam(
+          Exam.ok(
               "agent",
-              Exam.Verdict.OK,
               Texts.format(
                   "%s %s and answers on port %d within %s",
-                  running.node(), where, running.http().port(), Spans.exact(millis)),
-              "",
-              ""));
+                  running.node(), where, running.http().port(), Spans.exact(millis))));
       if (archive != null) {
         MORE_CALLS.forEach(
             call -> answers.put(call, new Doc(agent.call(call, Map.of()).document())));

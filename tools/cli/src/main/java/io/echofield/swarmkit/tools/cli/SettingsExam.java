@@ -33,9 +33,8 @@ final class SettingsExam {
             : Configured.read(AgentFlags.none().with(Flag.CONFIG, file))
                 .fold(loaded -> List.of(), faulty -> faulty.faults());
     if (!faults.isEmpty()) {
-      return new Exam(
+      return Exam.fix(
           "settings",
-          Exam.Verdict.FIX,
           faults.get(0).line(),
           "correct it before the agent starts again",
           "echofield config check " + ShellWord.of(file));
@@ -47,14 +46,11 @@ final class SettingsExam {
             .distinct()
             .collect(Collectors.joining(" "));
     String found = file.isEmpty() ? "no file" : file;
-    return new Exam(
+    return Exam.ok(
         "settings",
-        Exam.Verdict.OK,
         flags.isEmpty()
             ? found + (file.isEmpty() ? ", so the defaults apply" : "")
-            : found + ", " + flags,
-        "",
-        "");
+            : found + ", " + flags);
   }
 
   /** Returns all settings, one per line, with their origins. */

@@ -27,7 +27,7 @@ public record Exam(String what, Verdict verdict, String found, String next, Stri
     }
   }
 
-  static Exam ok(String what, String found) {
+  public static Exam ok(String what, String found) {
     return new Exam(what, Verdict.OK, found, "", "");
   }
 
@@ -35,7 +35,7 @@ public record Exam(String what, Verdict verdict, String found, String next, Stri
     return new Exam(what, Verdict.NOTE, found, next, command);
   }
 
-  static Exam fix(String what, String found, String next, String command) {
+  public static Exam fix(String what, String found, String next, String command) {
     return new Exam(what, Verdict.FIX, found, next, command);
   }
 

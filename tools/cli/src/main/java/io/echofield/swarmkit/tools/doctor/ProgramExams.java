@@ -15,17 +15,13 @@ import java.util.Map;
 
 /** Checks the Java that runs this program, and the ports that an agent would use. */
 public final class ProgramExams {
-  private static final int JAVA_MIN = 17;
 
   private ProgramExams() {}
 
-  /** Checks the Java of this process. An agent would use the same. */
+  /** Names the Java of this process, which an agent would use. An older one cannot load it. */
   public static Exam java() {
     String version = System.getProperty("java.version") + ", " + System.getProperty("java.home");
-    return Runtime.version().feature() >= JAVA_MIN
-        ? Exam.ok("java", version)
-        : Exam.fix(
-            "java", version, "install Java 17", "sudo apt-get install openjdk-17-jre-headless");
+    return Exam.ok("java", version);
   }
 
   /** Checks that the configured ports are free, for an agent that is not running. */
