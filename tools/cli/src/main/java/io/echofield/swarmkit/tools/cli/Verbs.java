@@ -172,7 +172,7 @@ final class Verbs {
   }
 
   /** Includes the commands of other jars, which take time to find. */
-  private static List<Verb> all() {
+  static List<Verb> all() {
     List<Verb> added =
         ServiceLoader.load(VerbSource.class).stream()
             .flatMap(source -> source.get().verbs().stream())
@@ -196,20 +196,6 @@ final class Verbs {
     CommandLine root = new CommandLine(globals);
     register(root, globals, verbs, List.of());
     return VerbText.of(root);
-  }
-
-  /** Returns the full name of each command: {@code task add}. */
-  static List<String> names() {
-    List<String> names = new ArrayList<>();
-    all().forEach(verb -> names(verb, verb.name(), names));
-    return names;
-  }
-
-  private static void names(Verb verb, String path, List<String> names) {
-    if (verb.below().isEmpty()) {
-      names.add(path);
-    }
-    verb.below().forEach(below -> names(below, path + " " + below.name(), names));
   }
 
   private static void register(

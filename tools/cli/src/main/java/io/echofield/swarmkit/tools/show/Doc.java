@@ -76,12 +76,6 @@ public record Doc(Map<String, Object> fields) {
     return elements(name).stream().map(element -> new Doc(asMap(element))).toList();
   }
 
-  public List<Double> reals(String name) {
-    return elements(name).stream()
-        .map(element -> element instanceof Number number ? number.doubleValue() : 0.0)
-        .toList();
-  }
-
   public List<String> texts(String name) {
     return elements(name).stream().map(String::valueOf).toList();
   }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +64,16 @@ class CommandLineTest {
   }
 
   static List<String> verbs() {
-    return Verbs.names();
+    return Verbs.all().stream().flatMap(CommandLineTest::names).toList();
+  }
+
+  /** Returns the full name of each command below a word: {@code task add}. */
+  private static Stream<String> names(Verb verb) {
+    return verb.below().isEmpty()
+        ? Stream.of(verb.name())
+        : verb.below().stream()
+            .flatMap(CommandLineTest::names)
+            .map(rest -> verb.name() + " " + rest);
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.lab;
 
+import io.echofield.swarmkit.tools.measure.NumberText;
 import io.echofield.swarmkit.tools.show.Counted;
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.NumberText;
 import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.ArrayList;

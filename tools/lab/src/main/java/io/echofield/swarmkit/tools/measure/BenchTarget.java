@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.measure;
 
-import io.echofield.swarmkit.tools.show.NumberText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

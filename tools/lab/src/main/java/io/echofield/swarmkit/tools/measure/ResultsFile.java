@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.measure;
 
 import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.NumberText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -129,7 +128,9 @@ public final class ResultsFile {
   }
 
   private static String rounds(Doc row) {
-    return row.reals("values").stream().map(NumberText::of).collect(Collectors.joining(" "));
+    return row.texts("values").stream()
+        .map(value -> NumberText.of(value.equals("null") ? 0 : Double.parseDouble(value)))
+        .collect(Collectors.joining(" "));
   }
 
   private static void row(StringBuilder text, String... cells) {

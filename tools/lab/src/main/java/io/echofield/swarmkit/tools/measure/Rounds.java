@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.measure;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
-import io.echofield.swarmkit.tools.show.NumberText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -38,7 +38,7 @@ class BenchIT extends InLab {
         .containsExactly("echofield", "raw append", "raw append preallocated", "SQLite FULL");
     assertThat(sides(benchmark, "8 writers")).containsExactly("echofield", "SQLite FULL");
     assertThat(benchmark.docs("rows"))
-        .allSatisfy(row -> assertThat(row.reals("values")).as(row.text("side")).hasSize(2));
+        .allSatisfy(row -> assertThat(row.texts("values")).as(row.text("side")).hasSize(2));
     assertThat(benchmark.docs("targets")).hasSize(4);
     assertThat(Files.readString(results)).contains("## durable-append");
     assertThat(result.err()).contains("round 2 of 2: 8 writers, SQLite FULL");

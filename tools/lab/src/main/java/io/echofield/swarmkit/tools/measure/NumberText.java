@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.show;
+package io.echofield.swarmkit.tools.measure;
 
 import java.util.Locale;
 
