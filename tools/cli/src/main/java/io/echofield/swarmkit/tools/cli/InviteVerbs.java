@@ -101,14 +101,14 @@ final class InviteVerbs {
 
     @Override
     public Integer call() {
-      if (globals.isDryRun()) {
-        return DryRun.say(
-            globals, all ? "withdraw all open invitations" : "withdraw the invitation " + which);
-      } else if ((which == null) != all) {
+      if ((which == null) != all) {
         throw new Failure(
             Exit.USAGE,
             "name one invitation, or all of them",
             "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
+      } else if (globals.isDryRun()) {
+        return DryRun.say(
+            globals, all ? "withdraw all open invitations" : "withdraw the invitation " + which);
       }
       return request("swarm.withdraw")
           .with("which", all ? null : SecretText.bare(which))
