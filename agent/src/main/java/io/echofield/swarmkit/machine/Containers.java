@@ -107,12 +107,8 @@ final class Containers implements ServiceManager {
     }
     String id = state.split(" ", 2)[0];
     Path file = root.resolve("var/lib/docker/containers").resolve(id).resolve("config.v2.json");
-    try {
-      return docker && id.matches("[0-9a-f]{64}") && BY_USER.matcher(Files.readString(file)).find();
-    } catch (IOException e) {
-      // Not root, or an engine with another folder: only the exit code is known.
-      return false;
-    }
+    // Without root, or with an engine that has another folder, only the exit code is known.
+    return docker && id.matches("[0-9a-f]{64}") && BY_USER.matcher(KernelFiles.whole(file)).find();
   }
 
   @Override

@@ -140,12 +140,8 @@ public final class Interfaces {
     return text(name, "ifindex");
   }
 
+  /** Returns an empty text if the interface is down or gone. */
   private String text(String name, String file) {
-    try {
-      return Files.readString(folder.resolve(name).resolve(file)).strip();
-    } catch (IOException e) {
-      // It is down or gone.
-      return "";
-    }
+    return KernelFiles.whole(folder.resolve(name).resolve(file)).strip();
   }
 }

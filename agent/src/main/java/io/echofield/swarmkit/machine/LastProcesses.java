@@ -62,10 +62,6 @@ final class LastProcesses {
   }
 
   private String stored(String name) {
-    try {
-      return Files.readString(folder.resolve(name), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return ""; // it was never seen
-    }
+    return KernelFiles.whole(folder.resolve(name));
   }
 }

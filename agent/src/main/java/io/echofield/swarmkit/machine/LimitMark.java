@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.machine;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,15 +80,6 @@ record LimitMark(long agent, long run) {
   }
 
   private static Optional<String> limit(long pid) {
-    try {
-      Path file = ProcessTable.PROC.resolve(pid + "/limits");
-      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-          .filter(line -> line.startsWith(TITLE))
-          .map(line -> line.substring(TITLE.length()).strip().split("\\s+")[0])
-          .findFirst();
-    } catch (IOException e) {
-      // It ended a moment ago, or there is no /proc.
-      return Optional.empty();
-    }
+    return KernelFiles.word(ProcessTable.read(pid, "limits"), TITLE, 0);
   }
 }

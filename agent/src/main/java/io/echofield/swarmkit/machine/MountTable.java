@@ -1,9 +1,5 @@
 package io.echofield.swarmkit.machine;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,12 +132,7 @@ public final class MountTable {
   }
 
   private static String text(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(BYTES_MAX), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      // This system has no such table.
-      return "";
-    }
+    return KernelFiles.text(file, BYTES_MAX).orElse("");
   }
 
   private static boolean has(String options, String option) {

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.machine;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,13 +104,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   }
 
   private static Stream<String[]> lines(String file) {
-    try {
-      return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream()
-          .map(line -> line.strip().split("\\s+"));
-    } catch (IOException e) {
-      // A kernel without IPv6, or without several tables.
-      return Stream.of();
-    }
+    return KernelFiles.rows(Path.of(file)).stream();
   }
 
   private static String pick(String[] words, int... columns) {

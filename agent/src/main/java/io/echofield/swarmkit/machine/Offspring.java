@@ -1,9 +1,6 @@
 package io.echofield.swarmkit.machine;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,25 +126,16 @@ final class Offspring {
   }
 
   private boolean isMarked(long pid) {
-    return environment(pid).contains(marker) || LimitMark.of(pid).filter(limit::equals).isPresent();
+    return ProcessTable.read(pid, "environ").contains(marker)
+        || LimitMark.of(pid).filter(limit::equals).isPresent();
   }
 
   /** Returns the value of a marker in the environment of a process. */
   static Optional<String> mark(long pid, String name) {
-    return Stream.of(environment(pid).split("\0"))
+    return Stream.of(ProcessTable.read(pid, "environ").split("\0"))
         .filter(variable -> variable.startsWith(name + "="))
         .map(variable -> variable.substring(name.length() + 1))
         .findFirst();
-  }
-
-  private static String environment(long pid) {
-    try {
-      Path file = ProcessTable.PROC.resolve(pid + "/environ");
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      // It is gone, or belongs to another user, as nothing that was started here can.
-      return "";
-    }
   }
 
   private void remember() {

@@ -1,14 +1,11 @@
 package io.echofield.swarmkit.machine;
 
 import io.echofield.swarmkit.machine.OwnNetwork.Address;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,7 +163,7 @@ public final class OwnNetworks {
     if (Files.exists(folder.resolve("device"))) {
       return Reach.PHYSICAL;
     }
-    if (text(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
+    if (KernelFiles.whole(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
       // It uses a physical port, but has a network of its own.
       return Reach.VIRTUAL;
     }
@@ -179,20 +176,15 @@ public final class OwnNetworks {
 
   /** Dummy interfaces only hold addresses, such as those of all services of a cluster. */
   private static boolean isDummy(Path folder) {
-    String flags = text(folder.resolve("flags")).strip();
+    String flags = KernelFiles.whole(folder.resolve("flags")).strip();
     int silent = BROADCAST | NO_ARP;
     return !flags.isEmpty() && (Integer.decode(flags) & silent) == silent;
   }
 
   private static List<String> below(Path folder) {
-    List<String> names = new ArrayList<>();
-    try (DirectoryStream<Path> links = Files.newDirectoryStream(folder, "lower_*")) {
-      links.forEach(link -> names.add(link.getFileName().toString().substring("lower_".length())));
-    } catch (IOException e) {
-      // Another system, or the files of another network namespace.
-      return List.of();
-    }
-    return names;
+    return KernelFiles.list(folder, "lower_*").stream()
+        .map(link -> link.getFileName().toString().substring("lower_".length()))
+        .toList();
   }
 
   /** Returns the lowest metric of the default routes through each interface. */
@@ -237,19 +229,8 @@ public final class OwnNetworks {
   }
 
   private List<String[]> lines(String file, int columns) {
-    return text(root.resolve("proc/net").resolve(file))
-        .lines()
-        .map(line -> line.strip().split("\\s+"))
+    return KernelFiles.rows(root.resolve("proc/net").resolve(file)).stream()
         .filter(words -> words.length >= columns && !words[0].equals("Iface"))
         .toList();
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      // Another system, or a kernel without IPv6.
-      return "";
-    }
   }
 }

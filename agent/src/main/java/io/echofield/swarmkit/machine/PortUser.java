@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.machine;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +29,8 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   static Optional<PortUser> of(Path proc, int port) {
     List<String> sockets = new ArrayList<>();
     for (String table : List.of("net/tcp", "net/tcp6")) {
-      for (String line : lines(proc.resolve(table))) {
+      for (String[] words : KernelFiles.rows(proc.resolve(table))) {
         // Number, own address and port, those of the other side, state, ..., inode
-        String[] words = line.strip().split("\\s+");
         if (words.length > 9
             && words[3].equals(LISTENS)
             && Integer.parseInt(words[1].substring(words[1].indexOf(':') + 1), 16) == port) {
@@ -49,7 +47,7 @@ public record PortUser(String program, long pid, Optional<String> unit) {
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
         if (has(process, sockets)) {
-          String name = String.join("", lines(process.resolve("comm"))).strip();
+          String name = KernelFiles.whole(process.resolve("comm")).replaceAll("[\r\n]", "").strip();
           long pid = Long.parseLong(process.getFileName().toString());
           return Optional.of(new PortUser(name, pid, unit(process)));
         }
@@ -77,19 +75,11 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   }
 
   private static Optional<String> unit(Path process) {
-    return lines(process.resolve("cgroup")).stream()
+    return KernelFiles.whole(process.resolve("cgroup"))
+        .lines()
         .map(UNIT::matcher)
         .filter(Matcher::find)
         .map(found -> found.group(1))
         .findFirst();
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      // A kernel without IPv6, or a process that ended a moment ago.
-      return List.of();
-    }
   }
 }

@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -63,15 +61,15 @@ final class ProcessTable {
     return pids;
   }
 
+  /** Returns a file of a process; an empty text if it has ended or this user may not see it. */
+  static String read(long pid, String file) {
+    return KernelFiles.whole(PROC.resolve(pid + "/" + file));
+  }
+
   /** Returns empty if there is no such process. */
   static Optional<Stat> stat(long pid) {
-    try {
-      Path file = PROC.resolve(pid + "/stat");
-      return Optional.of(stat(pid, Files.readString(file, StandardCharsets.ISO_8859_1)));
-    } catch (IOException e) {
-      // It ended a moment ago.
-      return Optional.empty();
-    }
+    String line = read(pid, "stat");
+    return line.isEmpty() ? Optional.empty() : Optional.of(stat(pid, line));
   }
 
   /**
@@ -157,13 +155,7 @@ final class ProcessTable {
    * may contain secrets.
    */
   static List<String> arguments(long pid) {
-    try {
-      String text = Files.readString(PROC.resolve(pid + "/cmdline"), StandardCharsets.ISO_8859_1);
-      return List.of(text.split("\0"));
-    } catch (IOException e) {
-      // It ended a moment ago.
-      return List.of();
-    }
+    return List.of(read(pid, "cmdline").split("\0"));
   }
 
   /** Returns a process and all its descendants, itself first. */
@@ -228,46 +220,20 @@ final class ProcessTable {
 
   /** Returns the number of the user who started a process; empty if it has ended. */
   static Optional<Integer> user(long pid) {
-    try (Stream<String> lines =
-        Files.lines(PROC.resolve(pid + "/status"), StandardCharsets.ISO_8859_1)) {
-      return lines
-          .filter(line -> line.startsWith("Uid:"))
-          .map(line -> Integer.parseUnsignedInt(line.split("\\s+")[1]))
-          .findFirst();
-    } catch (IOException | UncheckedIOException e) {
-      // It ended a moment ago.
-      return Optional.empty();
-    }
+    return KernelFiles.word(read(pid, "status"), "Uid:", 0).map(Integer::parseUnsignedInt);
   }
 
   static long memoryBytes(List<Long> pids) {
     long own = 0;
     long shared = 0;
     for (long pid : pids) {
-      Map<String, Long> memory = memoryKilobytes(pid);
-      long all = memory.getOrDefault("VmRSS", 0L);
-      long alone = memory.getOrDefault("RssAnon", all);
+      String status = read(pid, "status");
+      long all = KernelFiles.word(status, "VmRSS:", 0).map(Long::parseLong).orElse(0L);
+      long alone = KernelFiles.word(status, "RssAnon:", 0).map(Long::parseLong).orElse(all);
       own += alone;
       shared = Math.max(shared, all - alone);
     }
     return (own + shared) * 1_024;
-  }
-
-  private static Map<String, Long> memoryKilobytes(long pid) {
-    Map<String, Long> values = new TreeMap<>();
-    try {
-      for (String line :
-          Files.readAllLines(PROC.resolve(pid + "/status"), StandardCharsets.ISO_8859_1)) {
-        if (line.startsWith("VmRSS:") || line.startsWith("RssAnon:")) {
-          String[] words = line.split(":?\\s+");
-          values.put(words[0], Long.valueOf(words[1]));
-        }
-      }
-    } catch (IOException e) {
-      // It ended a moment ago, and has no memory any more.
-      return Map.of();
-    }
-    return values;
   }
 
   /** Asks a process to end. */

@@ -41,15 +41,6 @@ public final class ThisUser {
   }
 
   private static String id() {
-    try {
-      for (String line : Files.readAllLines(STATUS)) {
-        if (line.startsWith(LINE)) {
-          return line.substring(LINE.length()).strip().split("\\s+", -1)[1];
-        }
-      }
-    } catch (IOException e) {
-      // Not Linux.
-    }
-    return System.getProperty("user.name");
+    return KernelFiles.word(KernelFiles.whole(STATUS), LINE, 1).orElse(name());
   }
 }

@@ -50,14 +50,10 @@ final class UnfinishedRestarts {
   }
 
   private List<ProcessTable.Stat> left(String name) {
-    try {
-      return Files.readAllLines(folder.resolve(name)).stream()
-          .flatMap(line -> ProcessTable.sameAs(line).stream())
-          .toList();
-    } catch (IOException e) {
-      // There was no earlier one.
-      return List.of();
-    }
+    return KernelFiles.whole(folder.resolve(name))
+        .lines()
+        .flatMap(line -> ProcessTable.sameAs(line).stream())
+        .toList();
   }
 
   void end(String name) throws IOException {

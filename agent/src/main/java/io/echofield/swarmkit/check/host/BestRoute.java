@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.Program;
 import java.io.IOException;
 import java.net.InetAddress;

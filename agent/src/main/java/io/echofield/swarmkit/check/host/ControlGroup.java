@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;

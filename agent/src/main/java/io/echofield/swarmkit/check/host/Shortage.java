@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.Service;
 import io.echofield.swarmkit.machine.Services;
 import java.nio.file.Path;

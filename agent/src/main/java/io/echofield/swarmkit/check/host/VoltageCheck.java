@@ -4,6 +4,7 @@ import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.OpenFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -155,15 +156,8 @@ final class DiskFiller {
    * Returns how much a process has written since its start, to any file. Source: proc(5), wchar.
    */
   private static long bytesWritten(long pid) {
-    try {
-      return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()
-          .filter(line -> line.startsWith("wchar: "))
-          .mapToLong(line -> Long.parseLong(line.substring(7)))
-          .sum();
-    } catch (IOException e) {
-      // It ended a moment ago, or the kernel does not count.
-      return 0;
-    }
+    String counts = KernelFiles.whole(Path.of("/proc", Long.toString(pid), "io"));
+    return KernelFiles.word(counts, "wchar:", 0).map(Long::parseLong).orElse(0L);
   }
 
   private String name(Path file) {

@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.machine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reads the text files of the kernel, and notes like them. Processes and devices come and go. A
+ * missing or unreadable file counts as empty.
+ */
+public final class KernelFiles {
+  /** Most bytes that are read of a file; /proc/meminfo has about 1,500. */
+  private static final int FILE_BYTES_MAX = 16_384;
+
+  private KernelFiles() {}
+
+  /** Reads the beginning of a small file as UTF-8. */
+  public static Optional<String> text(Path file) {
+    return text(file, FILE_BYTES_MAX);
+  }
+
+  static Optional<String> text(Path file, int bytesMax) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return Optional.of(new String(in.readNBytes(bytesMax), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      // Sensors come and go, and some answer with an I/O error. Both count as missing.
+      return Optional.empty();
+    }
+  }
+
+  /** Reads a file of any size, with one character for each byte. */
+  public static String whole(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      // Its process has ended or belongs to another user, or this system has no such file.
+      return "";
+    }
+  }
+
+  /** Reads a table whose columns are separated by blanks. */
+  static List<String[]> rows(Path file) {
+    return whole(file).lines().map(line -> line.strip().split("\\s+")).toList();
+  }
+
+  /** Returns a word behind the title of a line, such as {@code Uid:}; 0 is the first word. */
+  public static Optional<String> word(String text, String title, int index) {
+    return text.lines()
+        .filter(line -> line.startsWith(title))
+        .map(line -> line.substring(title.length()).strip().split("\\s+")[index])
+        .findFirst();
+  }
+
+  /** Reads a file that contains one whole number. */
+  public static OptionalLong number(Path file) {
+    try {
+      Optional<String> text = text(file);
+      return text.isPresent()
+          ? OptionalLong.of(Long.parseLong(text.get().strip()))
+          : OptionalLong.empty();
+    } catch (NumberFormatException e) {
+      // Not the expected file: treat it as missing.
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Returns the matching entries of a folder in the order of their names. */
+  public static List<Path> list(Path folder, String glob) {
+    List<Path> found = new ArrayList<>();
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder, glob)) {
+      stream.forEach(found::add);
+    } catch (IOException e) {
+      // This machine has no such device.
+      return List.of();
+    }
+    Collections.sort(found);
+    return found;
+  }
+}
