@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -19,18 +18,13 @@ import java.util.OptionalLong;
  * <p>Rules compare the charge itself, so they also need {@code charger_up}: 1 while a battery is
  * charging or full, else 0. Only this node sees it.
  */
-final class BatteryCheck implements HealthCheck {
+final class BatteryCheck implements DetailedCheck {
   private final Path supplies;
   private final Judge judge;
 
   BatteryCheck(Path sys, Limit limit) {
     this.supplies = sys.resolve("class").resolve("power_supply");
     this.judge = Judge.low(limit);
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) {
-    return look(deadlineNanos).readings();
   }
 
   @Override

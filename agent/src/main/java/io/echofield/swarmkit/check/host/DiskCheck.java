@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -32,7 +31,7 @@ import java.util.concurrent.TimeoutException;
  * those of {@code df}. If the disk is not mounted, only {@code NAME_up} is reported, because the
  * others would describe the disk below the mount point.
  */
-final class DiskCheck implements HealthCheck {
+final class DiskCheck implements DetailedCheck {
   /** A disk that takes longer counts as failed. */
   private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
@@ -63,11 +62,6 @@ final class DiskCheck implements HealthCheck {
   static DiskCheck ofData(Path proc, Path folder, Limit freePct) {
     MountWatch mount = new MountWatch(proc, FurtherDisk.FSTAB, Optional.empty());
     return new DiskCheck("disk", folder, true, freePct, mount);
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override

@@ -1,17 +1,13 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,7 +19,7 @@ import java.util.regex.Pattern;
  * available. In a container or service with a limit, that limit is the total, and available is what
  * is left of it, or of the machine's memory if that is less.
  */
-final class MemoryCheck implements HealthCheck {
+final class MemoryCheck implements DetailedCheck {
   private final Path file;
   private final ControlGroup group;
   private final Judge judge;
@@ -32,11 +28,6 @@ final class MemoryCheck implements HealthCheck {
     this.file = proc.resolve("meminfo");
     this.group = new ControlGroup(proc, sys);
     this.judge = Judge.high(limit);
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override
@@ -59,11 +50,9 @@ final class MemoryCheck implements HealthCheck {
       free = Math.min(free, limited.get().freeBytes());
     }
     Reading reading = reading(total - free, total, judge);
-    SortedMap<String, String> reasons = new TreeMap<>();
-    if (limited.isPresent() && reading.state() != HealthState.OK) {
-      reasons.put(reading.name(), "of the " + total / 1_000_000 + " MB allowed here");
-    }
-    return new Findings(List.of(reading), List.of(), reasons);
+    boolean explains = limited.isPresent() && reading.state() != HealthState.OK;
+    return NamedFindings.of(
+        reading, explains ? "of the " + total / 1_000_000 + " MB allowed here" : "");
   }
 
   static Reading reading(long used, long total, Judge judge) {

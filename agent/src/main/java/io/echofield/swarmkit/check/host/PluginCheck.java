@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -14,18 +13,13 @@ import java.util.List;
  * degraded, 2 is 0 and critical; with any other code the check failed. Its numbers become {@code
  * NAME_LABEL}.
  */
-final class PluginCheck implements HealthCheck {
+final class PluginCheck implements DetailedCheck {
   private final String name;
   private final List<String> command;
 
   PluginCheck(String name, List<String> command) {
     this.name = name;
     this.command = command;
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -19,18 +18,13 @@ import java.util.concurrent.TimeUnit;
  * the time that it took. Asks all targets at once. A refused connection and any answer of a web
  * server count, because both show that the network works.
  */
-final class ReachCheck implements HealthCheck {
+final class ReachCheck implements DetailedCheck {
   private final String name;
   private final List<Asker> askers;
 
   ReachCheck(String name, List<Target> targets) {
     this.name = name;
     this.askers = targets.stream().flatMap(target -> Asker.of(target).stream()).toList();
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override

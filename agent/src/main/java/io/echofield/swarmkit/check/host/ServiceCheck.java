@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -22,7 +21,7 @@ import java.util.Optional;
  * it answers late ({@code NAME_slow}). {@code NAME_procs} and {@code NAME_mb} are missing if nobody
  * knows its processes.
  */
-final class ServiceCheck implements HealthCheck {
+final class ServiceCheck implements DetailedCheck {
   /** Beginning of a fault if the service accepted the connection but did not answer in time. */
   private static final String ACCEPTS = "connected, " + NamedFindings.NO_ANSWER;
 
@@ -43,11 +42,6 @@ final class ServiceCheck implements HealthCheck {
     this.wanted = wanted;
     this.services = services;
     this.proof = new ProofReader(wanted.proof());
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -19,7 +18,7 @@ import java.util.TreeSet;
  * Measures the hottest thermal zone or hardware monitor: {@code temp_c}. Returns no reading on a
  * machine without a thermometer, such as most virtual machines.
  */
-public final class TemperatureCheck implements HealthCheck {
+public final class TemperatureCheck implements DetailedCheck {
   /**
    * Values outside this range are ignored: unconnected sensors show zero Kelvin, -127, 125, 127 or
    * 255 degrees, and no board works at such temperatures.
@@ -37,11 +36,6 @@ public final class TemperatureCheck implements HealthCheck {
     this.sys = sys;
     this.ignored = List.copyOf(ignored);
     this.judge = Judge.high(limit);
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) {
-    return look(deadlineNanos).readings();
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>Checks that depend on this one call it too, from any thread. It runs once per cycle, which it
  * recognises by the common deadline.
  */
-final class TermedCheck implements HealthCheck {
+final class TermedCheck implements DetailedCheck {
   private final String name;
   private final HealthCheck check;
   private final long intervalNanos;
@@ -45,11 +45,6 @@ final class TermedCheck implements HealthCheck {
             named.timeoutMillis().orElse(named.subject().usualTimeoutMillis(cycleMillis)));
     this.after = after;
     this.pause = named.pause();
-  }
-
-  @Override
-  public List<Reading> run(long deadlineNanos) throws CheckException {
-    return look(deadlineNanos).readings();
   }
 
   @Override
