@@ -23,5 +23,7 @@ public interface Way {
    *
    * @param deadlineNanos as for {@link #send}
    */
-  boolean isOpen(long deadlineNanos);
+  default boolean isOpen(long deadlineNanos) {
+    return true;
+  }
 }

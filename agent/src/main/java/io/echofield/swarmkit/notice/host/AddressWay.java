@@ -13,16 +13,9 @@ import java.util.function.Function;
 /**
  * A way to a server. If its address stands in a file, each notice goes to the one that is there.
  */
-final class AddressWay implements Way {
-  private final Destination destination;
-  private final Function<Address, Service> services;
-  private final ClientProxies proxies;
-
-  AddressWay(Destination destination, Function<Address, Service> services, ClientProxies proxies) {
-    this.destination = destination;
-    this.services = services;
-    this.proxies = proxies;
-  }
+record AddressWay(
+    Destination destination, Function<Address, Service> services, ClientProxies proxies)
+    implements Way {
 
   @Override
   public String name() {

@@ -19,15 +19,9 @@ import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /** Gives mails to a mail server. */
-final class MailWay implements Service {
+record MailWay(Tls tls) implements Service {
   private static final String CONNECT_MILLIS_MAX = "5000";
   private static final String ANSWER_MILLIS_MAX = "10000";
-
-  private final Tls tls;
-
-  MailWay(Tls tls) {
-    this.tls = tls;
-  }
 
   @Override
   public String send(Address to, Notice notice) throws WayException {

@@ -11,17 +11,11 @@ import java.util.TreeMap;
  * Publishes as JSON, which has all characters; headers would need an encoding. Source:
  * docs.ntfy.sh/publish, "Publish as JSON".
  */
-final class NtfyWay implements Service {
+record NtfyWay(Web web) implements Service {
   /** The usual priority is 3; from 4 on phones also show the message over other apps. */
   private static final int URGENT = 4;
 
   private static final int USUAL = 3;
-
-  private final Web web;
-
-  NtfyWay(Web web) {
-    this.web = web;
-  }
 
   @Override
   public String send(Address to, Notice notice) throws WayException {

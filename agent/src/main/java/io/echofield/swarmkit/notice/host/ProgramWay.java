@@ -10,25 +10,12 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Runs a program that reads the notice from its standard input. */
-final class ProgramWay implements Way {
-  private final String name;
-  private final String command;
-  private final Function<Notice, String> input;
-
-  /**
-   * @param input what the program reads
-   */
-  ProgramWay(String name, String command, Function<Notice, String> input) {
-    this.name = name;
-    this.command = command;
-    this.input = input;
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
+/**
+ * Runs a program that reads the notice from its standard input.
+ *
+ * @param input what the program reads
+ */
+record ProgramWay(String name, String command, Function<Notice, String> input) implements Way {
 
   @Override
   public String send(Notice notice, long deadlineNanos) throws WayException {
@@ -56,10 +43,5 @@ final class ProgramWay implements Way {
           null);
     }
     return "took it";
-  }
-
-  @Override
-  public boolean isOpen(long deadlineNanos) {
-    return true;
   }
 }

@@ -7,12 +7,7 @@ import java.net.URI;
 import java.util.Map;
 
 /** Sends as a bot. Without a {@code parse_mode} Telegram shows the text as it is. */
-final class TelegramWay implements Service {
-  private final Web web;
-
-  TelegramWay(Web web) {
-    this.web = web;
-  }
+record TelegramWay(Web web) implements Service {
 
   @Override
   public String send(Address to, Notice notice) throws WayException {

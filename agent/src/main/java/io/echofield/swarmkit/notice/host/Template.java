@@ -3,13 +3,12 @@ package io.echofield.swarmkit.notice.host;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.notice.Notice;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
@@ -193,16 +192,11 @@ public final class Template {
 
   /** The same whenever a notice is sent again, and different for any other. */
   static String id(Notice notice) {
-    try {
-      String all =
-          String.join(
-              "\n", notice.node(), notice.incident(), notice.time().toString(), notice.text());
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(all.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, 16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
+    String all =
+        String.join(
+            "\n", notice.node(), notice.incident(), notice.time().toString(), notice.text());
+    byte[] hash = SwarmHash.sha256().digest(all.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, 16);
   }
 
   private static String json(String text) {

@@ -10,20 +10,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Calls a URL with the text that the service behind it wants. */
-final class WebhookWay implements Service {
+/**
+ * Calls a URL with the text that the service behind it wants.
+ *
+ * @param form with the method, the headers and the template
+ */
+record WebhookWay(Web web, Destination form) implements Service {
   private static final String TYPE = "Content-Type";
-
-  private final Web web;
-  private final Destination form;
-
-  /**
-   * @param form with the method, the headers and the template
-   */
-  WebhookWay(Web web, Destination form) {
-    this.web = web;
-    this.form = form;
-  }
 
   @Override
   public String send(Address to, Notice notice) throws WayException {
