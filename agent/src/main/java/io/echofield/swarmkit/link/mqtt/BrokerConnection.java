@@ -64,31 +64,6 @@ interface BrokerConnection {
    */
   void abandon();
 
-  /** A call to a Paho client, which throws the exception of its own version. */
-  interface PahoCall {
-    void run() throws Exception;
-  }
-
-  /**
-   * Makes all calls in order, even if some fail: those that close a client fail if the connection
-   * is gone already. Rethrows the first fault of the program at the end.
-   */
-  static void runAll(PahoCall... calls) {
-    RuntimeException fault = null;
-    for (PahoCall call : calls) {
-      try {
-        call.run();
-      } catch (RuntimeException e) {
-        fault = fault == null ? e : fault;
-      } catch (Exception e) {
-        // Nothing was left to close, or the broker was too slow.
-      }
-    }
-    if (fault != null) {
-      throw fault;
-    }
-  }
-
   /**
    * What the client sends in CONNECT.
    *
@@ -150,16 +125,6 @@ interface BrokerConnection {
 
     int code() {
       return code;
-    }
-
-    /**
-     * Returns Paho's message, or that of the cause if there is one. An end of the stream has none.
-     */
-    static String describe(String message, Throwable cause) {
-      if (cause == null) {
-        return message;
-      }
-      return cause.getMessage() == null ? "closed by the other side" : cause.getMessage();
     }
   }
 }

@@ -27,9 +27,6 @@ import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 final class Mqtt3Connection implements BrokerConnection {
   private static final int PAHO_IN_FLIGHT_MAX = 1_000;
 
-  /** Never dialled: the socket that Paho gets is connected already. */
-  private static final String NOWHERE = "tcp://127.0.0.1:1";
-
   // null until opened, and again when closed
   private MqttAsyncClient client;
   private Pinger pinger;
@@ -38,14 +35,14 @@ final class Mqtt3Connection implements BrokerConnection {
   @Override
   public void open(DialledSocket socket, Hello hello, Listener told, long answerMillisMax)
       throws ConnectException {
-    PahoLog.silence();
+    Paho.silence();
     listener = told;
     try {
       // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
       pinger = new Pinger();
       client =
           new MqttAsyncClient(
-              NOWHERE,
+              Paho.NOWHERE,
               hello.clientId(),
               new MemoryPersistence(),
               hello.ownPings() ? pinger : new TimerPingSender());
@@ -54,7 +51,7 @@ final class Mqtt3Connection implements BrokerConnection {
       PahoThreads.hurryConnector(token::isComplete);
       token.waitForCompletion(answerMillisMax);
     } catch (MqttException e) {
-      throw failure(e);
+      throw Paho.failure(e.getReasonCode(), e);
     }
   }
 
@@ -86,27 +83,19 @@ final class Mqtt3Connection implements BrokerConnection {
       // Rule 5: a refused subscription is no exception here, it is granted level 128.
       return Arrays.stream(token.getGrantedQos()).boxed().toList();
     } catch (MqttException e) {
-      throw failure(e);
+      throw Paho.failure(e.getReasonCode(), e);
     }
   }
 
   @Override
   public void unsubscribe(List<Filter> filters) throws ConnectException {
     String[] topics = filters.stream().map(Filter::topic).toArray(String[]::new);
-    try {
-      client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX);
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX));
   }
 
   @Override
   public void ping() throws ConnectException {
-    try {
-      pinger.ping();
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(pinger::ping);
   }
 
   /**
@@ -124,11 +113,7 @@ final class Mqtt3Connection implements BrokerConnection {
     MqttMessage message = new MqttMessage(item.payload().toArray());
     message.setQos(qos);
     message.setRetained(retained);
-    try {
-      client.publish(item.topic(), message, null, new Ack(listener, item.id()));
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(() -> client.publish(item.topic(), message, null, new Ack(listener, item.id())));
   }
 
   @Override
@@ -138,7 +123,7 @@ final class Mqtt3Connection implements BrokerConnection {
 
   @Override
   public void leave() {
-    BrokerConnection.runAll(() -> client.disconnect(0).waitForCompletion(GOODBYE_MILLIS_MAX));
+    Paho.runAll(() -> client.disconnect(0).waitForCompletion(GOODBYE_MILLIS_MAX));
     abandon();
   }
 
@@ -148,18 +133,12 @@ final class Mqtt3Connection implements BrokerConnection {
     client = null; // called twice, Paho would throw at its own emptied fields
     if (closing != null) {
       // Rule 6: both, in this order, or threads and timers stay.
-      BrokerConnection.runAll(
-          () -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
+      Paho.runAll(() -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
     }
   }
 
-  private static ConnectException failure(MqttException e) {
-    String why = ConnectException.describe(e.getMessage(), e.getCause());
-    return new ConnectException(e.getReasonCode(), why, e);
-  }
-
   /** Sends a ping when it is told to. Paho's own timer only knows one interval. */
-  private static final class Pinger implements MqttPingSender {
+  private static final class Pinger extends Paho.NoTimer implements MqttPingSender {
     private volatile ClientComms comms;
 
     void ping() throws MqttException {
@@ -169,21 +148,6 @@ final class Mqtt3Connection implements BrokerConnection {
     @Override
     public void init(ClientComms created) {
       comms = created;
-    }
-
-    @Override
-    public void start() {
-      // The link decides when.
-    }
-
-    @Override
-    public void stop() {
-      // There is no timer.
-    }
-
-    @Override
-    public void schedule(long delayMillis) {
-      // The link decides when.
     }
   }
 
@@ -204,8 +168,7 @@ final class Mqtt3Connection implements BrokerConnection {
     @Override
     public void connectionLost(Throwable cause) {
       boolean known = cause instanceof MqttException;
-      listener.lost(
-          -1, known ? failure((MqttException) cause).getMessage() : String.valueOf(cause));
+      listener.lost(-1, known ? Paho.describe(cause) : String.valueOf(cause));
     }
 
     @Override

@@ -29,9 +29,6 @@ final class Mqtt5Connection implements BrokerConnection {
 
   private static final int RETAIN_HANDLING_ALWAYS = 0;
 
-  /** Never dialled: the socket that Paho gets is connected already. */
-  private static final String NOWHERE = "tcp://127.0.0.1:1";
-
   // null until opened, and again when closed
   private MqttAsyncClient client;
   private Pinger pinger;
@@ -41,14 +38,14 @@ final class Mqtt5Connection implements BrokerConnection {
   @Override
   public void open(DialledSocket socket, Hello hello, Listener told, long answerMillisMax)
       throws ConnectException {
-    PahoLog.silence();
+    Paho.silence();
     listener = told;
     try {
       // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
       pinger = new Pinger();
       client =
           new MqttAsyncClient(
-              NOWHERE,
+              Paho.NOWHERE,
               hello.clientId(),
               new MemoryPersistence(),
               hello.ownPings() ? pinger : null, // null: Paho's own
@@ -59,7 +56,7 @@ final class Mqtt5Connection implements BrokerConnection {
       token.waitForCompletion(answerMillisMax);
       receiveMaximum = socket.connack().map(Connack::receiveMaximum).orElse(1);
     } catch (MqttException e) {
-      throw failure(e);
+      throw Paho.failure(e.getReasonCode(), e);
     }
   }
 
@@ -93,27 +90,19 @@ final class Mqtt5Connection implements BrokerConnection {
       // Rule 5: a refused subscription is no exception here, only a code.
       return Arrays.stream(token.getReasonCodes()).boxed().toList();
     } catch (MqttException e) {
-      throw failure(e);
+      throw Paho.failure(e.getReasonCode(), e);
     }
   }
 
   @Override
   public void unsubscribe(List<Filter> filters) throws ConnectException {
     String[] topics = filters.stream().map(Filter::topic).toArray(String[]::new);
-    try {
-      client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX);
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX));
   }
 
   @Override
   public void ping() throws ConnectException {
-    try {
-      pinger.ping();
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(pinger::ping);
   }
 
   /**
@@ -145,11 +134,7 @@ final class Mqtt5Connection implements BrokerConnection {
     // would send messages to wrong topics.
     MqttMessage message =
         new MqttMessage(item.payload().toArray(), qos, retained, describe(item.json(), retained));
-    try {
-      client.publish(item.topic(), message, null, new Ack(listener, item.id()));
-    } catch (MqttException e) {
-      throw failure(e);
-    }
+    Paho.run(() -> client.publish(item.topic(), message, null, new Ack(listener, item.id())));
   }
 
   @Override
@@ -159,7 +144,7 @@ final class Mqtt5Connection implements BrokerConnection {
 
   @Override
   public void leave() {
-    BrokerConnection.runAll(
+    Paho.runAll(
         () ->
             client
                 .disconnect(0, null, null, MqttReturnCode.RETURN_CODE_SUCCESS, new MqttProperties())
@@ -173,8 +158,7 @@ final class Mqtt5Connection implements BrokerConnection {
     client = null; // called twice, Paho would throw at its own emptied fields
     if (closing != null) {
       // Rule 6: both, in this order, or threads and timers stay.
-      BrokerConnection.runAll(
-          () -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
+      Paho.runAll(() -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
     }
   }
 
@@ -190,11 +174,6 @@ final class Mqtt5Connection implements BrokerConnection {
     return properties;
   }
 
-  private static ConnectException failure(MqttException e) {
-    String why = ConnectException.describe(e.getMessage(), e.getCause());
-    return new ConnectException(e.getReasonCode(), why, e);
-  }
-
   /** MQTT 5 passwords are bytes; UTF-8 by custom. */
   private static byte[] utf8(char[] password) {
     ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(password));
@@ -204,7 +183,7 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /** Sends a ping when it is told to. Paho's own timer only knows one interval. */
-  private static final class Pinger implements MqttPingSender {
+  private static final class Pinger extends Paho.NoTimer implements MqttPingSender {
     private volatile ClientComms comms;
 
     void ping() throws MqttException {
@@ -214,21 +193,6 @@ final class Mqtt5Connection implements BrokerConnection {
     @Override
     public void init(ClientComms created) {
       comms = created;
-    }
-
-    @Override
-    public void start() {
-      // The link decides when.
-    }
-
-    @Override
-    public void stop() {
-      // There is no timer.
-    }
-
-    @Override
-    public void schedule(long delayMillis) {
-      // The link decides when.
     }
   }
 
@@ -259,7 +223,7 @@ final class Mqtt5Connection implements BrokerConnection {
       if (exception == null) {
         listener.lost(response.getReturnCode(), "closed by the broker");
       } else {
-        listener.lost(-1, failure(exception).getMessage());
+        listener.lost(-1, Paho.describe(exception));
       }
     }
 

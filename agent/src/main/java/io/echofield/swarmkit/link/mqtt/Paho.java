@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
+import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eclipse.paho.mqttv5.common.MqttException;
+
+/** What the two Paho clients have in common. They share no type, not even their exception. */
+final class Paho {
+  /** Never dialled: the socket that Paho gets is connected already. */
+  static final String NOWHERE = "tcp://127.0.0.1:1";
+
+  /** Kept here, because the JDK forgets the level of an unreferenced logger. */
+  private static final Logger LOG = Logger.getLogger("org.eclipse.paho");
+
+  private Paho() {}
+
+  /** A call to a client of either version. */
+  interface Call {
+    void run() throws MqttException, org.eclipse.paho.client.mqttv3.MqttException;
+  }
+
+  /** The timer of a ping sender that has none: the link decides when to send a ping. */
+  static class NoTimer {
+    public void start() {}
+
+    public void stop() {}
+
+    public void schedule(long delayMillis) {}
+  }
+
+  /**
+   * Stops Paho from writing a stack trace to stderr for each lost connection. The link gets the
+   * same information as reason codes.
+   */
+  static void silence() {
+    LOG.setLevel(Level.OFF);
+  }
+
+  static void run(Call call) throws ConnectException {
+    try {
+      call.run();
+    } catch (MqttException e) {
+      throw failure(e.getReasonCode(), e);
+    } catch (org.eclipse.paho.client.mqttv3.MqttException e) {
+      throw failure(e.getReasonCode(), e);
+    }
+  }
+
+  /**
+   * Makes all calls in order, even if some fail: those that close a client fail if the connection
+   * is gone already. Rethrows the first fault of the program at the end.
+   */
+  static void runAll(Call... calls) {
+    RuntimeException fault = null;
+    for (Call call : calls) {
+      try {
+        run(call);
+      } catch (RuntimeException e) {
+        fault = fault == null ? e : fault;
+      } catch (ConnectException e) {
+        // Nothing was left to close, or the broker was too slow.
+      }
+    }
+    if (fault != null) {
+      throw fault;
+    }
+  }
+
+  static ConnectException failure(int reasonCode, Throwable e) {
+    return new ConnectException(reasonCode, describe(e), e);
+  }
+
+  /**
+   * Returns Paho's message, or that of the cause if there is one. An end of the stream has none.
+   */
+  static String describe(Throwable e) {
+    return e.getCause() == null
+        ? e.getMessage()
+        : Objects.requireNonNullElse(e.getCause().getMessage(), "closed by the other side");
+  }
+}
