@@ -49,8 +49,8 @@ final class DialledSocket extends Socket {
   private DialledSocket(Socket socket, InputStream input, OutputStream output, Line line) {
     this.socket = socket;
     this.line = line;
-    this.input = new PacketLimiter(new HearingInput(input, pulse));
-    this.output = output;
+    this.input = new PacketLimiter(new HearingInput(input));
+    this.output = new SpeakingOutput(output);
   }
 
   /**
@@ -205,12 +205,12 @@ final class DialledSocket extends Socket {
 
   @Override
   public InputStream getInputStream() throws IOException {
-    return new AwaitingInput(input, clientSpoke);
+    return input;
   }
 
   @Override
   public OutputStream getOutputStream() throws IOException {
-    return new SpeakingOutput(output, clientSpoke, pulse);
+    return output;
   }
 
   @Override
@@ -238,31 +238,34 @@ final class DialledSocket extends Socket {
     return socket.isConnected();
   }
 
-  /** Delivers nothing, not even the end of the stream, before the client has sent something. */
-  private static final class AwaitingInput extends InputStream {
-    private final PacketLimiter input;
-    private final CountDownLatch clientSpoke;
-
-    AwaitingInput(PacketLimiter input, CountDownLatch clientSpoke) {
-      this.input = input;
-      this.clientSpoke = clientSpoke;
+  /**
+   * Delivers nothing, not even the end of the stream, before the client has sent something. Tells
+   * the pulse what it hears.
+   */
+  private final class HearingInput extends FilterInputStream {
+    HearingInput(InputStream input) {
+      super(input);
     }
 
     @Override
     public int read() throws IOException {
       awaitClient();
-      return input.read();
+      int next = in.read();
+      pulse.heard();
+      return next;
     }
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
       awaitClient();
-      return input.read(target, offset, length);
+      int count = in.read(target, offset, length);
+      pulse.heard();
+      return count;
     }
 
     @Override
     public int available() throws IOException {
-      return clientSpoke.getCount() == 0 ? input.available() : 0;
+      return clientSpoke.getCount() == 0 ? in.available() : 0;
     }
 
     private void awaitClient() throws IOException {
@@ -275,40 +278,12 @@ final class DialledSocket extends Socket {
     }
   }
 
-  private static final class HearingInput extends FilterInputStream {
-    private final Pulse pulse;
-
-    HearingInput(InputStream input, Pulse pulse) {
-      super(input);
-      this.pulse = pulse;
-    }
-
-    @Override
-    public int read() throws IOException {
-      int next = in.read();
-      pulse.heard();
-      return next;
-    }
-
-    @Override
-    public int read(byte[] target, int offset, int length) throws IOException {
-      int count = in.read(target, offset, length);
-      pulse.heard();
-      return count;
-    }
-  }
-
-  private static final class SpeakingOutput extends FilterOutputStream {
+  private final class SpeakingOutput extends FilterOutputStream {
     /** First of the two bytes of a PINGREQ, which Paho writes in one call. */
     private static final byte PINGREQ = (byte) 0xc0;
 
-    private final CountDownLatch clientSpoke;
-    private final Pulse pulse;
-
-    SpeakingOutput(OutputStream output, CountDownLatch clientSpoke, Pulse pulse) {
+    SpeakingOutput(OutputStream output) {
       super(output);
-      this.clientSpoke = clientSpoke;
-      this.pulse = pulse;
     }
 
     @Override
