@@ -149,7 +149,7 @@ final class Entrance {
         dialler.welcomed();
         return new Admitted<>(connection, answer.get(), socket.pulse(), socket.line(), listener);
       } catch (IOException e) {
-        throw refused(connection, MqttFault.ofDialByProxy(e, parties()), false);
+        throw refused(connection, MqttFault.ofDial(e, parties()), false);
       } catch (UncheckedIOException e) { // the password file; it is read at each attempt
         throw refused(
             connection, new MqttFault(e.getMessage(), "make the file readable", true), false);

@@ -129,12 +129,15 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
 
   /** Returns the fault if the connection failed below MQTT. */
   static MqttFault ofDial(IOException e, Parties parties) {
+    if (e instanceof ProxyException refused) {
+      return new MqttFault(refused.getMessage(), refused.next(), refused.isLasting());
+    }
     if (e instanceof NoAnswerException none) {
       List<MqttFault> faults = new ArrayList<>();
       none.failures()
           .forEach((address, failure) -> faults.add(ofDial(failure, parties.at(address.text()))));
       return new MqttFault(
-          faults.stream().map(MqttFault::reason).collect(Collectors.joining("; ")),
+          faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
           faults.get(0).next(),
           faults.stream().allMatch(MqttFault::slow));
     }
@@ -353,24 +356,5 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
 
   private static String rights() {
     return "if it belongs to your swarm add swarm=true to the link, else allow these topics on the broker";
-  }
-
-  /** As {@link #ofDial}, if a proxy may have refused. */
-  static MqttFault ofDialByProxy(IOException e, Parties parties) {
-    if (e instanceof ProxyException refused) {
-      return new MqttFault(refused.getMessage(), refused.next(), refused.isLasting());
-    }
-    if (!(e instanceof NoAnswerException none)
-        || none.failures().values().stream().noneMatch(ProxyException.class::isInstance)) {
-      return ofDial(e, parties);
-    }
-    List<MqttFault> faults = new ArrayList<>();
-    none.failures()
-        .forEach(
-            (address, failure) -> faults.add(ofDialByProxy(failure, parties.at(address.text()))));
-    return new MqttFault(
-        faults.stream().map(MqttFault::reason).distinct().collect(Collectors.joining("; ")),
-        faults.get(0).next(),
-        faults.stream().allMatch(MqttFault::slow));
   }
 }
