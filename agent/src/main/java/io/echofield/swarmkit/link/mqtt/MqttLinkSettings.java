@@ -221,27 +221,4 @@ public record MqttLinkSettings(
   public MqttLinkSettings withUser(String userName, Supplier<char[]> password) {
     return withAccount(new Account(userName, password, false));
   }
-
-  MqttLinkSettings withTls(Tls changed) {
-    return with(
-        new Broker(
-            broker.addresses(), broker.webSocketPath(), Optional.of(changed), broker.proxies()));
-  }
-
-  MqttLinkSettings withTopicPrefix(String changed) {
-    return with(
-        new Naming(
-            changed, naming.topicRoot(), naming.cell(), naming.clientTag(), naming.clientId()));
-  }
-
-  MqttLinkSettings withTimes(long keepAlive, long backoffBase, long backoffCap) {
-    return new MqttLinkSettings(
-        name,
-        broker,
-        naming,
-        account,
-        new Times(keepAlive, backoffBase, backoffCap),
-        radio,
-        tariff);
-  }
 }

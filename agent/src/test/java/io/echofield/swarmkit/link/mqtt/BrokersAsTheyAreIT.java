@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTopicPrefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,8 +88,8 @@ class BrokersAsTheyAreIT {
   @Shows("T-7")
   void framesFitTheSmallestPacketsThatABrokerTakes() {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "max_packet_size 1000")) {
-      End a = new End("node-a", settings(broker.port()).withTopicPrefix("fleet/alpha")).awaitUp();
-      End b = new End("node-b", settings(broker.port()).withTopicPrefix("fleet/alpha")).awaitUp();
+      End a = new End("node-a", withTopicPrefix(settings(broker.port()), "fleet/alpha")).awaitUp();
+      End b = new End("node-b", withTopicPrefix(settings(broker.port()), "fleet/alpha")).awaitUp();
       int most = a.link.limits().frameBytesMax();
       assertThat(most).isBetween(850, 950);
       assertThat(a.send(most + 1)).isFalse();
@@ -164,7 +166,7 @@ class BrokersAsTheyAreIT {
       assertThat(a.link.offer(new Outgoing(Channel.BEACON, 0, utf8("b")))).isTrue();
       await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
       assertThat(a.link.status().reason()).endsWith("publish swarm/beacon/node-a");
-      End b = new End("node-b", settings(broker.port()).withTopicPrefix("fleet")).awaitUp();
+      End b = new End("node-b", withTopicPrefix(settings(broker.port()), "fleet")).awaitUp();
       assertThat(b.link.status().reason()).isEmpty();
     }
   }
@@ -218,7 +220,7 @@ class BrokersAsTheyAreIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         ServerSocket door = hanging(broker.port(), hangs)) {
       int port = door.getLocalPort();
-      End a = new End("node-a", settings(port, broker.port()).withTimes(1_000, 50, 400)).awaitUp();
+      End a = new End("node-a", withTimes(settings(port, broker.port()), 1_000, 50, 400)).awaitUp();
       assertThat(a.link.status().address()).startsWith("127.0.0.1:" + port + " of ");
       hangs.set(true);
       await().atMost(SOON).until(() -> a.events.ups() == 2);
@@ -319,8 +321,11 @@ class BrokersAsTheyAreIT {
   private static MqttLinkSettings settings(int... ports) {
     List<Address> addresses =
         Arrays.stream(ports).mapToObj(port -> new Address("127.0.0.1", port)).toList();
-    return MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", ports[0], "swarm")
-        .with(new Broker(addresses, Optional.empty(), Optional.empty()))
-        .withTimes(MqttLinkSettings.KEEP_ALIVE_MILLIS, 50, 400);
+    return withTimes(
+        MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", ports[0], "swarm")
+            .with(new Broker(addresses, Optional.empty(), Optional.empty())),
+        MqttLinkSettings.KEEP_ALIVE_MILLIS,
+        50,
+        400);
   }
 }

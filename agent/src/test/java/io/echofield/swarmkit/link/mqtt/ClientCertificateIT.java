@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -275,8 +276,11 @@ class ClientCertificateIT {
   private MqttLink start(int port, Tls tls, Proxies proxies) {
     List<Address> addresses = List.of(new Address("127.0.0.1", port));
     MqttLinkSettings settings =
-        MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", port, "swarm")
-            .withTimes(MqttLinkSettings.KEEP_ALIVE_MILLIS, 50, 100)
+        withTimes(
+                MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", port, "swarm"),
+                MqttLinkSettings.KEEP_ALIVE_MILLIS,
+                50,
+                100)
             .with(new Broker(addresses, Optional.empty(), Optional.of(tls), proxies));
     MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
     links.add(link);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -251,7 +252,10 @@ class MeteredLinkIT {
   }
 
   private static MqttLinkSettings settings(int port) {
-    return MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", port, "swarm")
-        .withTimes(MqttLinkSettings.KEEP_ALIVE_MILLIS, 50, 400);
+    return withTimes(
+        MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", port, "swarm"),
+        MqttLinkSettings.KEEP_ALIVE_MILLIS,
+        50,
+        400);
   }
 }

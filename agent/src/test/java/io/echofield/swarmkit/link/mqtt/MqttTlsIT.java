@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -118,8 +120,7 @@ class MqttTlsIT {
 
   private MqttLink start(String host, int port, Tls tls) {
     return start(
-        settings(host, port)
-            .withTls(tls)
+        withTls(settings(host, port), tls)
             .withUser(
                 "node-a",
                 () -> {
@@ -137,8 +138,11 @@ class MqttTlsIT {
   }
 
   private static MqttLinkSettings settings(String host, int port) {
-    return MqttLinkSettings.of(new LinkName("mast"), host, port, "swarm")
-        .withTimes(MqttLinkSettings.KEEP_ALIVE_MILLIS, 50, 400);
+    return withTimes(
+        MqttLinkSettings.of(new LinkName("mast"), host, port, "swarm"),
+        MqttLinkSettings.KEEP_ALIVE_MILLIS,
+        50,
+        400);
   }
 
   private static void awaitUp(MqttLink link) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,8 +56,9 @@ class RabbitMqIT {
           .containsExactly("kept, but not delivered to wildcard subscriptions");
 
       MqttLinkSettings encrypted =
-          MqttLinkSettings.of(new LinkName("tls"), "127.0.0.1", tlsPort, "swarm")
-              .withTls(Tls.pinned(keys.pin()));
+          withTls(
+              MqttLinkSettings.of(new LinkName("tls"), "127.0.0.1", tlsPort, "swarm"),
+              Tls.pinned(keys.pin()));
       assertThat(BrokerProbe.run(encrypted, new NodeId("test-2")).get(0).found())
           .startsWith("MQTT 3.1.1, encrypted, in ");
 

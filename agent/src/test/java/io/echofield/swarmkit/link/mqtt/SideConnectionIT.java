@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -65,8 +66,11 @@ class SideConnectionIT {
 
   private void start(Mosquitto broker, Talk talk) {
     MqttLinkSettings link =
-        MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", broker.port(), "swarm")
-            .withTimes(10_000, 100, 500);
+        withTimes(
+            MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", broker.port(), "swarm"),
+            10_000,
+            100,
+            500);
     side = SideConnection.start(link, "van-home", talk, new Random(7));
   }
 
