@@ -8,7 +8,9 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.machine.Daemons;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -49,6 +51,7 @@ final class ChildSupervisor {
   private ChildProcess child;
   private Thread thread;
   private BrokerAccess access;
+  private Optional<BrokerEndpoints> listening = Optional.empty();
 
   /** Held while a table is sent to a child, so that the latest one arrives last. */
   private final Object admitting = new Object();
@@ -75,11 +78,10 @@ final class ChildSupervisor {
   /** Starts the first child and, once it listens, the thread that watches it. */
   BrokerEndpoints start(BrokerSettings settings) throws BrokerException {
     BrokerEndpoints endpoints = launch(settings);
-    BrokerSettings again = withPorts(settings, endpoints);
+
     synchronized (this) {
-      thread = new Thread(() -> watch(again), "broker-child-supervisor");
-      thread.setDaemon(true);
-      thread.start();
+      listening = Optional.of(endpoints);
+      thread = Daemons.start("broker-child-supervisor", () -> watch(settings));
     }
     return endpoints;
   }
@@ -122,21 +124,17 @@ final class ChildSupervisor {
   private BrokerEndpoints launch(BrokerSettings settings) throws BrokerException {
     folders.prepare();
     folders.sweepTemporary();
-    BrokerAccess given;
-    synchronized (this) {
-      given = access;
-    }
+    BrokerSettings given = next(settings);
     ChildProcess fresh =
         ChildProcess.launch(
-            ChildCommand.arguments(classPath, folders, Runtime.version().feature()),
-            withAccess(settings, given));
+            ChildCommand.arguments(classPath, folders, Runtime.version().feature()), given);
     synchronized (admitting) {
       BrokerAccess latest;
       synchronized (this) {
         child = fresh;
         latest = access;
       }
-      if (!latest.equals(given)) {
+      if (!latest.equals(given.access())) {
         fresh.admit(latest);
       }
     }
@@ -147,40 +145,26 @@ final class ChildSupervisor {
     return fresh.awaitReady(startMax.toMillis(), SILENT_MILLIS_MAX);
   }
 
-  /** Keeps the ports, so that a restarted broker listens where it did before. */
-  private static BrokerSettings withPorts(BrokerSettings settings, BrokerEndpoints endpoints) {
+  /** Returns the settings for the next child. One that is restarted listens where it did before. */
+  private synchronized BrokerSettings next(BrokerSettings first) {
+    Optional<Integer> tlsPort = listening.flatMap(BrokerEndpoints::tlsPort);
     return new BrokerSettings(
-        settings.bind(),
-        endpoints.port(),
-        settings.folder(),
-        settings.topicRoot(),
-        settings.anonymous(),
-        settings
+        first.bind(),
+        listening.map(BrokerEndpoints::port).orElse(first.port()),
+        first.folder(),
+        first.topicRoot(),
+        first.anonymous(),
+        first
             .tls()
             .map(
                 tls ->
                     new TlsListener(
-                        tls.bind(),
-                        endpoints.tlsPort().orElse(tls.port()),
-                        tls.keyStore(),
-                        tls.password())),
-        settings.insecure(),
-        settings.access());
-  }
-
-  private static BrokerSettings withAccess(BrokerSettings settings, BrokerAccess access) {
-    return new BrokerSettings(
-        settings.bind(),
-        settings.port(),
-        settings.folder(),
-        settings.topicRoot(),
-        settings.anonymous(),
-        settings.tls(),
-        settings.insecure(),
+                        tls.bind(), tlsPort.orElse(tls.port()), tls.keyStore(), tls.password())),
+        first.insecure(),
         access);
   }
 
-  private void watch(BrokerSettings again) {
+  private void watch(BrokerSettings settings) {
     int failures = 0;
     try {
       while (true) {
@@ -194,7 +178,7 @@ final class ChildSupervisor {
         failures = livedMillis >= HEALTHY_MILLIS ? 1 : failures + 1;
         LOG.warn("broker=child state=died code={} last=\"{}\"", code, current.lastLines());
         tell(BrokerState.RESTARTING);
-        failures = revive(again, failures);
+        failures = revive(settings, failures);
         if (isStopping()) {
           return;
         }
@@ -212,7 +196,7 @@ final class ChildSupervisor {
    * Retries until a child listens or the broker is stopped. Returns the number of failures in a
    * row, including this death.
    */
-  private int revive(BrokerSettings again, int failuresBefore) throws InterruptedException {
+  private int revive(BrokerSettings settings, int failuresBefore) throws InterruptedException {
     int failures = failuresBefore;
     while (true) {
       long waitMillis =
@@ -222,7 +206,7 @@ final class ChildSupervisor {
         return failures;
       }
       try {
-        BrokerEndpoints endpoints = launch(again);
+        BrokerEndpoints endpoints = launch(settings);
         LOG.info("broker=child state=running port={} pid={}", endpoints.port(), endpoints.pid());
         return failures;
       } catch (BrokerException e) {
