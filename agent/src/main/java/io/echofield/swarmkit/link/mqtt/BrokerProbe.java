@@ -43,7 +43,7 @@ public final class BrokerProbe {
   // while it runs
   private final List<Finding> findings = new ArrayList<>();
   private Admitted<Mailbox> in;
-  private ConnectionLimits terms = ConnectionLimits.defaults();
+  private ConnectionLimits limits = ConnectionLimits.defaults();
   private long lastItem;
 
   private BrokerProbe(MqttLinkSettings settings, NodeId self) {
@@ -127,14 +127,14 @@ public final class BrokerProbe {
   }
 
   private void connection(Entrance entrance, long millis) {
-    terms = ConnectionLimits.of(in.answer(), entrance.concessions(), topics.bytesMax());
+    limits = ConnectionLimits.of(in.answer(), entrance.concessions(), topics.bytesMax());
     String way = settings.broker().tls().isPresent() ? ", encrypted" : "";
     add(
         "connection",
         Texts.format("MQTT %s%s, in %d ms", entrance.version(), way, millis),
         Verdict.GOOD,
         "");
-    int frame = terms.frameBytesMax();
+    int frame = limits.frameBytesMax();
     if (frame < LinkLimits.FRAME_BYTES_MIN) {
       MqttFault fault =
           MqttFault.ofSmallPackets(
@@ -148,7 +148,7 @@ public final class BrokerProbe {
           Verdict.LIMITED,
           "works; packets of 65536 bytes would speed up large updates");
     }
-    if (terms.qosMax() == 0) {
+    if (limits.qosMax() == 0) {
       add("acknowledgements", "none (QoS 0 only)", Verdict.LIMITED, "");
     }
   }
@@ -204,7 +204,7 @@ public final class BrokerProbe {
   }
 
   private void large(String topic) throws ConnectException, InterruptedException {
-    int bytes = terms.frameBytesMax();
+    int bytes = limits.frameBytesMax();
     if (!returns(topic, payload(bytes), false)) {
       add(
           "message size",
@@ -223,7 +223,7 @@ public final class BrokerProbe {
   private void retained(String topic) throws ConnectException, InterruptedException {
     boolean byName = false;
     boolean byWildcard = false;
-    if (terms.retains() && returns(topic, payload(65), true)) {
+    if (limits.retains() && returns(topic, payload(65), true)) {
       byName = delivers(topic, topic);
       byWildcard = byName && delivers(filter(topic), topic);
       in.listener().failed = false; // what did not come back was no message that was sent live
@@ -269,7 +269,7 @@ public final class BrokerProbe {
     lastItem++;
     SendQueue.Item item =
         new SendQueue.Item(lastItem, topic, retained, false, payload, nobodyWaits -> {});
-    in.connection().publish(item, retained, terms.qosMax());
+    in.connection().publish(item, retained, limits.qosMax());
   }
 
   /**

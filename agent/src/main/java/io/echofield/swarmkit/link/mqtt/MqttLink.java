@@ -87,7 +87,7 @@ public final class MqttLink implements Link {
   private volatile boolean up;
   private volatile boolean abandoned;
   private volatile boolean suspended;
-  private volatile ConnectionLimits terms = ConnectionLimits.defaults();
+  private volatile ConnectionLimits connectionLimits = ConnectionLimits.defaults();
   private volatile Listening listening = Listening.FEED;
 
   /**
@@ -136,7 +136,7 @@ public final class MqttLink implements Link {
 
   @Override
   public LinkLimits limits() {
-    ConnectionLimits now = terms;
+    ConnectionLimits now = connectionLimits;
     return settings
         .radio()
         .map(
@@ -243,7 +243,7 @@ public final class MqttLink implements Link {
    */
   @Override
   public void show(NodeId other, Bytes json) {
-    ConnectionLimits now = terms;
+    ConnectionLimits now = connectionLimits;
     boolean allowed = ofSwarm() ? now.gateways() : peerHealth.open();
     boolean fits = now.retains() && json.size() <= now.frameBytesMax();
     if (up && allowed && fits && settings.radio().isEmpty() && !isMetered()) {
@@ -438,7 +438,7 @@ public final class MqttLink implements Link {
     }
 
     /**
-     * Applies the terms of a new connection, or returns a fault if the link cannot work with them.
+     * Applies the limits of a new connection, or returns a fault if the link cannot work with them.
      * Drops waiting payloads that are now too large: the node sends them again in smaller frames.
      */
     Optional<MqttFault> agreed(ConnectionLimits found) {
@@ -447,7 +447,7 @@ public final class MqttLink implements Link {
             LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
         return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
       }
-      terms = found;
+      connectionLimits = found;
       board.refused(queue.forgetLarger(found.frameBytesMax()));
       return Optional.empty();
     }
@@ -467,7 +467,7 @@ public final class MqttLink implements Link {
     }
 
     /** Returns when to send pings on this connection; empty if Paho does. */
-    Optional<PingSchedule> upkeep(Line line, Optional<Connack> answer) {
+    Optional<PingSchedule> pingSchedule(Line line, Optional<Connack> answer) {
       int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
       int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
       return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))

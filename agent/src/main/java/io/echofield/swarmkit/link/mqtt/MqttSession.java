@@ -62,13 +62,13 @@ final class MqttSession implements BrokerConnection.Listener {
   private final Gate gate = new Gate();
   private final Echoes echoes = new Echoes();
   private final Receiver receiver;
-  private final Worth worth = new Worth();
+  private final DeliveryMonitor delivery = new DeliveryMonitor();
 
   // from the broker's CONNACK
-  private ConnectionLimits terms = ConnectionLimits.defaults();
+  private ConnectionLimits limits = ConnectionLimits.defaults();
 
   // on a metered link
-  private volatile Optional<PingSchedule> upkeep = Optional.empty();
+  private volatile Optional<PingSchedule> pingSchedule = Optional.empty();
   private List<Filter> subscribed = List.of();
 
   // set by Paho's threads
@@ -102,13 +102,13 @@ final class MqttSession implements BrokerConnection.Listener {
     long upSinceMillis = Long.MAX_VALUE;
     MqttFault fault;
     try {
-      terms = ConnectionLimits.of(in.answer(), link.concessions(), link.topics().bytesMax());
-      upkeep = link.upkeep(in.line(), in.answer());
-      Optional<MqttFault> refused = link.agreed(terms).or(this::subscribeAll);
+      limits = ConnectionLimits.of(in.answer(), link.concessions(), link.topics().bytesMax());
+      pingSchedule = link.pingSchedule(in.line(), in.answer());
+      Optional<MqttFault> refused = link.agreed(limits).or(this::subscribeAll);
       if (refused.isPresent()) {
         return new Ending(refused.get(), 0);
       }
-      if (upkeep.isPresent() && terms.retains()) {
+      if (pingSchedule.isPresent() && limits.retains()) {
         awaitOwn();
       }
       if (link.thread().isStopping()) {
@@ -119,7 +119,7 @@ final class MqttSession implements BrokerConnection.Listener {
       gate.open(this::announce);
       fault = serve(in.pulse());
       if (loss != null) {
-        upkeep.ifPresent(ended -> ended.lost(LinkThread.monoMillis()));
+        pingSchedule.ifPresent(ended -> ended.lost(LinkThread.monoMillis()));
       }
     } finally {
       connection.abandon();
@@ -138,7 +138,7 @@ final class MqttSession implements BrokerConnection.Listener {
         }
         subscribed = filters;
       }
-      if (upkeep.isEmpty()) {
+      if (pingSchedule.isEmpty()) {
         // Last, since a provider may limit the subscriptions.
         for (List<Filter> filters : link.peerBeacons().byName(link.node().node())) {
           Optional<MqttFault> unused = subscribe(filters);
@@ -220,8 +220,8 @@ final class MqttSession implements BrokerConnection.Listener {
     Optional<MqttFault> denial =
         link.denials().shown().map(topic -> MqttFault.ofDeniedPublish(topic, link.parties()));
     Optional<MqttFault> fault =
-        worth.isSilent(now) ? Optional.of(MqttFault.ofSilence(link.parties())) : denial;
-    State state = worth.state(denial.isPresent(), now);
+        delivery.isSilent(now) ? Optional.of(MqttFault.ofSilence(link.parties())) : denial;
+    State state = delivery.state(denial.isPresent(), now);
     boolean news = link.board().state() != state && state != State.CONNECTING;
     String reason = state == State.CONNECTING ? "waiting for the broker to accept a message" : "";
     link.board()
@@ -276,11 +276,11 @@ final class MqttSession implements BrokerConnection.Listener {
       } else if (LinkThread.monoMillis() - progressMillis > PROGRESS_MILLIS_MAX) {
         loss =
             new Loss(
-                upkeep.isPresent() ? SILENT : -1,
+                pingSchedule.isPresent() ? SILENT : -1,
                 "no answer to a publish for " + PROGRESS_MILLIS_MAX / 1_000 + " s");
         continue;
       }
-      if (upkeep.isPresent() && !isTended(upkeep.get())) {
+      if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
         continue;
       }
       if (link.isGone(pulse)) {
@@ -293,13 +293,13 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /** Subscribes and sends a ping if necessary. Returns false if the connection is lost. */
-  private boolean isTended(PingSchedule tended) {
+  private boolean tendMetered(PingSchedule schedule) {
     adjust(link.listening());
     long now = LinkThread.monoMillis();
-    if (loss == null && tended.pingInMillis(now) <= 0) {
+    if (loss == null && schedule.pingInMillis(now) <= 0) {
       try {
         connection.ping();
-        tended.pinged(now);
+        schedule.pinged(now);
       } catch (ConnectException e) {
         loss = new Loss(SILENT, String.valueOf(e.getMessage()));
       }
@@ -308,12 +308,14 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   private long pauseMillis() {
-    if (!connection.hasRoom() && link.queue().hasNext(terms.window())) {
+    if (!connection.hasRoom() && link.queue().hasNext(limits.window())) {
       return ROOM_MILLIS;
     }
     long look = link.thread().isStopping() ? LOOK_MILLIS / 50 : LOOK_MILLIS;
     long ping =
-        upkeep.map(tended -> tended.pingInMillis(LinkThread.monoMillis())).orElse(LOOK_MILLIS);
+        pingSchedule
+            .map(schedule -> schedule.pingInMillis(LinkThread.monoMillis()))
+            .orElse(LOOK_MILLIS);
     return Math.max(1, Math.min(look, ping));
   }
 
@@ -329,14 +331,14 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private boolean sendAll() {
     while (connection.hasRoom()) {
-      Optional<SendQueue.Item> item = link.queue().take(terms.window());
+      Optional<SendQueue.Item> item = link.queue().take(limits.window());
       if (item.isEmpty()) {
         return true;
       }
       try {
         echoes.sent(item.get().payload());
-        boolean retained = item.get().retained() && terms.retains();
-        connection.publish(item.get(), retained, terms.qosMax());
+        boolean retained = item.get().retained() && limits.retains();
+        connection.publish(item.get(), retained, limits.qosMax());
       } catch (ConnectException e) {
         loss = new Loss(-1, String.valueOf(e.getMessage()));
         return false;
@@ -347,10 +349,10 @@ final class MqttSession implements BrokerConnection.Listener {
 
   @Override
   public void arrived(String topic, byte[] payload, boolean retained) {
-    worth.heard();
+    delivery.heard();
     link.peerBeacons().arrived(topic, retained);
     receiver.arrived(topic, payload, retained);
-    if (upkeep.isPresent() && !ownReturned && isOwnBeacon(topic)) {
+    if (pingSchedule.isPresent() && !ownReturned && isOwnBeacon(topic)) {
       ownReturned = true;
       link.thread().wake();
     }
@@ -368,7 +370,7 @@ final class MqttSession implements BrokerConnection.Listener {
       link.board().sent(item.payload().size());
       link.denials().taken(item.topic());
       link.concessions().taken(item.payload().size());
-      worth.taken(isOwnBeacon(item.topic()), LinkThread.monoMillis());
+      delivery.taken(isOwnBeacon(item.topic()), LinkThread.monoMillis());
       item.sender().accept(Optional.empty());
       if (isHealthOfPeer(item.topic())) {
         link.peerHealth().taken();

@@ -163,7 +163,7 @@ public final class SideConnection implements AutoCloseable {
   }
 
   private String serve(Admitted<Inbox> in) throws ConnectException, InterruptedException {
-    ConnectionLimits terms = ConnectionLimits.of(in.answer(), entrance.concessions(), 0);
+    ConnectionLimits limits = ConnectionLimits.of(in.answer(), entrance.concessions(), 0);
     List<String> topics = talk.filters();
     List<Integer> codes =
         in.connection()
@@ -188,7 +188,7 @@ public final class SideConnection implements AutoCloseable {
         talk.arrived(next.topic(), next.payload());
       } else if (next == null) {
         for (Retained said : talk.look()) {
-          publish(in, said, terms);
+          publish(in, said, limits);
         }
         if (!logged.isEmpty() && LinkThread.monoMillis() - upMillis >= MqttLink.STABLE_MILLIS) {
           log.info("link={} beside=up broker={}", name, entrance.parties().address());
@@ -200,9 +200,9 @@ public final class SideConnection implements AutoCloseable {
     return "closed";
   }
 
-  private void publish(Admitted<Inbox> in, Retained said, ConnectionLimits terms)
+  private void publish(Admitted<Inbox> in, Retained said, ConnectionLimits limits)
       throws ConnectException, InterruptedException {
-    if (said.payload().size() > terms.frameBytesMax() - said.topic().length()) {
+    if (said.payload().size() > limits.frameBytesMax() - said.topic().length()) {
       log.warn(
           "link={} topic={} bytes={} reason=\"the broker accepts only smaller messages\"",
           name,
@@ -218,7 +218,7 @@ public final class SideConnection implements AutoCloseable {
     // Not marked as JSON, because such messages expire.
     SendQueue.Item item =
         new SendQueue.Item(lastItem, said.topic(), true, false, said.payload(), unheard -> {});
-    in.connection().publish(item, terms.retains(), terms.qosMax());
+    in.connection().publish(item, limits.retains(), limits.qosMax());
   }
 
   private record Arrived(String topic, Bytes payload) {}

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.link.LinkStatus.State;
  * Decides whether a connection is useful. A broker may accept a client and then refuse all its
  * messages, or accept them and deliver none. Any thread; times are monotonic milliseconds.
  */
-final class Worth {
+final class DeliveryMonitor {
   /**
    * A broker returns this node's own beacon immediately. A broker that is busy with a backlog has
    * delivered something else by then.
