@@ -59,12 +59,20 @@ public final class HttpLink implements Link {
 
   // fixed
   private final HttpLinkSettings settings;
-  private final Passport passport;
   private final RandomGenerator random;
   private final LinkBoard board;
-  private final HttpClientCalls calls;
-  private final Outbound outbound = new Outbound();
-  private final LinkThread thread;
+
+  // fixed, and shared with the sessions
+  final Passport passport;
+  final HttpClientCalls calls;
+  final Outbound outbound = new Outbound();
+  final LinkThread thread;
+
+  /** In bytes a call; lasts from session to session, as the network does. */
+  final Pace upload = new Pace();
+
+  final Pace download = new Pace();
+  final Waits waits = new Waits(HttpSession.WAIT_SECONDS_MAX);
 
   // set by start
   private volatile LinkHello hello;
@@ -150,10 +158,9 @@ public final class HttpLink implements Link {
   }
 
   private void run() throws InterruptedException {
-    Context context = new Context();
     int failures = 0;
     while (!thread.isStopping()) {
-      HttpSession session = new HttpSession(context);
+      HttpSession session = new HttpSession(this);
       long startMillis = LinkThread.monoMillis();
       HttpFault fault = connect(session);
       if (thread.isStopping()) {
@@ -205,69 +212,42 @@ public final class HttpLink implements Link {
     return fault;
   }
 
-  /** What a session needs of its link. */
-  final class Context {
-    /** In bytes a call; lasts from session to session, as the network does. */
-    final Pace up = new Pace();
+  // The rest is for the current session.
 
-    final Pace down = new Pace();
-    final Waits waits = new Waits(HttpSession.WAIT_SECONDS_MAX);
+  String address() {
+    return settings.address().toString();
+  }
 
-    LinkName name() {
-      return settings.name();
+  LinkHello hello() {
+    return hello;
+  }
+
+  String cell() {
+    return settings.cell();
+  }
+
+  /** Returns what a metered link wants to receive; empty on others. */
+  Optional<Listening> listening() {
+    return metered() ? Optional.of(listening) : Optional.empty();
+  }
+
+  /** Halves the frame size: a proxy on the way refused even a call with a single frame. */
+  void refusedFrame(int bytes) {
+    frameBytesMax = Math.max(FRAME_BYTES_MIN, Math.min(bytes, frameBytesMax) / 2);
+  }
+
+  void sent(HttpFrame frame) {
+    board.sent(frame.payload().size());
+  }
+
+  /** Passes a frame to the node; false: it has no room now. */
+  boolean deliver(HttpFrame frame) {
+    boolean taken =
+        events.received(
+            new Incoming(frame.channel(), frame.writer(), frame.kept(), frame.payload()));
+    if (taken) {
+      board.received(frame.payload().size());
     }
-
-    String address() {
-      return settings.address().toString();
-    }
-
-    LinkHello hello() {
-      return hello;
-    }
-
-    String cell() {
-      return settings.cell();
-    }
-
-    /** Returns what a metered link wants to receive; empty on others. */
-    Optional<Listening> listening() {
-      return metered() ? Optional.of(listening) : Optional.empty();
-    }
-
-    Passport passport() {
-      return passport;
-    }
-
-    HttpClientCalls calls() {
-      return calls;
-    }
-
-    Outbound outbound() {
-      return outbound;
-    }
-
-    LinkThread thread() {
-      return thread;
-    }
-
-    /** Halves the frame size: a proxy on the way refused even a call with a single frame. */
-    void refusedFrame(int bytes) {
-      frameBytesMax = Math.max(FRAME_BYTES_MIN, Math.min(bytes, frameBytesMax) / 2);
-    }
-
-    void sent(HttpFrame frame) {
-      board.sent(frame.payload().size());
-    }
-
-    /** Passes a frame to the node; false: it has no room now. */
-    boolean deliver(HttpFrame frame) {
-      boolean taken =
-          events.received(
-              new Incoming(frame.channel(), frame.writer(), frame.kept(), frame.payload()));
-      if (taken) {
-        board.received(frame.payload().size());
-      }
-      return taken;
-    }
+    return taken;
   }
 }

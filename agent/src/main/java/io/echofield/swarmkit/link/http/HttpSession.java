@@ -70,7 +70,7 @@ final class HttpSession {
   private static final long LATE_MILLIS = 1_000;
 
   // fixed
-  private final HttpLink.Context context;
+  private final HttpLink link;
   private final Outbound outbound;
   private final Waits waits;
 
@@ -116,10 +116,10 @@ final class HttpSession {
     }
   }
 
-  HttpSession(HttpLink.Context context) {
-    this.context = context;
-    this.outbound = context.outbound();
-    this.waits = context.waits;
+  HttpSession(HttpLink link) {
+    this.link = link;
+    this.outbound = link.outbound;
+    this.waits = link.waits;
   }
 
   /** Whether the hub accepted this node. */
@@ -133,12 +133,12 @@ final class HttpSession {
     Opening opening =
         new Opening(
             Bytes.copyOf(challenge),
-            context.hello().session(),
-            context.hello().node(),
-            context.name().text(),
-            context.cell(),
-            context.passport().publicKey());
-    Proof proof = context.passport().prove(opening.statement());
+            link.hello().session(),
+            link.hello().node(),
+            link.name().text(),
+            link.cell(),
+            link.passport.publicKey());
+    Proof proof = link.passport.prove(opening.statement());
     byte[] answer =
         ask(
             HttpWire.call(
@@ -153,7 +153,7 @@ final class HttpSession {
                 }));
     feeds = answer.length > HttpWire.SESSION_BYTES;
     if (feeds) {
-      context.calls().hubReadsHeaders();
+      link.calls.hubReadsHeaders();
       waits.hubAllows(Byte.toUnsignedInt(answer[HttpWire.SESSION_BYTES]), true);
     } else {
       waits.hubAllows(metered() ? RELEASED_WAIT_SECONDS : WAIT_SECONDS_MAX, false);
@@ -162,24 +162,24 @@ final class HttpSession {
   }
 
   private boolean metered() {
-    return context.listening().isPresent();
+    return link.listening().isPresent();
   }
 
   private byte[] ask(byte[] body) throws CallException, InterruptedException {
     Running running = call(body, ANSWER_MILLIS_MAX, HttpWire.HEAD_BYTES_MAX);
     while (!running.isDone()) {
-      if (context.thread().isStopping()) {
+      if (link.thread.isStopping()) {
         running.cancel();
         throw new CallException(HttpFault.STOPPED, 0);
       }
-      context.thread().sleep(IDLE_MILLIS);
+      link.thread.sleep(IDLE_MILLIS);
     }
     return running.result();
   }
 
   private Running call(byte[] body, long millisMax, int answerBytesMax) {
-    Running running = context.calls().call(body, Duration.ofMillis(millisMax), answerBytesMax);
-    var unused = running.answer().whenComplete((answer, failure) -> context.thread().wake());
+    Running running = link.calls.call(body, Duration.ofMillis(millisMax), answerBytesMax);
+    var unused = running.answer().whenComplete((answer, failure) -> link.thread.wake());
     return running;
   }
 
@@ -200,8 +200,7 @@ final class HttpSession {
         notEnded();
       }
       boolean room = deliver();
-      boolean over =
-          context.thread().isStopping() && (outbound.isEmpty() || context.thread().isGraceOver());
+      boolean over = link.thread.isStopping() && (outbound.isEmpty() || link.thread.isGraceOver());
       if (over || fault != null) {
         return end();
       }
@@ -210,15 +209,15 @@ final class HttpSession {
         begin(room, now);
       }
       long next = Math.max(restUntil, push == null && outbound.hasMore() ? pushFrom : 0);
-      long longest = room && !context.thread().isStopping() ? IDLE_MILLIS : REST_MILLIS;
+      long longest = room && !link.thread.isStopping() ? IDLE_MILLIS : REST_MILLIS;
       longest = push != null && push.replaced() ? Math.min(longest, LATE_MILLIS) : longest;
-      context.thread().sleep(next > now ? Math.min(next - now, longest) : longest);
+      link.thread.sleep(next > now ? Math.min(next - now, longest) : longest);
     }
   }
 
   /** Starts the calls that are due. */
   private void begin(boolean room, long now) {
-    boolean waits = room && !context.thread().isStopping();
+    boolean waits = room && !link.thread.isStopping();
     if (poll == null && waits) {
       beginWait(now);
     } else if (waits && feeds && push == null && isOutdated(now)) {
@@ -226,17 +225,16 @@ final class HttpSession {
       beginWait(now);
       push = earlier.replacedBy(poll);
     }
-    boolean unsure = context.thread().isStopping() && !outbound.isEmpty();
+    boolean unsure = link.thread.isStopping() && !outbound.isEmpty();
     if (push == null && (unsure || (outbound.hasMore() && now >= pushFrom))) {
-      push = exchange(outbound.next(context.up.bytes()), 0, now);
+      push = exchange(outbound.next(link.upload.bytes()), 0, now);
     }
   }
 
   /** Whether another call should wait in place of the current one. */
   private boolean isOutdated(long now) {
     boolean news = outbound.hasMore() && now >= pushFrom;
-    return !context.listening().equals(asked)
-        || (news && outbound.waitingBytes() <= RIDE_BYTES_MAX);
+    return !link.listening().equals(asked) || (news && outbound.waitingBytes() <= RIDE_BYTES_MAX);
   }
 
   /** Starts a call that waits at the hub. */
@@ -244,18 +242,18 @@ final class HttpSession {
     boolean rides = push == null && outbound.hasMore() && outbound.waitingBytes() <= RIDE_BYTES_MAX;
     Batch batch = rides ? outbound.next(RIDE_BYTES_MAX) : outbound.none();
     pushFrom = rides ? now + RIDE_MILLIS : pushFrom;
-    asked = context.listening();
+    asked = link.listening();
     // After trouble on a metered link, an immediate answer shows whether the line is back.
     poll = exchange(batch, metered() && troubleSince > 0 ? 0 : waits.seconds(), now);
   }
 
   private Exchange exchange(Batch batch, int waitSeconds, long now) {
-    int room = waitSeconds > 0 ? context.down.bytes() : 0;
+    int room = waitSeconds > 0 ? link.download.bytes() : 0;
     int pulse = waitSeconds > 0 ? waits.pulseSeconds() : 0;
     Call call = new Call(id, false, asked, waitSeconds, pulse, room, received, batch.first());
     byte[] body = body(call, batch);
     // A frame that is larger than the pace of the network is alone in its call.
-    long slow = body.length > context.up.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
+    long slow = body.length > link.upload.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
     long millisMax = waitSeconds * 1_000L + ANSWER_MILLIS_MAX + slow;
     int answerBytesMax = HttpWire.HEAD_BYTES_MAX + Math.max(room, HttpFrame.BYTES_MAX);
     Running running = call(body, millisMax, answerBytesMax);
@@ -289,7 +287,7 @@ final class HttpSession {
           inbound.add(frame.get());
         }
       }
-      outbound.acknowledged(taken).forEach(context::sent);
+      outbound.acknowledged(taken).forEach(link::sent);
       if (taken < exchange.last()) { // the other node has no room, or an earlier call was lost
         outbound.rewind();
         restUntil = now + REST_MILLIS;
@@ -298,16 +296,16 @@ final class HttpSession {
         if (exchange.waitSeconds() > 0) {
           waits.answered(now - exchange.startedMillis());
         }
-        context.down.took(bytes, exchange.running().bodyNanos().get() / 1_000_000);
+        link.download.took(bytes, exchange.running().bodyNanos().get() / 1_000_000);
         restUntil = inbound.isEmpty() ? restUntil : Math.max(restUntil, now + gather);
       } else {
-        context.up.took(exchange.bytes(), now - exchange.startedMillis());
+        link.upload.took(exchange.bytes(), now - exchange.startedMillis());
       }
       troubleSince = 0;
     } catch (CallException e) {
       failed(e, exchange, waited, now);
     } catch (IOException e) {
-      fault = HttpFault.ofCall(e, context.address(), "");
+      fault = HttpFault.ofCall(e, link.address(), "");
     }
   }
 
@@ -325,9 +323,9 @@ final class HttpSession {
       if (lasted >= exchange.waitSeconds() * 1_000L && exchange.waitSeconds() > 0) {
         waits.broke(lasted); // never answered
       }
-      context.up.slower();
+      link.upload.slower();
       if (waited && lasted > ANSWER_MILLIS_MAX) {
-        context.down.slower();
+        link.download.slower();
       }
       if (troubleSince == 0) {
         troubleSince = now;
@@ -361,9 +359,9 @@ final class HttpSession {
 
   private void refusedSize(CallException e, Exchange exchange) {
     if (exchange.frames() > 1) {
-      context.up.refused(exchange.bytes());
+      link.upload.refused(exchange.bytes());
     } else {
-      context.refusedFrame(exchange.bytes());
+      link.refusedFrame(exchange.bytes());
       fault = e.fault();
     }
   }
@@ -371,7 +369,7 @@ final class HttpSession {
   /** Returns false if the node has no room for all received frames. */
   private boolean deliver() {
     while (!inbound.isEmpty()) {
-      if (!context.deliver(inbound.getFirst())) {
+      if (!link.deliver(inbound.getFirst())) {
         return false;
       }
       inbound.removeFirst();
@@ -400,7 +398,7 @@ final class HttpSession {
     Running running = call(body(last, outbound.none()), LEAVE_MILLIS_MAX, HttpWire.HEAD_BYTES_MAX);
     long endMillis = LinkThread.monoMillis() + LEAVE_MILLIS_MAX;
     while (!running.isDone() && LinkThread.monoMillis() < endMillis) {
-      context.thread().sleep(LEAVE_MILLIS_MAX);
+      link.thread.sleep(LEAVE_MILLIS_MAX);
     }
     running.cancel();
     return HttpFault.STOPPED;

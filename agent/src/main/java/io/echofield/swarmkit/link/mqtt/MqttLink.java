@@ -67,17 +67,19 @@ public final class MqttLink implements Link {
 
   // fixed
   private final MqttLinkSettings settings;
-  private final Function<Bytes, Optional<VanishedHint>> healthReader;
   private final RandomGenerator random;
-  private final Topics topics;
-  private final LinkBoard board;
-  private final SendQueue queue = new SendQueue();
-  private final Denials denials = new Denials();
-  private final PeerHealthRight peerHealth = new PeerHealthRight();
-  private final PeerBeacons peerBeacons;
   private final IdleLimit idleLimit;
-  private final Entrance entrance;
-  private final LinkThread thread;
+
+  // fixed, and shared with the sessions
+  final Topics topics;
+  final Function<Bytes, Optional<VanishedHint>> healthReader;
+  final LinkBoard board;
+  final SendQueue queue = new SendQueue();
+  final Denials denials = new Denials();
+  final PeerHealthRight peerHealth = new PeerHealthRight();
+  final PeerBeacons peerBeacons;
+  final LinkThread thread;
+  final Entrance entrance;
 
   // set by start
   private volatile LinkHello hello;
@@ -341,10 +343,9 @@ public final class MqttLink implements Link {
   }
 
   private void run() throws InterruptedException {
-    Context context = new Context();
     int failures = 0;
     while (!thread.isStopping()) {
-      Ending ending = attempt(context);
+      Ending ending = attempt();
       if (thread.isStopping()) {
         break;
       }
@@ -366,10 +367,10 @@ public final class MqttLink implements Link {
     }
   }
 
-  private Ending attempt(Context context) throws InterruptedException {
+  private Ending attempt() throws InterruptedException {
     try {
       Entrance.Admitted<MqttSession> in =
-          entrance.enter(connection -> new MqttSession(context, connection));
+          entrance.enter(connection -> new MqttSession(this, connection));
       try {
         Ending ending = in.listener().run(in);
         if (thread.isStopping() || ending.again() || ending.fault().equals(MqttFault.SUSPENDED)) {
@@ -399,133 +400,91 @@ public final class MqttLink implements Link {
     }
   }
 
-  /** What a session needs of its link. */
-  final class Context {
-    LinkName name() {
-      return settings.name();
-    }
+  // The rest is for the current session.
 
-    Topics topics() {
-      return topics;
-    }
+  LinkHello node() {
+    return hello;
+  }
 
-    LinkHello node() {
-      return hello;
-    }
+  LinkEvents events() {
+    return events;
+  }
 
-    LinkEvents events() {
-      return events;
+  /**
+   * Applies the limits of a new connection, or returns a fault if the link cannot work with them.
+   * Drops waiting payloads that are now too large: the node sends them again in smaller frames.
+   */
+  Optional<MqttFault> agreed(ConnectionLimits found) {
+    if (found.frameBytesMax() < LinkLimits.FRAME_BYTES_MIN) {
+      int needed = LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
+      return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
     }
+    connectionLimits = found;
+    board.refused(queue.forgetLarger(found.frameBytesMax()));
+    return Optional.empty();
+  }
 
-    Function<Bytes, Optional<VanishedHint>> healthReader() {
-      return healthReader;
+  /**
+   * Whether to leave a silent broker for the next address. A single address is left to Paho's
+   * pings, except on a metered link, which has its own.
+   */
+  boolean isGone(Pulse pulse) {
+    long now = LinkThread.monoMillis();
+    if (isMetered()) {
+      return pulse.isGone(
+          queue.bytesInFlight(), Pulse.keepAliveMillis(idleLimit.answerMillisMax()), now);
     }
+    return settings.broker().addresses().size() > 1
+        && pulse.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
+  }
 
-    LinkBoard board() {
-      return board;
-    }
+  /** Returns when to send pings on this connection; empty if Paho does. */
+  Optional<PingSchedule> pingSchedule(Line line, Optional<Connack> answer) {
+    int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
+    int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
+    return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))
+        .filter(any -> isMetered());
+  }
 
-    SendQueue queue() {
-      return queue;
-    }
+  /** Returns what a metered link is to receive. */
+  Listening listening() {
+    return listening;
+  }
 
-    Denials denials() {
-      return denials;
-    }
+  /** Forgets what the node wanted to receive on an earlier connection. */
+  void listenToFeed() {
+    listening = Listening.FEED;
+  }
 
-    Concessions concessions() {
-      return entrance.concessions();
+  void worked() {
+    entrance.worked();
+    if (settings.broker().addresses().size() > 1) {
+      board.at(entrance.parties().address() + " of " + settings.broker().text());
     }
+  }
 
-    /**
-     * Applies the limits of a new connection, or returns a fault if the link cannot work with them.
-     * Drops waiting payloads that are now too large: the node sends them again in smaller frames.
-     */
-    Optional<MqttFault> agreed(ConnectionLimits found) {
-      if (found.frameBytesMax() < LinkLimits.FRAME_BYTES_MIN) {
-        int needed =
-            LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
-        return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
-      }
-      connectionLimits = found;
-      board.refused(queue.forgetLarger(found.frameBytesMax()));
-      return Optional.empty();
+  List<List<Filter>> filters() {
+    if (isMetered()) {
+      return List.of(topics.meteredSubscriptions(hello.node(), Listening.FEED, true));
     }
+    return settings.radio().isPresent()
+        ? topics.radioSubscriptions()
+        : topics.subscriptions(hello.node());
+  }
 
-    /**
-     * Whether to leave a silent broker for the next address. A single address is left to Paho's
-     * pings, except on a metered link, which has its own.
-     */
-    boolean isGone(Pulse pulse) {
-      long now = LinkThread.monoMillis();
-      if (isMetered()) {
-        return pulse.isGone(
-            queue.bytesInFlight(), Pulse.keepAliveMillis(idleLimit.answerMillisMax()), now);
-      }
-      return settings.broker().addresses().size() > 1
-          && pulse.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
-    }
+  void up(boolean now) {
+    up = now;
+  }
 
-    /** Returns when to send pings on this connection; empty if Paho does. */
-    Optional<PingSchedule> pingSchedule(Line line, Optional<Connack> answer) {
-      int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
-      int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
-      return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))
-          .filter(any -> isMetered());
-    }
+  boolean isAbandoned() {
+    return abandoned;
+  }
 
-    /** Returns what a metered link is to receive. */
-    Listening listening() {
-      return listening;
-    }
+  boolean isSuspended() {
+    return suspended;
+  }
 
-    /** Forgets what the node wanted to receive on an earlier connection. */
-    void listenToFeed() {
-      listening = Listening.FEED;
-    }
-
-    void worked() {
-      entrance.worked();
-      if (settings.broker().addresses().size() > 1) {
-        board.at(entrance.parties().address() + " of " + settings.broker().text());
-      }
-    }
-
-    PeerHealthRight peerHealth() {
-      return peerHealth;
-    }
-
-    PeerBeacons peerBeacons() {
-      return peerBeacons;
-    }
-
-    List<List<Filter>> filters() {
-      if (isMetered()) {
-        return List.of(topics.meteredSubscriptions(hello.node(), Listening.FEED, true));
-      }
-      return settings.radio().isPresent()
-          ? topics.radioSubscriptions()
-          : topics.subscriptions(hello.node());
-    }
-
-    LinkThread thread() {
-      return thread;
-    }
-
-    void up(boolean now) {
-      up = now;
-    }
-
-    boolean isAbandoned() {
-      return abandoned;
-    }
-
-    boolean isSuspended() {
-      return suspended;
-    }
-
-    MqttFault.Parties parties() {
-      return entrance.parties();
-    }
+  MqttFault.Parties parties() {
+    return entrance.parties();
   }
 }

@@ -57,7 +57,7 @@ final class MqttSession implements BrokerConnection.Listener {
   private record Loss(int code, String why) {}
 
   // fixed
-  private final MqttLink.Context link;
+  private final MqttLink link;
   private final BrokerConnection connection;
   private final Gate gate = new Gate();
   private final Echoes echoes = new Echoes();
@@ -78,19 +78,10 @@ final class MqttSession implements BrokerConnection.Listener {
   private volatile boolean ownReturned;
   private volatile long progressMillis;
 
-  MqttSession(MqttLink.Context link, BrokerConnection connection) {
+  MqttSession(MqttLink link, BrokerConnection connection) {
     this.link = link;
     this.connection = connection;
-    this.receiver =
-        new Receiver(
-            link.topics(),
-            link.node().node(),
-            link.node().session(),
-            link.healthReader(),
-            link.events(),
-            link.board(),
-            gate,
-            echoes);
+    this.receiver = new Receiver(link, gate, echoes);
   }
 
   /**
@@ -102,7 +93,8 @@ final class MqttSession implements BrokerConnection.Listener {
     long upSinceMillis = Long.MAX_VALUE;
     MqttFault fault;
     try {
-      limits = ConnectionLimits.of(in.answer(), link.concessions(), link.topics().bytesMax());
+      limits =
+          ConnectionLimits.of(in.answer(), link.entrance.concessions(), link.topics.bytesMax());
       pingSchedule = link.pingSchedule(in.line(), in.answer());
       Optional<MqttFault> refused = link.agreed(limits).or(this::subscribeAll);
       if (refused.isPresent()) {
@@ -111,7 +103,7 @@ final class MqttSession implements BrokerConnection.Listener {
       if (pingSchedule.isPresent() && limits.retains()) {
         awaitOwn();
       }
-      if (link.thread().isStopping()) {
+      if (link.thread.isStopping()) {
         leave();
         return new Ending(MqttFault.STOPPED, 0);
       }
@@ -140,7 +132,7 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       if (pingSchedule.isEmpty()) {
         // Last, since a provider may limit the subscriptions.
-        for (List<Filter> filters : link.peerBeacons().byName(link.node().node())) {
+        for (List<Filter> filters : link.peerBeacons.byName(link.node().node())) {
           Optional<MqttFault> unused = subscribe(filters);
         }
       }
@@ -157,9 +149,9 @@ final class MqttSession implements BrokerConnection.Listener {
   private void awaitOwn() throws InterruptedException {
     long endMillis = LinkThread.monoMillis() + OWN_MILLIS_MAX;
     for (long left = OWN_MILLIS_MAX;
-        left > 0 && !ownReturned && loss == null && !link.thread().isStopping();
+        left > 0 && !ownReturned && loss == null && !link.thread.isStopping();
         left = endMillis - LinkThread.monoMillis()) {
-      link.thread().sleep(left);
+      link.thread.sleep(left);
     }
     if (ownReturned) {
       adjust(Listening.FEED);
@@ -173,7 +165,7 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private void adjust(Listening listening) {
     List<Filter> wanted =
-        link.topics().meteredSubscriptions(link.node().node(), listening, !ownReturned);
+        link.topics.meteredSubscriptions(link.node().node(), listening, !ownReturned);
     List<Filter> ended = subscribed.stream().filter(old -> !wanted.contains(old)).toList();
     List<Filter> added = wanted.stream().filter(any -> !subscribed.contains(any)).toList();
     subscribed = wanted;
@@ -195,7 +187,7 @@ final class MqttSession implements BrokerConnection.Listener {
     for (int i = 0; i < filters.size(); i++) {
       int code = i < codes.size() ? codes.get(i) : 0;
       if (code >= BrokerConnection.REASON_REFUSED_MIN) {
-        link.board().refused(1);
+        link.board.refused(1);
         MqttFault fault =
             MqttFault.ofDeniedSubscription(filters.get(i).topic(), code, link.parties());
         log.warn("link={} {}", link.name(), fault.reason());
@@ -218,17 +210,14 @@ final class MqttSession implements BrokerConnection.Listener {
   private void show() {
     long now = LinkThread.monoMillis();
     Optional<MqttFault> denial =
-        link.denials().shown().map(topic -> MqttFault.ofDeniedPublish(topic, link.parties()));
+        link.denials.shown().map(topic -> MqttFault.ofDeniedPublish(topic, link.parties()));
     Optional<MqttFault> fault =
         delivery.isSilent(now) ? Optional.of(MqttFault.ofSilence(link.parties())) : denial;
     State state = delivery.state(denial.isPresent(), now);
-    boolean news = link.board().state() != state && state != State.CONNECTING;
+    boolean news = link.board.state() != state && state != State.CONNECTING;
     String reason = state == State.CONNECTING ? "waiting for the broker to accept a message" : "";
-    link.board()
-        .enter(
-            state,
-            fault.map(MqttFault::reason).orElse(reason),
-            fault.map(MqttFault::next).orElse(""));
+    link.board.enter(
+        state, fault.map(MqttFault::reason).orElse(reason), fault.map(MqttFault::next).orElse(""));
     if (news && state == State.UP) {
       link.worked();
       log.info("link={} state=up broker={}", link.name(), link.parties().address());
@@ -239,7 +228,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   private void reportDown() {
     link.up(false);
-    if (gate.close() && !link.thread().isStopping()) {
+    if (gate.close() && !link.thread.isStopping()) {
       Loss known = loss;
       String why = known == null ? "connection closed" : known.why();
       LinkEvents events = link.events();
@@ -267,11 +256,11 @@ final class MqttSession implements BrokerConnection.Listener {
       if (!sendAll()) {
         return MqttFault.ofLoss(loss.code(), loss.why(), link.parties());
       }
-      if (link.thread().isStopping() && (link.queue().isIdle() || link.thread().isGraceOver())) {
+      if (link.thread.isStopping() && (link.queue.isIdle() || link.thread.isGraceOver())) {
         leave();
         return MqttFault.STOPPED;
       }
-      if (link.queue().isIdle()) {
+      if (link.queue.isIdle()) {
         progressMillis = LinkThread.monoMillis();
       } else if (LinkThread.monoMillis() - progressMillis > PROGRESS_MILLIS_MAX) {
         loss =
@@ -288,7 +277,7 @@ final class MqttSession implements BrokerConnection.Listener {
         continue;
       }
       show();
-      link.thread().sleep(pauseMillis());
+      link.thread.sleep(pauseMillis());
     }
   }
 
@@ -308,10 +297,10 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   private long pauseMillis() {
-    if (!connection.hasRoom() && link.queue().hasNext(limits.window())) {
+    if (!connection.hasRoom() && link.queue.hasNext(limits.window())) {
       return ROOM_MILLIS;
     }
-    long look = link.thread().isStopping() ? LOOK_MILLIS / 50 : LOOK_MILLIS;
+    long look = link.thread.isStopping() ? LOOK_MILLIS / 50 : LOOK_MILLIS;
     long ping =
         pingSchedule
             .map(schedule -> schedule.pingInMillis(LinkThread.monoMillis()))
@@ -331,7 +320,7 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private boolean sendAll() {
     while (connection.hasRoom()) {
-      Optional<SendQueue.Item> item = link.queue().take(limits.window());
+      Optional<SendQueue.Item> item = link.queue.take(limits.window());
       if (item.isEmpty()) {
         return true;
       }
@@ -350,34 +339,34 @@ final class MqttSession implements BrokerConnection.Listener {
   @Override
   public void arrived(String topic, byte[] payload, boolean retained) {
     delivery.heard();
-    link.peerBeacons().arrived(topic, retained);
+    link.peerBeacons.arrived(topic, retained);
     receiver.arrived(topic, payload, retained);
     if (pingSchedule.isPresent() && !ownReturned && isOwnBeacon(topic)) {
       ownReturned = true;
-      link.thread().wake();
+      link.thread.wake();
     }
   }
 
   @Override
   public void answered(long itemId, int reasonCode) {
     progressMillis = LinkThread.monoMillis();
-    link.queue().settle(itemId).ifPresent(item -> settle(item, reasonCode));
-    link.thread().wake();
+    link.queue.settle(itemId).ifPresent(item -> settle(item, reasonCode));
+    link.thread.wake();
   }
 
   private void settle(SendQueue.Item item, int reasonCode) {
     if (reasonCode < BrokerConnection.REASON_REFUSED_MIN) {
-      link.board().sent(item.payload().size());
-      link.denials().taken(item.topic());
-      link.concessions().taken(item.payload().size());
+      link.board.sent(item.payload().size());
+      link.denials.taken(item.topic());
+      link.entrance.concessions().taken(item.payload().size());
       delivery.taken(isOwnBeacon(item.topic()), LinkThread.monoMillis());
       item.sender().accept(Optional.empty());
       if (isHealthOfPeer(item.topic())) {
-        link.peerHealth().taken();
+        link.peerHealth.taken();
       }
     } else if (reasonCode == Concessions.PACKET_TOO_LARGE) {
-      link.concessions().tooLarge(item.payload().size());
-      link.board().refused(1);
+      link.entrance.concessions().tooLarge(item.payload().size());
+      link.board.refused(1);
       item.sender().accept(Optional.of(MqttFault.TOO_LARGE));
       tooLarge = true;
     } else {
@@ -387,30 +376,30 @@ final class MqttSession implements BrokerConnection.Listener {
         return; // a broker that protects the topics of others clears them itself
       }
       if (isHealthOfPeer(item.topic())) {
-        link.peerHealth().denied();
+        link.peerHealth.denied();
         return;
       }
-      link.board().refused(1);
-      link.denials().setAside(item.topic(), item.payload().size());
-      if (link.denials().denied(item.topic(), LinkThread.monoMillis())) {
+      link.board.refused(1);
+      link.denials.setAside(item.topic(), item.payload().size());
+      if (link.denials.denied(item.topic(), LinkThread.monoMillis())) {
         bury(item.topic());
       }
     }
-    if (link.board().state() != State.UP || link.denials().shown().isPresent()) {
+    if (link.board.state() != State.UP || link.denials.shown().isPresent()) {
       show();
     }
   }
 
   private boolean isOwnBeacon(String topic) {
-    return topic.equals(link.topics().topic(Channel.BEACON, 0, link.node().node()));
+    return topic.equals(link.topics.topic(Channel.BEACON, 0, link.node().node()));
   }
 
   private boolean isHealthOfPeer(String topic) {
-    return link.topics().isHealthOfPeer(topic, link.node().node());
+    return link.topics.isHealthOfPeer(topic, link.node().node());
   }
 
   private void bury(String topic) {
-    link.board().refused(link.queue().forget(topic));
+    link.board.refused(link.queue.forget(topic));
     log.warn("link={} topic={} state=dead reason=denied", link.name(), topic);
   }
 
@@ -422,24 +411,24 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private boolean suspectOldest() {
     boolean byBroker =
-        loss != null && loss.code() != SILENT && !denied && !link.thread().isStopping();
-    Optional<SendQueue.Item> oldest = link.queue().oldestInFlight().filter(item -> byBroker);
-    oldest.filter(SendQueue.Item::clears).ifPresent(item -> link.queue().settle(item.id()));
+        loss != null && loss.code() != SILENT && !denied && !link.thread.isStopping();
+    Optional<SendQueue.Item> oldest = link.queue.oldestInFlight().filter(item -> byBroker);
+    oldest.filter(SendQueue.Item::clears).ifPresent(item -> link.queue.settle(item.id()));
     if (oldest.filter(item -> !item.clears() && isHealthOfPeer(item.topic())).isPresent()) {
-      link.peerHealth().suspected();
-      link.queue().settle(oldest.get().id());
+      link.peerHealth.suspected();
+      link.queue.settle(oldest.get().id());
       return false;
     }
     oldest
         .filter(item -> !item.clears())
-        .filter(item -> link.denials().suspected(item.topic(), LinkThread.monoMillis()))
+        .filter(item -> link.denials.suspected(item.topic(), LinkThread.monoMillis()))
         .ifPresent(item -> bury(item.topic()));
-    return oldest.isPresent() && link.concessions().closed(oldest.get().payload().size());
+    return oldest.isPresent() && link.entrance.concessions().closed(oldest.get().payload().size());
   }
 
   @Override
   public void lost(int reasonCode, String why) {
     loss = new Loss(reasonCode, why);
-    link.thread().wake();
+    link.thread.wake();
   }
 }

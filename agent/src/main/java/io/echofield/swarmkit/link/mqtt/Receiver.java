@@ -5,48 +5,29 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.LinkBoard;
-import io.echofield.swarmkit.link.LinkEvents;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Turns arriving messages into events for the node. Drops messages that are not for this swarm, but
  * decides nothing else. Called from Paho's thread.
  */
 final class Receiver {
-  private final Topics topics;
+  private final MqttLink link;
   private final NodeId self;
-  private final long session;
-  private final Function<Bytes, Optional<VanishedHint>> healthReader;
-  private final LinkEvents events;
-  private final LinkBoard board;
   private final Gate gate;
   private final Echoes echoes;
 
-  Receiver(
-      Topics topics,
-      NodeId self,
-      long session,
-      Function<Bytes, Optional<VanishedHint>> healthReader,
-      LinkEvents events,
-      LinkBoard board,
-      Gate gate,
-      Echoes echoes) {
-    this.topics = topics;
-    this.self = self;
-    this.session = session;
-    this.healthReader = healthReader;
-    this.events = events;
-    this.board = board;
+  Receiver(MqttLink link, Gate gate, Echoes echoes) {
+    this.link = link;
+    this.self = link.node().node();
     this.gate = gate;
     this.echoes = echoes;
   }
 
   void arrived(String topic, byte[] payload, boolean retained) {
-    Optional<Topics.Place> place = topics.parse(topic);
+    Optional<Topics.Place> place = link.topics.parse(topic);
     if (place.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
-      board.refused(1);
+      link.board.refused(1);
       return;
     }
     if (payload.length == 0) { // a retained topic was cleared
@@ -68,17 +49,17 @@ final class Receiver {
             ? () -> health(place.get(), retained, bytes)
             : () -> deliver(place.get(), retained, bytes, echo);
     if (!gate.pass(delivery, payload.length)) {
-      board.refused(1);
+      link.board.refused(1);
     }
   }
 
   private void deliver(Topics.Place place, boolean retained, Bytes payload, boolean echo) {
-    if (events.received(new Incoming(place.channel(), place.writer(), retained, payload))) {
+    if (link.events().received(new Incoming(place.channel(), place.writer(), retained, payload))) {
       if (!echo) {
-        board.received(payload.size());
+        link.board.received(payload.size());
       }
     } else {
-      board.refused(1);
+      link.board.refused(1);
     }
   }
 
@@ -88,7 +69,7 @@ final class Receiver {
 
   private void health(Topics.Place place, boolean retained, Bytes payload) {
     hint(place, payload);
-    place.writer().ifPresent(node -> events.published(node, retained, payload));
+    place.writer().ifPresent(node -> link.events().published(node, retained, payload));
   }
 
   /**
@@ -96,10 +77,10 @@ final class Receiver {
    * node.
    */
   private void hint(Topics.Place place, Bytes payload) {
-    healthReader
+    link.healthReader
         .apply(payload)
         .filter(hint -> place.writer().filter(hint.node()::equals).isPresent())
-        .filter(hint -> !hint.node().equals(self) || hint.session() != session)
-        .ifPresent(hint -> events.vanished(hint.node(), hint.session()));
+        .filter(hint -> !hint.node().equals(self) || hint.session() != link.node().session())
+        .ifPresent(hint -> link.events().vanished(hint.node(), hint.session()));
   }
 }
