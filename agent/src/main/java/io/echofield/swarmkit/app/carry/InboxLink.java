@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>The core sends nothing over this link, since a stick cannot answer. Entries count as confirmed
  * if the files of other nodes show that they have them.
  */
-public final class InboxLink implements Link {
+public final class InboxLink extends BoardLink {
   private static final Logger LOG = LoggerFactory.getLogger(InboxLink.class);
 
   /** Pause between two looks at the place. */
@@ -62,7 +62,6 @@ public final class InboxLink implements Link {
   private final MediumPlace mounts;
   private final MediaInUse inUse;
   private final Function<Path, CarriedMedium> opener;
-  private final LinkBoard board;
   private final Silence silence = new Silence();
   private final Semaphore wake = new Semaphore(0);
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -87,11 +86,11 @@ public final class InboxLink implements Link {
       NodeDriver driver,
       CarryCalls calls,
       MediaInUse inUse) {
+    super(new LinkBoard(name, "inbox", place.toString()));
     this.name = name;
     this.place = place;
     this.inUse = inUse;
     this.mounts = new MediumPlace(place, Path.of("/proc"));
-    this.board = new LinkBoard(name, "inbox", place.toString());
     FileMemory memory = new FileMemory();
     Stock stock = new DriverStock(driver);
     BundleTaker taker = new BundleTaker(calls, Optional.of(name), this::working);
@@ -104,11 +103,6 @@ public final class InboxLink implements Link {
   private void working(String doing, long done, long total) {
     silence.answered();
     doubt(); // until the look ends
-  }
-
-  @Override
-  public LinkName name() {
-    return name;
   }
 
   @Override
@@ -180,11 +174,6 @@ public final class InboxLink implements Link {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  @Override
-  public LinkStatus status() {
-    return board.status();
   }
 
   private void run() {

@@ -2,16 +2,14 @@ package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
-import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
@@ -45,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * until {@link #stop}. A second one watches whether the folder still answers the first. The link
  * accepts retained payloads at any time, and others while it is up.
  */
-public final class DropLink implements Link {
+public final class DropLink extends BoardLink {
   private static final Logger log = LoggerFactory.getLogger(DropLink.class);
 
   /**
@@ -69,7 +67,6 @@ public final class DropLink implements Link {
   private final Path root;
   private final Author key;
   private final Function<Bytes, Optional<Author>> senderOf;
-  private final LinkBoard board;
   private final Pending pending = new Pending();
   private final LinkThread thread;
   private final Silence silence = new Silence();
@@ -110,12 +107,12 @@ public final class DropLink implements Link {
    */
   public DropLink(
       DropLinkSettings settings, Author key, Function<Bytes, Optional<Author>> senderOf) {
+    super(new LinkBoard(settings.name(), "drop", settings.folder().toString()));
     this.settings = settings;
     this.key = key;
     this.senderOf = senderOf;
     this.root = settings.folder().resolve(settings.root());
     this.volume = new Volume(settings.folder(), root, new FolderDisk(settings.folder()));
-    this.board = new LinkBoard(settings.name(), "drop", settings.folder().toString());
     this.thread = new LinkThread(board);
   }
 
@@ -125,11 +122,6 @@ public final class DropLink implements Link {
     if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       FolderRemoval.remove(folder);
     }
-  }
-
-  @Override
-  public LinkName name() {
-    return settings.name();
   }
 
   @Override
@@ -199,11 +191,6 @@ public final class DropLink implements Link {
   @Override
   public void suspend() {
     boolean unused = offer(new Outgoing(Channel.HEALTH, 0, hello.will()));
-  }
-
-  @Override
-  public LinkStatus status() {
-    return board.status();
   }
 
   private void run() throws InterruptedException {

@@ -1,16 +1,14 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
-import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
@@ -33,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * callers start again after a restart of this process. One thread of its own listens until {@link
  * #stop}, and checks every second for callers that are silent or no longer allowed.
  */
-public final class HttpHub implements Link {
+public final class HttpHub extends BoardLink {
   /** Path of the hub behind the address of a link. */
   public static final String PATH = "/link";
 
@@ -59,7 +57,6 @@ public final class HttpHub implements Link {
   // fixed
   private final HubSettings settings;
   private final Author self;
-  private final LinkBoard board;
   private final Callers callers;
   private final HubDoor door;
   private final Kept kept = new Kept();
@@ -76,23 +73,19 @@ public final class HttpHub implements Link {
 
   /** {@code self}: the key of this node. */
   public HttpHub(HubSettings settings, Author self, Doorkeeper doorkeeper) {
+    super(new LinkBoard(settings.name(), "http", address(settings)));
     this.settings = settings;
     this.self = self;
     this.port = settings.port();
     this.callers = new Callers(doorkeeper, this::missed);
     this.door = new HubDoor(callers, doorkeeper, this::welcome, this::offerKept, this::take);
-    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
-    this.board =
-        new LinkBoard(
-            settings.name(),
-            "http",
-            (settings.tls().isPresent() ? "https://" : "http://") + host + ":" + settings.port());
+
     this.thread = new LinkThread(board);
   }
 
-  @Override
-  public LinkName name() {
-    return settings.name();
+  private static String address(HubSettings settings) {
+    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
+    return (settings.tls().isPresent() ? "https://" : "http://") + host + ":" + settings.port();
   }
 
   @Override
@@ -153,11 +146,6 @@ public final class HttpHub implements Link {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     board.stopped();
-  }
-
-  @Override
-  public LinkStatus status() {
-    return board.status();
   }
 
   private void run() throws InterruptedException {

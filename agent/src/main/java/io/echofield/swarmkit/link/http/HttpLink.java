@@ -1,16 +1,14 @@
 package io.echofield.swarmkit.link.http;
 
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
-import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * while it is up and drops them when it goes down. Frames of an interrupted call are sent again;
  * their numbers let the other side recognise duplicates.
  */
-public final class HttpLink implements Link {
+public final class HttpLink extends BoardLink {
   private static final Logger log = LoggerFactory.getLogger(HttpLink.class);
 
   static final int BURST_BYTES = Outbound.BYTES_MAX / 8;
@@ -60,7 +58,6 @@ public final class HttpLink implements Link {
   // fixed
   private final HttpLinkSettings settings;
   private final RandomGenerator random;
-  private final LinkBoard board;
 
   // fixed, and shared with the sessions
   final Passport passport;
@@ -88,17 +85,12 @@ public final class HttpLink implements Link {
 
   /** {@code random}: for the jitter between attempts; used by the link's thread only. */
   public HttpLink(HttpLinkSettings settings, Passport passport, RandomGenerator random) {
+    super(new LinkBoard(settings.name(), "http", settings.address().toString()));
     this.settings = settings;
     this.passport = passport;
     this.random = random;
-    this.board = new LinkBoard(settings.name(), "http", settings.address().toString());
     this.calls = new HttpClientCalls(settings, board.traffic());
     this.thread = new LinkThread(board);
-  }
-
-  @Override
-  public LinkName name() {
-    return settings.name();
   }
 
   @Override
@@ -145,16 +137,6 @@ public final class HttpLink implements Link {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     board.stopped();
-  }
-
-  @Override
-  public Optional<String> denial() {
-    return board.denial();
-  }
-
-  @Override
-  public LinkStatus status() {
-    return board.status();
   }
 
   private void run() throws InterruptedException {

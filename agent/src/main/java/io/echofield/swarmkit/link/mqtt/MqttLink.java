@@ -2,14 +2,13 @@ package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.broker.NoticeTopics;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.Airtime;
-import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * accepts others only while it is up and drops them when it goes down, since the node resends what
  * no peer has confirmed.
  */
-public final class MqttLink implements Link {
+public final class MqttLink extends BoardLink {
   private static final Logger log = LoggerFactory.getLogger(MqttLink.class);
 
   /** An eighth of the send queue, five times a second. */
@@ -73,7 +72,6 @@ public final class MqttLink implements Link {
   // fixed, and shared with the sessions
   final Topics topics;
   final Function<Bytes, Optional<VanishedHint>> healthReader;
-  final LinkBoard board;
   final SendQueue queue = new SendQueue();
   final Denials denials = new Denials();
   final PeerHealthRight peerHealth = new PeerHealthRight();
@@ -110,18 +108,14 @@ public final class MqttLink implements Link {
       Function<Bytes, Optional<VanishedHint>> healthReader,
       RandomGenerator random,
       IdleLimit idleLimit) {
+    super(new LinkBoard(settings.name(), "mqtt", address(settings.broker())));
     this.settings = settings;
     this.idleLimit = idleLimit;
     this.healthReader = healthReader;
     this.random = random;
     this.topics = settings.naming().topics();
     this.peerBeacons = new PeerBeacons(topics);
-    String scheme = settings.broker().scheme();
-    this.board =
-        new LinkBoard(
-            settings.name(),
-            "mqtt",
-            (scheme.equals("mqtt") ? "" : scheme + "://") + settings.broker().text());
+
     this.entrance =
         new Entrance(
             settings.name().text(),
@@ -131,9 +125,8 @@ public final class MqttLink implements Link {
     this.thread = new LinkThread(board);
   }
 
-  @Override
-  public LinkName name() {
-    return settings.name();
+  private static String address(MqttLinkSettings.Broker broker) {
+    return (broker.scheme().equals("mqtt") ? "" : broker.scheme() + "://") + broker.text();
   }
 
   @Override
@@ -315,16 +308,6 @@ public final class MqttLink implements Link {
   public void resume() {
     suspended = false;
     thread.wake();
-  }
-
-  @Override
-  public Optional<String> denial() {
-    return board.denial();
-  }
-
-  @Override
-  public LinkStatus status() {
-    return board.status();
   }
 
   @Override
