@@ -26,6 +26,7 @@ public final class LinkBoard {
   private State state = State.CONNECTING;
   private String reason = "not connected yet";
   private String next = "";
+  private boolean found;
   private Optional<String> denial = Optional.empty();
 
   /**
@@ -100,6 +101,11 @@ public final class LinkBoard {
     address = where;
   }
 
+  /** Marks a link that the node discovered itself, so that no configuration names it. */
+  public synchronized void markFound() {
+    found = true;
+  }
+
   public synchronized State state() {
     return state;
   }
@@ -150,7 +156,7 @@ public final class LinkBoard {
         receivedFrames.sum(),
         receivedBytes.sum(),
         refusedFrames.sum(),
-        false,
+        found,
         traffic.bytes());
   }
 

@@ -111,23 +111,4 @@ public record LinkStatus(
       case CONNECTING -> nowWallMillis - sinceWallMillis > CONNECT_MILLIS;
     };
   }
-
-  /** Returns the same status, marked as that of a discovered link. */
-  LinkStatus asFound() {
-    return new LinkStatus(
-        name,
-        kind,
-        address,
-        state,
-        reason,
-        next,
-        sinceWallMillis,
-        sentFrames,
-        sentBytes,
-        receivedFrames,
-        receivedBytes,
-        refusedFrames,
-        true,
-        wireBytes);
-  }
 }

@@ -19,7 +19,7 @@ import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.link.FoundLink;
+import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.drop.DropLink;
 import io.echofield.swarmkit.link.drop.DropLinkSettings;
@@ -168,8 +168,9 @@ public final class LinkModule extends AbstractModule {
    * {@link #forget} when it ends.
    */
   Link found(LinkSetting setting) {
-    return new FoundLink(
-        setting.fold(broker -> through(Proxies.NONE, broker), this::drop, this::http));
+    BoardLink link = setting.fold(broker -> through(Proxies.NONE, broker), this::drop, this::http);
+    link.board.markFound();
+    return link;
   }
 
   /** Stops publishing notices over a link. */
@@ -181,7 +182,7 @@ public final class LinkModule extends AbstractModule {
     return through(proxies(settings.proxy()), setting);
   }
 
-  private Link through(Proxies proxies, MqttLinkSetting setting) {
+  private BoardLink through(Proxies proxies, MqttLinkSetting setting) {
     MqttLinkSettings base = base(setting, settings.topicRoot(), settings.cell(), tag(), proxies);
     return heard(
         link(setting.swarm() ? member(base, pin(setting.security())) : withUser(base, setting)));
@@ -278,11 +279,11 @@ public final class LinkModule extends AbstractModule {
     return base.withAccount(new Account(node.text(), password, true));
   }
 
-  private Link drop(DropLinkSetting setting) {
+  private BoardLink drop(DropLinkSetting setting) {
     return new DropLink(folder(setting), identity.signer().author(), FrameWire::senderOf);
   }
 
-  private Link http(HttpLinkSetting setting) {
+  private BoardLink http(HttpLinkSetting setting) {
     HttpLinkSettings http =
         new HttpLinkSettings(
             setting.name(),
