@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.carry;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -223,12 +224,11 @@ public final class BundleTaker {
 
     @Override
     public void take(Bytes payload, long offset) throws IOException {
-      Map<String, Object> arguments = new LinkedHashMap<>();
-      arguments.put("maker", head.manifest().maker().toString());
-      if (!head.manifest().name().isEmpty()) {
-        arguments.put("maker_name", head.manifest().name());
-      }
-      arguments.put("record", Base64.getEncoder().encodeToString(payload.toArray()));
+      Row arguments =
+          new Row()
+              .with("maker", head.manifest().maker().toString())
+              .withSaid("maker_name", head.manifest().name())
+              .with("record", Base64.getEncoder().encodeToString(payload.toArray()));
       if (rosterOnly) {
         arguments.put("roster_only", true);
       }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkThread;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -75,7 +76,7 @@ final class CarriedMedium {
    *     ledger is written sooner
    */
   Standing visit(MediumPlace.Medium there, boolean asked) {
-    if (!asked && monoMillis() < pausedUntilMono) {
+    if (!asked && LinkThread.monoMillis() < pausedUntilMono) {
       return standing;
     }
     try {
@@ -86,7 +87,7 @@ final class CarriedMedium {
       shelf.files().forget();
       failures++;
       pausedUntilMono =
-          monoMillis() + Backoff.delayMillis(failures, FAILED_MILLIS, FAILED_MILLIS_MAX);
+          LinkThread.monoMillis() + Backoff.delayMillis(failures, FAILED_MILLIS, FAILED_MILLIS_MAX);
     }
     return standing;
   }
@@ -126,7 +127,7 @@ final class CarriedMedium {
   private record Held(long arrivals, Bytes heads) {}
 
   private boolean isSettled(Bytes heads, long unsettledMillisMax) {
-    long now = monoMillis();
+    long now = LinkThread.monoMillis();
     lackingSinceMono = Math.min(lackingSinceMono, now);
     if (!heads.equals(headsBefore)) {
       headsBefore = heads;
@@ -177,9 +178,5 @@ final class CarriedMedium {
         ? "allow the user of this agent to write there"
         : "check whether it is full or read-only, or insert it again; the node retries"
             + " automatically";
-  }
-
-  private static long monoMillis() {
-    return System.nanoTime() / 1_000_000;
   }
 }

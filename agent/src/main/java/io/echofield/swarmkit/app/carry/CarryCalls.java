@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -100,8 +101,7 @@ public final class CarryCalls implements AgentCalls {
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
     return ask(
         node -> {
-          Map<String, Object> document = Documents.of("sync.maker");
-          document.put("node", node.nameOf(author));
+          Row document = Documents.of("sync.maker").with("node", node.nameOf(author));
           boolean open = node.roster().open();
           boolean member = node.roster().member(author).isPresent();
           boolean removed = node.roster().revoked().containsKey(author);
@@ -110,7 +110,7 @@ public final class CarryCalls implements AgentCalls {
           if (!open) {
             node.roster().publicKey(author).ifPresent(key -> document.put("key", key.hex()));
           }
-          return new ApiAnswer(Exit.OK, document);
+          return document.ok();
         });
   }
 
@@ -143,13 +143,11 @@ public final class CarryCalls implements AgentCalls {
         return ApiAnswer.error(Exit.CANNOT_CREATE, refused.reason(), "then import the file again");
       }
     }
-    Map<String, Object> document = Documents.of("sync.take");
-    document.put("entries", entries.size());
-    document.put("new", fresh);
+    Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
     if (link.isPresent() && !entries.isEmpty()) {
       document.put("arrivals", Ranges.document(ask(node -> arrivals(node, entries))));
     }
-    return new ApiAnswer(Exit.OK, document);
+    return document.ok();
   }
 
   /**
@@ -206,10 +204,10 @@ public final class CarryCalls implements AgentCalls {
           });
       next = entries.get(entries.size() - 1).arrival();
     }
-    Map<String, Object> document = Documents.of("sync.lacking");
-    document.put("arrivals", Ranges.document(SeqRanges.ofAscending(lacking)));
-    document.put("next", next);
-    return new ApiAnswer(Exit.OK, document);
+    return Documents.of("sync.lacking")
+        .with("arrivals", Ranges.document(SeqRanges.ofAscending(lacking)))
+        .with("next", next)
+        .ok();
   }
 
   private <T> T ask(Function<SwarmNode, T> question) {
