@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -18,6 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Silence {
   /** Interval at which {@link #look} must be called. */
   public static final long LOOK_MILLIS = 5_000;
+
+  /**
+   * A disk or share that does not answer for longer counts as gone. A sleeping disk needs about 10
+   * s to spin up, and Linux itself gives a disk 30 s for a command.
+   */
+  public static final long SILENT_MILLIS_MAX = 30_000;
 
   /** A thread that works less between two calls waits for something else than a processor. */
   private static final long WORK_NANOS_MIN = LOOK_MILLIS * 10_000;
@@ -100,6 +108,17 @@ public final class Silence {
     workNanos = workNow;
     seen = now;
     return looks * LOOK_MILLIS;
+  }
+
+  /** Runs {@code look} on this thread every {@link #LOOK_MILLIS}, until a link has stopped. */
+  public static void watch(CountDownLatch stopped, Runnable look) {
+    try {
+      while (!stopped.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        look.run();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // only the end of the process interrupts this thread
+    }
   }
 
   private static boolean isOdd(long number) {

@@ -46,11 +46,6 @@ public final class InboxLink extends BoardLink {
   /** Pause between two looks at the place. */
   static final long POLL_MILLIS = 1_000;
 
-  /**
-   * Silence after which the link is down, as for a shared folder: a sleeping disk needs some 10 s.
-   */
-  private static final long SILENT_MILLIS_MAX = 30_000;
-
   private static final long STOP_MARGIN_MILLIS = 500;
 
   /** Looks while the node stops; together they take longer than its last signature. */
@@ -119,7 +114,7 @@ public final class InboxLink extends BoardLink {
     Thread made = Daemons.thread("link-" + name, this::run);
     thread = made;
     made.start();
-    Daemons.start("watch-" + name, this::watch);
+    Daemons.start("watch-" + name, () -> Silence.watch(stopped, this::reportSilence));
   }
 
   /** Refuses all frames: live messages do not belong on a stick. */
@@ -159,7 +154,7 @@ public final class InboxLink extends BoardLink {
   @Override
   public void stop(long graceMillis) {
     end(graceMillis + STOP_MARGIN_MILLIS);
-    board.enter(State.DOWN, "stopped", "");
+    board.stopped();
   }
 
   private void end(long graceMillis) {
@@ -201,19 +196,13 @@ public final class InboxLink extends BoardLink {
     }
   }
 
-  private void watch() {
-    try {
-      while (!stopped.await(Silence.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        long silentMillis = silence.look();
-        if (silentMillis >= SILENT_MILLIS_MAX) {
-          board.enter(
-              State.DOWN,
-              place + " has not answered for " + silentMillis / 1_000 + " s",
-              "remove the stick and insert it again; the node keeps working meanwhile");
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // as in run
+  private void reportSilence() {
+    long silentMillis = silence.look();
+    if (silentMillis >= Silence.SILENT_MILLIS_MAX) {
+      board.enter(
+          State.DOWN,
+          place + " has not answered for " + silentMillis / 1_000 + " s",
+          "remove the stick and insert it again; the node keeps working meanwhile");
     }
   }
 

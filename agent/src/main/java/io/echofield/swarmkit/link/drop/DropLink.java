@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,12 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DropLink extends BoardLink {
   private static final Logger log = LoggerFactory.getLogger(DropLink.class);
-
-  /**
-   * A folder that does not answer for longer counts as gone. A sleeping disk needs about 10 s to
-   * spin up, and Linux itself gives a disk 30 s for a command.
-   */
-  static final long SILENT_MILLIS_MAX = 30_000;
 
   static final int BURST_BYTES = Pending.BYTES_MAX / 4;
 
@@ -136,7 +129,7 @@ public final class DropLink extends BoardLink {
     choice = new FolderChoice(root, self.node(), key, senderOf);
     events = listener;
     thread.start(this::run);
-    Daemons.start("watch-" + name(), this::watch);
+    Daemons.start("watch-" + name(), () -> Silence.watch(stopped, this::look));
   }
 
   @Override
@@ -212,16 +205,6 @@ public final class DropLink extends BoardLink {
     }
   }
 
-  private void watch() {
-    try {
-      while (!stopped.await(Silence.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        look();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // as in run
-    }
-  }
-
   /**
    * Reports the link as down if the folder does not answer. The thread that waits for the folder
    * cannot do that itself.
@@ -229,7 +212,7 @@ public final class DropLink extends BoardLink {
   void look() {
     synchronized (turn) {
       long silentMillis = silence.look();
-      if (silentMillis < SILENT_MILLIS_MAX || thread.isStopping()) {
+      if (silentMillis < Silence.SILENT_MILLIS_MAX || thread.isStopping()) {
         return;
       }
       String reason = settings.folder() + " has not answered for " + silentMillis / 1_000 + " s";

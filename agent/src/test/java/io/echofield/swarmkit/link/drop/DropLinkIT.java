@@ -192,7 +192,7 @@ class DropLinkIT {
     hangs.await();
     assertThat(link.status().state()).isEqualTo(State.UP);
 
-    for (long silent = 0; silent <= DropLink.SILENT_MILLIS_MAX; silent += Silence.LOOK_MILLIS) {
+    for (long silent = 0; silent <= Silence.SILENT_MILLIS_MAX; silent += Silence.LOOK_MILLIS) {
       link.look();
     }
     assertThat(link.status().state()).isEqualTo(State.DOWN);
