@@ -49,7 +49,7 @@ final class OverviewDocument {
     if (node.ledger().listNext()) { // up to date, so counting costs nothing
       document.put("tasks", TaskCounts.of(node, nowMillis));
     }
-    document.put("owed", node.owed());
+    document.put("owed", node.pendingEntries());
     document.put("speakers", documents.speakers());
     return document;
   }

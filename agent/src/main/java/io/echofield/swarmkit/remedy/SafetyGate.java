@@ -137,7 +137,7 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   @Override
-  public Precautions care(ActionName action) {
+  public Precautions precautions(ActionName action) {
     return catalog.action(action).map(caution::care).orElse(Precautions.NONE);
   }
 

@@ -441,7 +441,7 @@ class NodeDriverTest {
         .isInstanceOf(StoreException.class)
         .extracting(Throwable::getMessage)
         .isEqualTo("planted at opening");
-    assertThatThrownBy(() -> ask(SwarmNode::owed)).isInstanceOf(ExecutionException.class);
+    assertThatThrownBy(() -> ask(SwarmNode::pendingEntries)).isInstanceOf(ExecutionException.class);
     assertThat(store.closed).isTrue();
     assertThat(order).contains("link abandoned").doesNotContain("link stopped");
   }
@@ -467,14 +467,14 @@ class NodeDriverTest {
   @Test
   void aRemovedLinkIsStoppedOwesNothingAndLeavesItsNameFree() throws Exception {
     add();
-    assertThat(ask(SwarmNode::owed)).isPositive();
+    assertThat(ask(SwarmNode::pendingEntries)).isPositive();
     driver.removeLink(WIRE).get(10, TimeUnit.SECONDS);
     assertThat(order).contains("link stopped");
     assertThat(driver.links()).isEmpty();
-    assertThat(ask(SwarmNode::owed)).isZero();
+    assertThat(ask(SwarmNode::pendingEntries)).isZero();
     driver.addLink(new RecordingLink());
     eventually(this::linkIsUp);
-    assertThat(ask(SwarmNode::owed)).isPositive();
+    assertThat(ask(SwarmNode::pendingEntries)).isPositive();
   }
 
   @Test
@@ -621,7 +621,7 @@ class NodeDriverTest {
       if (condition.holds()) {
         return;
       }
-      long unused = ask(SwarmNode::owed);
+      long unused = ask(SwarmNode::pendingEntries);
     }
     throw new AssertionError("it never came to hold");
   }

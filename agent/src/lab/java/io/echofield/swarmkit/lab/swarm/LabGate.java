@@ -42,7 +42,7 @@ final class LabGate implements ExecutionGate {
   }
 
   @Override
-  public Precautions care(ActionName action) {
+  public Precautions precautions(ActionName action) {
     return switch (action.text()) {
       case "restart" ->
           new Precautions(true, true, Optional.of("web_procs"), false, Precautions.USUAL);
@@ -66,6 +66,6 @@ final class LabGate implements ExecutionGate {
     boolean waits = action.equals("wait") || (asks && !asked.approved());
     return waits
         ? new Wait((asks ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason())
-        : new Run(asked.parameters(), tells && care(asked.action()).changes());
+        : new Run(asked.parameters(), tells && precautions(asked.action()).changes());
   }
 }

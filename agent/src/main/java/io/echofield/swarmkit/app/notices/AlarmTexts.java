@@ -79,7 +79,7 @@ final class AlarmTexts {
                   + statement
                       .machines()
                       .get(0)
-                      .plea()
+                      .stalled()
                       .map(AlarmTexts::wish)
                       .map("; "::concat)
                       .orElse("");
@@ -89,7 +89,7 @@ final class AlarmTexts {
                   + statement
                       .machines()
                       .get(0)
-                      .plea()
+                      .stalled()
                       .map(AlarmTexts::wish)
                       .orElse("a task needs you");
         };

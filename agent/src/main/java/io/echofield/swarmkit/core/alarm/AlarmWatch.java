@@ -84,7 +84,7 @@ public final class AlarmWatch {
     own(node, now).ifPresent(views::add);
     List<Author> paused = finder.paused(views, node.roster().paused(), now);
     List<Trouble> troubles =
-        finder.find(views, paused, repairing(node, views, now), pleas(node, now), now);
+        finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
     returns.follow(views);
     Scene scene = Scene.of(node, now, views, troubles, paused, returns);
     patience.at(node, now, openSinceMono);
@@ -110,8 +110,8 @@ public final class AlarmWatch {
   }
 
   /** Returns what each machine waits for from people. Reads no tasks if all are done. */
-  private static Map<Author, StalledTask> pleas(SwarmNode node, Now now) {
-    Map<Author, StalledTask> pleas = new TreeMap<>();
+  private static Map<Author, StalledTask> stalledTasks(SwarmNode node, Now now) {
+    Map<Author, StalledTask> stalledTasks = new TreeMap<>();
     boolean any =
         node.ledger().statuses().entrySet().stream()
             .anyMatch(
@@ -121,9 +121,9 @@ public final class AlarmWatch {
                         && each.getValue() > 0);
     if (any) {
       StalledTask.all(node, now.wallMillis() - FAILED_MILLIS)
-          .forEach(plea -> pleas.merge(plea.machine(), plea, AlarmWatch::first));
+          .forEach(stalled -> stalledTasks.merge(stalled.machine(), stalled, AlarmWatch::first));
     }
-    return pleas;
+    return stalledTasks;
   }
 
   private static StalledTask first(StalledTask one, StalledTask other) {

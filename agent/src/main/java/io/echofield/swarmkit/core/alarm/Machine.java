@@ -16,14 +16,14 @@ import java.util.Optional;
  * @param id its key ID; if only its name is known, a number that all nodes compute from that
  * @param session the run of its agent; 0 if unknown
  * @param report its last health report
- * @param plea what it waits for from people
+ * @param stalled what it waits for from people
  */
 public record Machine(
     Author id,
     long session,
     String name,
     Optional<HealthReport> report,
-    Optional<StalledTask> plea) {
+    Optional<StalledTask> stalled) {
   /** A machine that waits for nobody. */
   public Machine(Author id, long session, String name, Optional<HealthReport> report) {
     this(id, session, name, report, Optional.empty());

@@ -19,11 +19,11 @@ record Trouble(
     Machine machine, PeerView view, Kind kind, long sinceMillis, boolean lasts, boolean settled) {
   /** Returns what tells this trouble from others of the same kind and machine; may be empty. */
   String subject() {
-    return kind == Kind.STUCK ? machine.plea().map(StalledTask::subject).orElse("") : "";
+    return kind == Kind.STUCK ? machine.stalled().map(StalledTask::subject).orElse("") : "";
   }
 
-  Trouble with(Optional<StalledTask> plea) {
-    return new Trouble(machine.with(plea), view, kind, sinceMillis, lasts, settled);
+  Trouble with(Optional<StalledTask> stalled) {
+    return new Trouble(machine.with(stalled), view, kind, sinceMillis, lasts, settled);
   }
 
   /** Whether somebody said that all of it is {@link Known}, so that nobody is told. */
@@ -31,7 +31,8 @@ record Trouble(
     List<String> subjects =
         switch (kind) {
           case SILENT, OFF, LATE -> List.of(Known.MISSING);
-          case STUCK -> machine.plea().stream().map(plea -> Known.task(plea.task())).toList();
+          case STUCK ->
+              machine.stalled().stream().map(stalled -> Known.task(stalled.task())).toList();
           case CRITICAL ->
               machine.report().stream()
                   .flatMap(report -> report.readings().stream())

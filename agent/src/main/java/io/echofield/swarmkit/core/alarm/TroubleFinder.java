@@ -22,7 +22,7 @@ final class TroubleFinder {
   static final long RESTART_MILLIS = 15 * 60_000;
 
   /** A task that waits for people may still be settled by somebody who is there. */
-  private static final long PLEA_MILLIS = 5 * 60_000;
+  private static final long STALLED_MILLIS = 5 * 60_000;
 
   /** Machines behind others may report this rarely, by radio. */
   private static final long FAR_MILLIS = 60 * 60_000;
@@ -66,13 +66,13 @@ final class TroubleFinder {
    *
    * @param paused machines to leave out
    * @param repairs whether a machine is still trying to repair itself
-   * @param pleas what machines wait for from people
+   * @param stalledTasks what machines wait for from people
    */
   List<Trouble> find(
       List<PeerView> views,
       List<Author> paused,
       Repairing repairs,
-      Map<Author, StalledTask> pleas,
+      Map<Author, StalledTask> stalledTasks,
       Now now) {
     startedMono = startedMono == Long.MIN_VALUE ? now.monoMillis() : startedMono;
     List<Trouble> found = new ArrayList<>();
@@ -81,15 +81,16 @@ final class TroubleFinder {
       if (paused.contains(Machine.idOf(view))) {
         continue;
       }
-      Optional<StalledTask> plea = Optional.ofNullable(pleas.get(Machine.idOf(view)));
+      Optional<StalledTask> stalled = Optional.ofNullable(stalledTasks.get(Machine.idOf(view)));
       if (view.state() == PeerState.CRITICAL && !triesAll(view, repairs)) {
         found.add(
-            trouble(view, Kind.CRITICAL, view.sinceWallMillis(), usualMillis, now).with(plea));
+            trouble(view, Kind.CRITICAL, view.sinceWallMillis(), usualMillis, now).with(stalled));
       } else if (!view.state().isThere()) {
         missing(view, now).ifPresent(found::add);
-      } else if (plea.isPresent() && view.state() != PeerState.CRITICAL) {
-        long patience = Math.min(PLEA_MILLIS, usualMillis);
-        found.add(trouble(view, Kind.STUCK, plea.get().sinceMillis(), patience, now).with(plea));
+      } else if (stalled.isPresent() && view.state() != PeerState.CRITICAL) {
+        long patience = Math.min(STALLED_MILLIS, usualMillis);
+        found.add(
+            trouble(view, Kind.STUCK, stalled.get().sinceMillis(), patience, now).with(stalled));
       }
     }
     return found;

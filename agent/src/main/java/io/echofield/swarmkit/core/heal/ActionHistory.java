@@ -94,8 +94,9 @@ public final class ActionHistory {
   record Held(String what, Allowance limit, long untilRun) {}
 
   /** Returns the limit that holds an action back the longest; empty if it may start. */
-  Optional<Held> held(String rule, ActionName action, Precautions care, boolean alone, long run) {
-    if (!care.changes()) {
+  Optional<Held> held(
+      String rule, ActionName action, Precautions precautions, boolean alone, long run) {
+    if (!precautions.changes()) {
       return Optional.empty();
     }
     List<Long> same = new ArrayList<>();
@@ -111,8 +112,8 @@ public final class ActionHistory {
         same.add(deed.run());
       }
     }
-    Optional<Held> held = over(same, ALONE, alone && care.restarts(), action.text(), run);
-    for (Allowance limit : care.limits()) {
+    Optional<Held> held = over(same, ALONE, alone && precautions.restarts(), action.text(), run);
+    for (Allowance limit : precautions.limits()) {
       held = later(held, over(same, limit, true, action.text(), run));
     }
     return later(held, over(counted, all, !itsFirst, ALL, run));

@@ -40,8 +40,8 @@ public final class Healer {
   private static final int RELAPSES_MAX = 2;
 
   private final List<Episode> episodes = new ArrayList<>();
-  private final ActionHistory deeds;
-  private final Function<ActionName, Precautions> care;
+  private final ActionHistory history;
+  private final Function<ActionName, Precautions> precautions;
   private final long verifyMillis;
   private final RandomGenerator random;
   private final List<TaskKey> orphans = new ArrayList<>();
@@ -57,13 +57,13 @@ public final class Healer {
   public Healer(
       List<Rule> rules,
       HealingState restored,
-      Function<ActionName, Precautions> care,
+      Function<ActionName, Precautions> precautions,
       long verifyMillis,
       long cycleMillis,
       Allowance all,
       RandomGenerator random) {
-    this.deeds = new ActionHistory(restored.deeds(), all);
-    this.care = care;
+    this.history = new ActionHistory(restored.deeds(), all);
+    this.precautions = precautions;
     this.verifyMillis = verifyMillis;
     this.random = random;
     SortedMap<String, EpisodeState> known = new TreeMap<>();
@@ -110,7 +110,7 @@ public final class Healer {
 
   public HealingState state(long run, long wallMillis) {
     return new HealingState(
-        run, wallMillis, episodes.stream().map(Episode::state).toList(), deeds.all());
+        run, wallMillis, episodes.stream().map(Episode::state).toList(), history.all());
   }
 
   /** Returns how long the effect of an action is awaited. */
@@ -120,7 +120,7 @@ public final class Healer {
 
   /** Whether there is anything to store. */
   public boolean remembers() {
-    return !deeds.all().isEmpty()
+    return !history.all().isEmpty()
         || episodes.stream().anyMatch(episode -> episode.phase() != Phase.CALM);
   }
 
@@ -184,7 +184,7 @@ public final class Healer {
 
   private Optional<Decision> verify(Episode episode, long run) {
     if (episode.trouble().equals(Optional.of(false))) {
-      deeds.cured(episode.rule().name());
+      history.cured(episode.rule().name());
       Optional<TaskKey> task = episode.task();
       episode.become(episode.state().cured(run));
       return task.map(key -> new Decision.Cured(episode, key));
@@ -218,7 +218,7 @@ public final class Healer {
     boolean again = episode.relapsed();
     episode.relapsed(false);
     if (again) {
-      deeds.relapsed(episode.rule().name());
+      history.relapsed(episode.rule().name());
       episode.become(episode.state().relapsed(task));
       repeat(episode, run);
     } else {
@@ -281,8 +281,8 @@ public final class Healer {
       return Optional.empty();
     }
     ActionName action = episode.action();
-    return deeds
-        .held(episode.rule().name(), action, care.apply(action), alone, run)
+    return history
+        .held(episode.rule().name(), action, precautions.apply(action), alone, run)
         .map(
             held ->
                 new Held(
@@ -336,17 +336,17 @@ public final class Healer {
   }
 
   private boolean mayChange(Episode episode, ActionName action, boolean alone, long run) {
-    Precautions needed = care.apply(action);
+    Precautions needed = precautions.apply(action);
     return needed.changes()
-        && deeds.held(episode.rule().name(), action, needed, alone, run).isEmpty();
+        && history.held(episode.rule().name(), action, needed, alone, run).isEmpty();
   }
 
   /** Call when the action starts. */
   public void acts(Episode episode, boolean dryRun, long run, long boot) {
     ActionName action = episode.action();
-    episode.notified(!care.apply(action).changes());
-    if (!dryRun && care.apply(action).changes()) {
-      deeds.add(new Deed(episode.rule().name(), action, run, false));
+    episode.notified(!precautions.apply(action).changes());
+    if (!dryRun && precautions.apply(action).changes()) {
+      history.add(new Deed(episode.rule().name(), action, run, false));
     }
     episode.become(episode.state().acts(run, boot));
   }
@@ -368,7 +368,7 @@ public final class Healer {
       episode.become(episode.state().in(Phase.FINISHED));
       return Ended.DONE;
     }
-    if (done && care.apply(episode.action()).changes()) {
+    if (done && precautions.apply(episode.action()).changes()) {
       episode.become(episode.state().verifies(run));
       return Ended.VERIFIES;
     }
@@ -396,24 +396,24 @@ public final class Healer {
   }
 
   private boolean anyChanges(List<ActionName> steps) {
-    return steps.stream().anyMatch(step -> care.apply(step).changes());
+    return steps.stream().anyMatch(step -> precautions.apply(step).changes());
   }
 
   /** Moves to the next action, or after the last one back to the last that changes something. */
   private void advance(Episode episode, long run) {
     EpisodeState state = episode.state();
     List<ActionName> steps = episode.rule().steps();
-    boolean changed = care.apply(episode.action()).changes();
+    boolean changed = precautions.apply(episode.action()).changes();
     int failures = state.failures() + (changed ? 1 : 0);
     if (state.step() + 1 < steps.size()) {
-      boolean notifies = !changed || !care.apply(steps.get(state.step() + 1)).changes();
+      boolean notifies = !changed || !precautions.apply(steps.get(state.step() + 1)).changes();
       long hold = Math.max(verifyMillis, episode.rule().trouble().hold().millis());
       long notBefore = notifies ? run : Math.max(run, state.acted() + hold);
       episode.become(state.next(state.step() + 1, failures, notBefore));
       return;
     }
     int again = steps.size() - 1;
-    while (again > 0 && !care.apply(steps.get(again)).changes()) {
+    while (again > 0 && !precautions.apply(steps.get(again)).changes()) {
       again--;
     }
     int failed = anyChanges(steps) ? failures : failures + 1;
@@ -426,7 +426,7 @@ public final class Healer {
    * successful if the machine has started again since.
    */
   public void interrupted(Episode episode, long run, long boot) {
-    if (care.apply(episode.action()).restarts() && episode.state().boot() != boot) {
+    if (precautions.apply(episode.action()).restarts() && episode.state().boot() != boot) {
       episode.become(episode.state().verifies(run));
     } else {
       advance(episode, run);
@@ -435,6 +435,6 @@ public final class Healer {
 
   /** Returns how often the actions of a rule helped in the last week. */
   public int cures(Episode episode, long run) {
-    return deeds.cures(episode.rule().name(), run);
+    return history.cures(episode.rule().name(), run);
   }
 }

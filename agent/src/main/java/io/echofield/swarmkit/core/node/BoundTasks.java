@@ -25,16 +25,16 @@ final class BoundTasks {
   private final Roster roster;
   private final ExecutionGate gate;
   private final IntSupplier epoch;
-  private final RepairRecorder healing;
+  private final RepairRecorder repairs;
 
   /** {@code epoch}: returns the log epoch that this node writes in now. */
   BoundTasks(
-      Author self, Roster roster, ExecutionGate gate, IntSupplier epoch, RepairRecorder healing) {
+      Author self, Roster roster, ExecutionGate gate, IntSupplier epoch, RepairRecorder repairs) {
     this.self = self;
     this.roster = roster;
     this.gate = gate;
     this.epoch = epoch;
-    this.healing = healing;
+    this.repairs = repairs;
   }
 
   /**
@@ -44,13 +44,13 @@ final class BoundTasks {
    * @param runs whether this task's action runs here
    */
   NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
-    if (healing.healer().isOrphan(task.id().key())) {
+    if (repairs.healer().isOrphan(task.id().key())) {
       // The next health cycle cancels it. Without its rule it would run outside of all limits.
       return new NextStep.Rests();
     }
-    Optional<Episode> episode = healing.episode(task);
+    Optional<Episode> episode = repairs.episode(task);
     if (task.status() == TaskStatus.RUNNING) {
-      return runs || episode.filter(rule -> healing.verifies(rule, now)).isPresent()
+      return runs || episode.filter(rule -> repairs.verifies(rule, now)).isPresent()
           ? new NextStep.Rests()
           : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskRunner.INTERRUPTED));
     }
@@ -72,16 +72,16 @@ final class BoundTasks {
           ? new NextStep.Asks(wait.reason(), asked.action())
           : new NextStep.Waits(wait.reason());
     }
-    Optional<NextStep> early = episode.flatMap(rule -> healing.early(rule, now));
+    Optional<NextStep> early = episode.flatMap(rule -> repairs.early(rule, now));
     if (early.isPresent()) {
       return early.get();
     }
     if (verdict instanceof ExecutionGate.Run run) {
       return episode
-          .flatMap(rule -> healing.held(rule, run.dryRun(), now))
+          .flatMap(rule -> repairs.held(rule, run.dryRun(), now))
           .orElseGet(() -> start(asked, run, episode, now));
     }
-    episode.ifPresent(rule -> healing.refused(rule, now));
+    episode.ifPresent(rule -> repairs.refused(rule, now));
     return refuse(task, ((ExecutionGate.Refuse) verdict).reason());
   }
 
@@ -91,7 +91,7 @@ final class BoundTasks {
     if (life.isEmpty()) {
       return new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason());
     }
-    episode.ifPresent(rule -> healing.starts(rule, run.dryRun(), now));
+    episode.ifPresent(rule -> repairs.starts(rule, run.dryRun(), now));
     return new NextStep.Starts(life.get(), asked.action(), run);
   }
 

@@ -43,7 +43,7 @@ final class DisruptionGuard {
 
   private final Author self;
   private final HealthBoard board;
-  private final Function<ActionName, Precautions> care;
+  private final Function<ActionName, Precautions> precautions;
   private final long settleMillis;
   private final List<String> outward;
   private final Turns turns = new Turns();
@@ -61,12 +61,12 @@ final class DisruptionGuard {
   DisruptionGuard(
       Author self,
       HealthBoard board,
-      Function<ActionName, Precautions> care,
+      Function<ActionName, Precautions> precautions,
       long settleMillis,
       List<String> outward) {
     this.self = self;
     this.board = board;
-    this.care = care;
+    this.precautions = precautions;
     this.settleMillis = settleMillis;
     this.outward = outward;
   }
@@ -114,7 +114,7 @@ final class DisruptionGuard {
 
   /** Whether an episode's next action would disturb anything at present. */
   boolean disturbs(Episode episode, Findings found) {
-    Precautions needed = care.apply(episode.action());
+    Precautions needed = precautions.apply(episode.action());
     Optional<Reading> running = needed.calmReading().flatMap(name -> reading(found, name));
     return needed.disruptive() && running.filter(reading -> reading.milli() == 0).isEmpty();
   }
@@ -198,7 +198,7 @@ final class DisruptionGuard {
       return Optional.empty();
     }
     long memory =
-        care.apply(episode.action()).restarts()
+        precautions.apply(episode.action()).restarts()
             ? DARK_MILLIS + Math.floorMod(self.hashCode(), DARK_MILLIS)
             : CUT_MILLIS;
     return FleetBrake.silenced(
@@ -231,7 +231,7 @@ final class DisruptionGuard {
   private boolean acting(List<Episode> episodes) {
     return episodes.stream()
         .filter(e -> e.phase() == Phase.ACTS || e.phase() == Phase.VERIFIES)
-        .anyMatch(episode -> care.apply(episode.action()).disruptive());
+        .anyMatch(episode -> precautions.apply(episode.action()).disruptive());
   }
 
   /** Gives the turn up if no disruptive action is running or wanted any more. */

@@ -29,7 +29,7 @@ final class EventHandler implements Event.Visitor {
     core.gateway.linkUp(linkUp.link(), linkUp.limits(), core.now.monoMillis());
     core.far.linkUp(linkUp.link(), linkUp.limits());
     core.feeds.linkUp(linkUp.link(), linkUp.limits(), core.now.monoMillis());
-    core.health.linkUp(linkUp.link(), core.now.monoMillis());
+    core.reporter.linkUp(linkUp.link(), core.now.monoMillis());
   }
 
   @Override
@@ -99,7 +99,7 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void checked(Event.CheckFinished checked) {
-    core.health.checked(checked, core.uptimeSeconds());
+    core.reporter.checked(checked, core.uptimeSeconds());
   }
 
   @Override
@@ -108,8 +108,8 @@ final class EventHandler implements Event.Visitor {
         || !core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())) {
       return;
     }
-    if (core.healing.ended(remedied, core.writer)) {
-      core.health.checkSoon(core.now);
+    if (core.repairs.ended(remedied, core.writer)) {
+      core.reporter.checkSoon(core.now);
       return;
     }
     Bytes task = remedied.task().bytes();
@@ -150,7 +150,7 @@ final class EventHandler implements Event.Visitor {
 
   private void reportStore() {
     if (!core.leaving) {
-      core.health.report(core.uptimeSeconds(), core.now);
+      core.reporter.report(core.uptimeSeconds(), core.now);
     }
   }
 

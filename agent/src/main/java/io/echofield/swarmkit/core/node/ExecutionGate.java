@@ -27,7 +27,7 @@ public interface ExecutionGate {
   }
 
   /** Returns the precautions for an action that a rule of this node starts. */
-  default Precautions care(ActionName action) {
+  default Precautions precautions(ActionName action) {
     return Precautions.REPAIR;
   }
 

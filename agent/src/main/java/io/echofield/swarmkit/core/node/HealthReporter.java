@@ -44,7 +44,7 @@ final class HealthReporter {
   private final HealthBoard board;
   private final SyncEngine engine;
   private final HybridClock clock;
-  private final RepairRecorder healing;
+  private final RepairRecorder repairs;
   private final OutcomeBuilder out;
 
   // while the process runs
@@ -67,7 +67,7 @@ final class HealthReporter {
       HealthBoard board,
       SyncEngine engine,
       HybridClock clock,
-      RepairRecorder healing,
+      RepairRecorder repairs,
       OutcomeBuilder out) {
     this.healthMillis = settings.healthMillis();
     this.numbers = new LedgerNumbers(ledger);
@@ -76,7 +76,7 @@ final class HealthReporter {
     this.board = board;
     this.engine = engine;
     this.clock = clock;
-    this.healing = healing;
+    this.repairs = repairs;
     this.out = out;
   }
 
@@ -139,7 +139,7 @@ final class HealthReporter {
     if (checking) {
       return Long.MAX_VALUE;
     }
-    return healing.restraint().wantsLook() ? begunMono : dueMono;
+    return repairs.guard().wantsLook() ? begunMono : dueMono;
   }
 
   void checkSoon(Now now) {
@@ -166,7 +166,7 @@ final class HealthReporter {
     found = checked.findings().and(own);
     if (mode.writable()) {
       own = own.and(Findings.of(ownReadings()));
-      healing.observe(
+      repairs.observe(
           checked.findings().and(own),
           checked.late() ? checked.fresh() : checked.fresh().and(own),
           checked.late(),
@@ -174,7 +174,7 @@ final class HealthReporter {
           writer,
           checked.now());
     }
-    if (healing.healer().verifies()) {
+    if (repairs.healer().verifies()) {
       dueMono = Math.min(dueMono, checked.now().monoMillis() + VERIFY_LOOK_MILLIS);
     }
     report(uptimeSeconds, checked.now());
@@ -222,7 +222,7 @@ final class HealthReporter {
   private List<Reading> readings(Now now) {
     List<Reading> readings = new ArrayList<>(found.readings());
     readings.addAll(ownReadings());
-    readings.addAll(healing.readings(now));
+    readings.addAll(repairs.readings(now));
     return readings;
   }
 

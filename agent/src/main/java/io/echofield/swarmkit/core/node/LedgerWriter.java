@@ -72,7 +72,7 @@ final class LedgerWriter implements TaskRunner.Host {
       OutcomeBuilder out,
       NodeSettings settings,
       HealthBoard board,
-      RepairRecorder healing,
+      RepairRecorder repairs,
       Restored restored) {
     this.parts = parts;
     this.roster = roster;
@@ -83,7 +83,7 @@ final class LedgerWriter implements TaskRunner.Host {
     this.engine = engine;
     this.incarnations = incarnations;
     this.out = out;
-    this.runner = runner(settings, board, healing, restored.due());
+    this.runner = runner(settings, board, repairs, restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
       runner.rosterChanged();
@@ -101,13 +101,13 @@ final class LedgerWriter implements TaskRunner.Host {
   }
 
   private TaskRunner runner(
-      NodeSettings settings, HealthBoard board, RepairRecorder healing, List<TaskKey> due) {
+      NodeSettings settings, HealthBoard board, RepairRecorder repairs, List<TaskKey> due) {
     Author self = own.author();
     LeaseBook leases = new LeaseBook(settings.leaseMillis());
     ExecutionGate gate =
         (asked, author, members, wallMillis) ->
             parts.gate().judge(approvals.with(asked), author, members, wallMillis);
-    BoundTasks bound = new BoundTasks(self, roster, gate, () -> (int) own.epoch(), healing);
+    BoundTasks bound = new BoundTasks(self, roster, gate, () -> (int) own.epoch(), repairs);
     ClaimPlanner claims =
         new ClaimPlanner(
             self,
@@ -119,7 +119,7 @@ final class LedgerWriter implements TaskRunner.Host {
             new EarlierClaims(self, ledger),
             engine::hearsLate);
     Predicate<TaskView> isOrder =
-        task -> parts.gate().isOrder(task) && healing.episode(task).isEmpty();
+        task -> parts.gate().isOrder(task) && repairs.episode(task).isEmpty();
     return new TaskRunner(self, ledger, bound, claims, leases, isOrder, this, due);
   }
 

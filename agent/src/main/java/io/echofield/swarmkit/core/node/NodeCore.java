@@ -31,8 +31,8 @@ final class NodeCore {
   final IncarnationDetector incarnations;
   final LedgerWriter writer;
   final ContinuityMonitor continuity;
-  final RepairRecorder healing;
-  final HealthReporter health;
+  final RepairRecorder repairs;
+  final HealthReporter reporter;
   final PeerTracker peers;
   final RadioGateway gateway;
   final FarNodeMonitor far;
@@ -94,7 +94,7 @@ final class NodeCore {
     board = new HealthBoard(settings.healthMaxAgeMillis(), settings.sync().beaconMillis());
     board.restore(restored.peers());
     out.counter(Write.Counter.Name.SESSION, session);
-    healing = new RepairRecorder(own.author(), settings, parts, ledger, board, out, restored);
+    repairs = new RepairRecorder(own.author(), settings, parts, ledger, board, out, restored);
     incarnations = new IncarnationDetector(own, ledger, restored, found.enteredWallMillis());
     writer =
         new LedgerWriter(
@@ -109,11 +109,12 @@ final class NodeCore {
             out,
             settings,
             board,
-            healing,
+            repairs,
             restored);
     continuity =
         new ContinuityMonitor(own, incarnations, engine, out, parts.random(), restored, found);
-    health = new HealthReporter(settings, ledger, writer, mode, board, engine, clock, healing, out);
+    reporter =
+        new HealthReporter(settings, ledger, writer, mode, board, engine, clock, repairs, out);
     gateway = new RadioGateway(own.author(), settings, board, engine, this::nameOf, out);
     peers =
         new PeerTracker(
@@ -152,7 +153,7 @@ final class NodeCore {
             mode,
             peer -> peers.forget(peer, now),
             this::nameOf,
-            () -> health.checkSoon(now),
+            () -> reporter.checkSoon(now),
             this::leave);
   }
 
@@ -168,13 +169,13 @@ final class NodeCore {
 
   /** Notes that a peer holds the same task states now, whatever it reported last. */
   private void agreed(Author author) {
-    health.current(now).ifPresent(own -> board.agreed(author, own));
+    reporter.current(now).ifPresent(own -> board.agreed(author, own));
   }
 
   /** Takes a health report that a peer sent just now. */
   private void reported(Author author, HealthReport report) {
-    healing.restraint().heard(author, report, now);
-    health.clocks().heard(author, report, now);
+    repairs.guard().heard(author, report, now);
+    reporter.clocks().heard(author, report, now);
   }
 
   /** Shuts the node down: signs its last entries and sends a shutdown notice on every link. */
@@ -185,7 +186,7 @@ final class NodeCore {
       writer.sign();
       continuity.leave();
     }
-    health.publish(Optional.empty(), true, now.monoMillis());
+    reporter.publish(Optional.empty(), true, now.monoMillis());
     engine.sendShutdownNotice(now.monoMillis());
   }
 

@@ -47,7 +47,7 @@ final class RepairRecorder {
   private final ExecutionGate gate;
   private final OutcomeBuilder out;
   private final long boot;
-  private final DisruptionGuard restraint;
+  private final DisruptionGuard guard;
   private final HealingState restored;
   // durable
   private final Healer healer;
@@ -77,27 +77,27 @@ final class RepairRecorder {
         new Healer(
             settings.rules(),
             restored.healing(),
-            parts.gate()::care,
+            parts.gate()::precautions,
             settings.healing().verifyMillis(),
             settings.healthMillis(),
             settings.healing().all(),
             parts.random());
-    this.restraint =
+    this.guard =
         new DisruptionGuard(
             self,
             board,
-            parts.gate()::care,
+            parts.gate()::precautions,
             settings.sync().beaconMillis(),
             settings.healing().outward());
-    restraint.resume(healer.episodes());
+    guard.resume(healer.episodes());
   }
 
   Healer healer() {
     return healer;
   }
 
-  DisruptionGuard restraint() {
-    return restraint;
+  DisruptionGuard guard() {
+    return guard;
   }
 
   private long run(Now now) {
@@ -120,7 +120,7 @@ final class RepairRecorder {
 
   /** Returns the readings that repairs add to this node's health. */
   List<Reading> readings(Now now) {
-    List<Reading> readings = new ArrayList<>(restraint.turn().readings());
+    List<Reading> readings = new ArrayList<>(guard.turn().readings());
     long cures =
         healer.episodes().stream().mapToInt(e -> healer.cures(e, run(now))).max().orElse(0);
     if (cures >= CURES_DEGRADED) {
@@ -143,7 +143,7 @@ final class RepairRecorder {
       Findings all, Findings fresh, boolean late, long begunMono, LedgerWriter writer, Now now) {
     found = all;
     if (!late) {
-      restraint.looked(begunMono, now);
+      guard.looked(begunMono, now);
     }
     long run = run(now);
     healer.takeOrphans().forEach(key -> cancel(key, "its rule was changed or removed", writer));
@@ -152,7 +152,7 @@ final class RepairRecorder {
     long begunRun = run - (now.monoMillis() - begunMono);
     List<Decision> decisions = healer.observe(fresh, late, begunRun, run, now.monoMillis());
     decisions.forEach(decision -> write(decision, writer, now));
-    restraint.follow(healer.episodes(), now);
+    guard.follow(healer.episodes(), now);
     // A rule that may not begin yet decides the same in each cycle, which needs no write.
     boolean changed =
         decisions.stream()
@@ -296,7 +296,7 @@ final class RepairRecorder {
 
   /** Returns what holds an episode's next action back; empty if it may start. */
   Optional<NextStep> held(Episode episode, boolean inDryRun, Now now) {
-    boolean alone = restraint.alone(now);
+    boolean alone = guard.alone(now);
     Optional<Healer.Held> held = healer.held(episode, inDryRun, alone, run(now));
     if (held.isPresent() && healer.fallsBack(episode, held.get(), alone, run(now))) {
       save(now);
@@ -307,18 +307,18 @@ final class RepairRecorder {
     }
     boolean verifies =
         healer.episodes().stream().anyMatch(e -> e != episode && e.phase() == Phase.VERIFIES);
-    if (inDryRun || !restraint.disturbs(episode, found)) {
+    if (inDryRun || !guard.disturbs(episode, found)) {
       return Optional.empty();
     }
     return verifies
         ? Optional.of(new NextStep.Waits(WaitCode.WAIT_OTHER_REPAIR.reason()))
-        : restraint.held(episode, now);
+        : guard.held(episode, now);
   }
 
   /** Call when the episode's next action starts. */
   void starts(Episode episode, boolean inDryRun, Now now) {
-    if (!inDryRun && restraint.disturbs(episode, found)) {
-      restraint.acts();
+    if (!inDryRun && guard.disturbs(episode, found)) {
+      guard.acts();
     }
     dryRun = inDryRun;
     healer.acts(episode, inDryRun, run(now), boot);
@@ -362,7 +362,7 @@ final class RepairRecorder {
               : done ? "that alone is no cure" : remedied.text();
       failed(task.get(), RepairNote.of(action, reason), writer);
     }
-    restraint.follow(healer.episodes(), now);
+    guard.follow(healer.episodes(), now);
     return true;
   }
 
@@ -373,7 +373,7 @@ final class RepairRecorder {
         .skip(episode.state().step() + 1)
         .anyMatch(
             step ->
-                gate.care(step).changes()
+                gate.precautions(step).changes()
                     && gate.whyPassive(episode.rule().name(), step).isEmpty());
   }
 

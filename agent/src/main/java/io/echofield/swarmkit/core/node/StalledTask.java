@@ -54,18 +54,18 @@ public record StalledTask(
     }
   }
 
-  /** Returns what tells this plea from others of the same machine. */
+  /** Returns what distinguishes this task from others of the same machine. */
   public String subject() {
     return task + " " + action;
   }
 
   /**
-   * Returns all pleas. The task list must be up to date.
+   * Returns all stalled tasks. The task list must be up to date.
    *
    * @param failedAfterMillis tasks that failed earlier are left out: everybody knows them
    */
   public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
-    List<StalledTask> pleas = new ArrayList<>();
+    List<StalledTask> stalled = new ArrayList<>();
     for (TaskPlace place : node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX)) {
       if (!place.unsettled()) {
         break;
@@ -74,7 +74,7 @@ public record StalledTask(
           .task(place.task())
           .filter(TaskView::counts)
           .flatMap(task -> ofUnsettled(node, task))
-          .ifPresent(pleas::add);
+          .ifPresent(stalled::add);
     }
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
@@ -84,12 +84,12 @@ public record StalledTask(
           .filter(task -> task.counts() && task.settled())
           .filter(task -> task.updated().wallMillis() >= failedAfterMillis)
           .flatMap(task -> of(node, For.FAILED, task))
-          .ifPresent(pleas::add);
+          .ifPresent(stalled::add);
     }
-    return pleas;
+    return stalled;
   }
 
-  /** Returns the plea of a task that waits at this node for an approval. */
+  /** Returns a task as one that waits at this node for an approval. */
   public static StalledTask approvalHere(SwarmNode node, TaskView task) {
     return of(node, For.APPROVAL, task, node.self());
   }

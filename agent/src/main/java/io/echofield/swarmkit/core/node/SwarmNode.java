@@ -90,15 +90,15 @@ public final class SwarmNode {
       core.writer.sign();
     }
     if (writable && !core.leaving) {
-      DisruptionGuard restraint = core.healing.restraint();
-      restraint.linked(core.engine.views().stream().anyMatch(LinkView::up), now);
+      DisruptionGuard guard = core.repairs.guard();
+      guard.linked(core.engine.views().stream().anyMatch(LinkView::up), now);
       core.writer.runner().pump(now);
-      if (restraint.takeChange()) {
-        core.health.report(uptimeSeconds(), now);
+      if (guard.takeChange()) {
+        core.reporter.report(uptimeSeconds(), now);
       }
     }
     if (!core.leaving) {
-      core.health.pump(now);
+      core.reporter.pump(now);
     }
     core.engine.pump(now.monoMillis());
     if (!core.leaving) {
@@ -123,7 +123,7 @@ public final class SwarmNode {
       wake = Math.min(wake, core.writer.runner().wakeMono(now.monoMillis()));
     }
     wake = Math.min(wake, core.feeds.dueMono());
-    return Math.min(wake, Math.min(core.health.dueMono(), core.gateway.dueMono()));
+    return Math.min(wake, Math.min(core.reporter.dueMono(), core.gateway.dueMono()));
   }
 
   /** Moves remembered times when the wall clock was set, so that ages stay right. */
@@ -135,7 +135,7 @@ public final class SwarmNode {
       core.writer.clockSet();
       core.peers.clockSet(set, now);
       core.rejections.clockSet(set);
-      core.health.clocks().clockSet();
+      core.reporter.clocks().clockSet();
       core.continuity.clockSet(set);
     }
   }
@@ -161,7 +161,7 @@ public final class SwarmNode {
     core.board.resume(earlier.board);
     core.peers.dropRemoved();
     earlier.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
-    core.health.resume(earlier.health);
+    core.reporter.resume(earlier.reporter);
     core.mode.resume(earlier.mode);
     core.startedMono = earlier.startedMono;
     core.leaving = earlier.leaving;
@@ -280,37 +280,37 @@ public final class SwarmNode {
 
   /** Returns the state of this node's remediation rules. */
   public Healer healer() {
-    return core.healing.healer();
+    return core.repairs.healer();
   }
 
   /** Returns why a rule only reports what it would do, and what to change; empty if it acts. */
   public Optional<Reason> whyPassive(Episode episode) {
-    return core.healing.whyPassive(episode);
+    return core.repairs.whyPassive(episode);
   }
 
   /** Returns how far the rules were at the latest event, and their actions of the last week. */
   public HealingState healingState() {
-    return begun ? core.healing.state(core.now) : core.healing.restored();
+    return begun ? core.repairs.state(core.now) : core.repairs.restored();
   }
 
   /** Returns this node's newest health report; empty before the first cycle has ended. */
   public Optional<HealthReport> report() {
-    return core.health.report();
+    return core.reporter.report();
   }
 
   /** Whether a health cycle has ended since this core was built. */
   public boolean hasChecked() {
-    return core.health.hasChecked();
+    return core.reporter.hasChecked();
   }
 
   /** Returns what the checks found in the newest cycle, with reasons and details for this node. */
   public Findings found() {
-    return core.health.found();
+    return core.reporter.found();
   }
 
   /** Returns the checks that failed to run in the newest cycle, one line each. */
   public List<String> faults() {
-    return core.health.faults();
+    return core.reporter.faults();
   }
 
   public List<LinkView> links() {
@@ -338,7 +338,7 @@ public final class SwarmNode {
   }
 
   /** Returns the number of entries that are pending on some link. */
-  public long owed() {
+  public long pendingEntries() {
     return core.engine.pending();
   }
 
@@ -383,7 +383,7 @@ public final class SwarmNode {
   public boolean busy() {
     boolean running =
         core.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running();
-    return core.health.checking() || running;
+    return core.reporter.checking() || running;
   }
 
   /** Returns which node holds an any-node task, and until when; empty if none does. */

@@ -30,7 +30,7 @@ final class SyncSender implements SyncHost {
     boolean whole = form.whole() || form == BeaconForm.FEED;
     boolean open = core.roster.open();
     Optional<HealthReport> health =
-        form == BeaconForm.DIGEST ? Optional.empty() : core.health.current(core.now);
+        form == BeaconForm.DIGEST ? Optional.empty() : core.reporter.current(core.now);
     return new Message.Beacon(
         stamp,
         digests,
@@ -106,7 +106,7 @@ final class SyncSender implements SyncHost {
 
   @Override
   public boolean knowsHealth() {
-    return core.health.report().isPresent();
+    return core.reporter.report().isPresent();
   }
 
   @Override

@@ -116,11 +116,12 @@ class SwarmTest {
     TaskId task = swarm.node(0).add(swarm.node(1), "noop").orElseThrow();
     swarm.run(10 * MINUTE);
     assertThat(swarm.node(0).link(cell).pending()).isPositive();
-    assertThat(swarm.node(0).core().owed()).isPositive();
+    assertThat(swarm.node(0).core().pendingEntries()).isPositive();
     swarm.node(0).restart();
-    assertThat(swarm.node(0).core().owed()).isPositive();
+    assertThat(swarm.node(0).core().pendingEntries()).isPositive();
     swarm.node(1).start();
-    assertThat(swarm.runUntil(() -> swarm.node(0).core().owed() == 0, MINUTE)).isNotNegative();
+    assertThat(swarm.runUntil(() -> swarm.node(0).core().pendingEntries() == 0, MINUTE))
+        .isNotNegative();
     assertThat(swarm.node(1).task(task)).isPresent();
   }
 
@@ -480,7 +481,7 @@ class SwarmTest {
       for (int i = 0; i < 1_000; i++) {
         first.add(second, "wait");
       }
-      assertThat(swarm.runUntil(() -> first.core().owed() == 0, MINUTE)).isNotNegative();
+      assertThat(swarm.runUntil(() -> first.core().pendingEntries() == 0, MINUTE)).isNotNegative();
       ledgers += bytes(first);
       air.bytes = 0;
       late.start();
