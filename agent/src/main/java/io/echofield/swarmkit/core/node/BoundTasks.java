@@ -1,16 +1,13 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Episode;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /**
  * Decides the next step of a task that is targeted at this node. Only this node's steps count for
@@ -21,19 +18,13 @@ import java.util.function.IntSupplier;
  */
 final class BoundTasks {
   // fixed
-  private final Author self;
-  private final Roster roster;
+  private final NodeContext node;
   private final ExecutionGate gate;
-  private final IntSupplier epoch;
   private final RepairRecorder repairs;
 
-  /** {@code epoch}: returns the log epoch that this node writes in now. */
-  BoundTasks(
-      Author self, Roster roster, ExecutionGate gate, IntSupplier epoch, RepairRecorder repairs) {
-    this.self = self;
-    this.roster = roster;
+  BoundTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs) {
+    this.node = node;
     this.gate = gate;
-    this.epoch = epoch;
     this.repairs = repairs;
   }
 
@@ -65,7 +56,7 @@ final class BoundTasks {
         episode
             .map(rule -> ExecutionGate.Asked.step(task, rule.rule().name(), rule.action()))
             .orElseGet(() -> ExecutionGate.Asked.of(task));
-    ExecutionGate.Verdict verdict = gate.judge(asked, self, roster, now.wallMillis());
+    ExecutionGate.Verdict verdict = gate.judge(asked, node.self, node.roster, now.wallMillis());
     // A reason that an operator can change comes first.
     if (verdict instanceof ExecutionGate.Wait wait) {
       return wait.reason().is(WaitCode.WAIT_APPROVAL)
@@ -87,7 +78,7 @@ final class BoundTasks {
 
   private NextStep start(
       ExecutionGate.Asked asked, ExecutionGate.Run run, Optional<Episode> episode, Now now) {
-    Optional<Body.Life> life = TaskSteps.start(asked.task(), self);
+    Optional<Body.Life> life = TaskSteps.start(asked.task(), node.self);
     if (life.isEmpty()) {
       return new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason());
     }
@@ -97,14 +88,15 @@ final class BoundTasks {
 
   /** Returns why a task is out of date: it may have run before this node's log was restored. */
   private Optional<String> stale(TaskView task) {
+    int epoch = node.own.id().epoch();
     int meant = task.body().targetEpoch();
-    return meant == 0 || meant == epoch.getAsInt()
+    return meant == 0 || meant == epoch
         ? Optional.empty()
         : Optional.of(
             "stale epoch: made for log "
                 + Integer.toHexString(meant)
                 + " of this node, which was restored or copied since and writes "
-                + Integer.toHexString(epoch.getAsInt())
+                + Integer.toHexString(epoch)
                 + "; issue it again");
   }
 

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 
 /**
  * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait
@@ -95,35 +93,22 @@ final class ClaimPlanner {
   }
 
   // fixed
-  private final Author self;
-  private final Roster roster;
+  private final NodeContext node;
   private final ExecutionGate gate;
   private final Labels labels;
   private final Candidates candidates;
   private final LeaseBook leases;
   private final EarlierClaims earlier;
-  private final BooleanSupplier late;
   // while the process runs
   private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
 
-  /** {@code late}: whether entries of others may arrive some seconds late. */
-  ClaimPlanner(
-      Author self,
-      Roster roster,
-      ExecutionGate gate,
-      Labels labels,
-      Candidates candidates,
-      LeaseBook leases,
-      EarlierClaims earlier,
-      BooleanSupplier late) {
-    this.self = self;
-    this.roster = roster;
+  ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseBook leases) {
+    this.node = node;
     this.gate = gate;
-    this.labels = labels;
-    this.candidates = candidates;
+    this.labels = new Labels(node.settings.labels());
+    this.candidates = new Candidates(node.self, node.parts.hash(), node.board);
     this.leases = leases;
-    this.earlier = earlier;
-    this.late = late;
+    this.earlier = new EarlierClaims(node.self, node.ledger);
   }
 
   /**
@@ -151,7 +136,7 @@ final class ClaimPlanner {
     if (runs) {
       return new NextStep.Rests();
     }
-    boolean bearsMyName = task.holder().filter(self::equals).isPresent();
+    boolean bearsMyName = task.holder().filter(node.self::equals).isPresent();
     Optional<LeaseBook.Held> held =
         leases
             .held(key)
@@ -191,7 +176,7 @@ final class ClaimPlanner {
       return release(task);
     }
     long settledMono =
-        held.get().claimedMono() + (late.getAsBoolean() ? LATE_SLOT_MILLIS : SLOT_MILLIS);
+        held.get().claimedMono() + (node.engine.hearsLate() ? LATE_SLOT_MILLIS : SLOT_MILLIS);
     if (now.monoMillis() < settledMono) {
       return new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_CLAIMS.reason(), settledMono);
     }
@@ -204,9 +189,9 @@ final class ClaimPlanner {
       return new NextStep.WaitsForOtherAction(patientMono);
     }
     ExecutionGate.Verdict verdict =
-        gate.judge(ExecutionGate.Asked.of(task), self, roster, now.wallMillis());
+        gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
     if (verdict instanceof ExecutionGate.Run run) {
-      return TaskSteps.start(task, self)
+      return TaskSteps.start(task, node.self)
           .<NextStep>map(life -> new NextStep.Starts(life, task.body().action(), run))
           .orElseGet(NextStep.Rests::new);
     } else if (verdict instanceof ExecutionGate.Wait wait) {
@@ -217,7 +202,7 @@ final class ClaimPlanner {
 
   private NextStep release(TaskView task) {
     leases.drop(task.id().key());
-    return TaskSteps.release(task, self)
+    return TaskSteps.release(task, node.self)
         .<NextStep>map(NextStep.Writes::new)
         .orElseGet(NextStep.Rests::new);
   }
@@ -239,7 +224,7 @@ final class ClaimPlanner {
 
   /** The lease of a removed member ends immediately, because its entries no longer count. */
   private long respectedUntilMono(Author holder, long heardMono) {
-    boolean removed = !roster.open() && roster.member(holder).isEmpty();
+    boolean removed = !node.roster.open() && node.roster.member(holder).isEmpty();
     return removed ? heardMono : leases.respectedUntilMono(holder, heardMono);
   }
 
@@ -251,7 +236,7 @@ final class ClaimPlanner {
       return new NextStep.Waits(WaitCode.WAIT_LABEL.reason().with("label", lacking.get()));
     }
     ExecutionGate.Verdict verdict =
-        gate.judge(ExecutionGate.Asked.of(task), self, roster, now.wallMillis());
+        gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
     if (verdict instanceof ExecutionGate.Refuse refuse) {
       return new NextStep.Waits(WaitCode.WAIT_REFUSED.reason().with("text", refuse.reason()));
     } else if (verdict instanceof ExecutionGate.Wait wait) {
@@ -312,14 +297,15 @@ final class ClaimPlanner {
     if (runs && held.isPresent()) {
       boolean overtaken = task.term() != held.get().term() || task.gen() != held.get().gen();
       boolean lost = overtaken || leases.lost(held.get(), now);
-      return Optional.of(new LeaseView(self, true, lost, wall(leases.endsMono(held.get()), now)));
+      return Optional.of(
+          new LeaseView(node.self, true, lost, wall(leases.endsMono(held.get()), now)));
     }
     boolean taken = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
     Watch watch = watches.get(task.id().key());
     if (!taken || task.target().isPresent() || watch == null || task.holder().isEmpty()) {
       return Optional.empty();
     }
-    boolean own = task.holder().get().equals(self);
+    boolean own = task.holder().get().equals(node.self);
     long endsMono =
         own
             ? held.map(leases::endsMono).orElse(now.monoMillis())

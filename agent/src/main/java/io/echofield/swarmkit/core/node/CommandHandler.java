@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
-import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -15,37 +14,29 @@ import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Carries out the commands of operators and programs at this node, or returns why not. */
 final class CommandHandler implements Command.Visitor {
-  private final Author self;
-  private final Ledger ledger;
+  private final NodeContext node;
   private final LedgerWriter writer;
-  private final StoreMode mode;
-  private final Predicate<Author> forget;
+  private final PeerTracker peers;
   private final Function<Author, String> names;
-  private final Runnable checkSoon;
+  private final HealthReporter reporter;
   private final Runnable leave;
 
-  /** {@code forget}: drops a peer and returns whether it was known. */
   CommandHandler(
-      Author self,
-      Ledger ledger,
+      NodeContext node,
       LedgerWriter writer,
-      StoreMode mode,
-      Predicate<Author> forget,
+      PeerTracker peers,
+      HealthReporter reporter,
       Function<Author, String> names,
-      Runnable checkSoon,
       Runnable leave) {
-    this.self = self;
-    this.ledger = ledger;
+    this.node = node;
     this.writer = writer;
-    this.mode = mode;
-    this.forget = forget;
+    this.peers = peers;
     this.names = names;
-    this.checkSoon = checkSoon;
+    this.reporter = reporter;
     this.leave = leave;
   }
 
@@ -65,7 +56,7 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result fit(Command.AddTask add, Supplier<Optional<TaskId>> deed) {
-    if (!mode.writable()) {
+    if (!node.mode.writable()) {
       return refused();
     }
     Optional<Reply.Refused> refusal = unfit(add);
@@ -132,7 +123,10 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result reopenTask(Command.ReopenTask reopen) {
-    if (ledger.task(reopen.task()).filter(t -> SettingsTasks.has(t.body().action())).isPresent()) {
+    if (node.ledger
+        .task(reopen.task())
+        .filter(t -> SettingsTasks.has(t.body().action()))
+        .isPresent()) {
       return new Reply.Refused(
           Reply.Refused.Kind.NOT_LEGAL,
           "this task only carries shared settings; to change them: echofield config share");
@@ -152,11 +146,13 @@ final class CommandHandler implements Command.Visitor {
   @Override
   public Reply.Result approveTask(Command.ApproveTask approve) {
     Optional<TaskView> others =
-        ledger
+        node.ledger
             .task(approve.task())
-            .filter(task -> !ledger.governs(self, task) && !task.settled() && !task.approved())
-            .filter(task -> task.target().filter(node -> !node.equals(self)).isEmpty());
-    if (others.isPresent() && writer.approveHere(others.get())) {
+            .filter(
+                task ->
+                    !node.ledger.governs(node.self, task) && !task.settled() && !task.approved())
+            .filter(task -> task.target().filter(target -> !target.equals(node.self)).isEmpty());
+    if (others.isPresent() && writer.runner().approveHere(others.get())) {
       return new Reply.Accepted(Optional.of(others.get().id()));
     }
     return govern(
@@ -176,7 +172,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result addNote(Command.AddNote note) {
-    Optional<TaskView> task = ledger.task(note.task());
+    Optional<TaskView> task = node.ledger.task(note.task());
     return task.isEmpty()
         ? unknown(note.task())
         : write(
@@ -188,7 +184,7 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result write(Supplier<TaskId> entries) {
-    if (!mode.writable()) {
+    if (!node.mode.writable()) {
       return refused();
     }
     try {
@@ -213,12 +209,12 @@ final class CommandHandler implements Command.Visitor {
       String verb,
       Function<TaskView, Optional<Body>> step,
       Function<TaskView, String> why) {
-    Optional<TaskView> found = ledger.task(key);
+    Optional<TaskView> found = node.ledger.task(key);
     if (found.isEmpty()) {
       return unknown(key);
     }
     TaskView task = found.get();
-    if (!ledger.governs(self, task)) {
+    if (!node.ledger.governs(node.self, task)) {
       String who = names.apply(task.creator());
       return new Reply.Refused(
           Reply.Refused.Kind.DENIED,
@@ -241,7 +237,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result importEntries(Command.ImportEntries entries) {
-    if (!mode.writable() && brings(entries.entries(), entries.proofs())) {
+    if (!node.mode.writable() && brings(entries.entries(), entries.proofs())) {
       return refused();
     }
     entries.entries().forEach(entry -> writer.merge(entry, Optional.empty()));
@@ -251,7 +247,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result takeCarried(Command.TakeCarried carried) {
-    if (!mode.writable() && brings(carried.entries(), carried.proofs())) {
+    if (!node.mode.writable() && brings(carried.entries(), carried.proofs())) {
       return refused();
     }
     writer.takeCarried(carried);
@@ -260,13 +256,13 @@ final class CommandHandler implements Command.Visitor {
 
   /** Whether the ledger lacks any of these. */
   private boolean brings(List<Entry> entries, List<HeadSig> proofs) {
-    return !entries.stream().allMatch(e -> ledger.reader().contains(e.id()))
-        || proofs.stream().anyMatch(sig -> ledger.log(sig.log()).surpassedBy(sig));
+    return !entries.stream().allMatch(e -> node.ledger.reader().contains(e.id()))
+        || proofs.stream().anyMatch(sig -> node.ledger.log(sig.log()).surpassedBy(sig));
   }
 
   /** Refuses a command because the store takes no writes. */
   private Reply.Refused refused() {
-    ReadOnly why = mode.readOnly().orElseThrow();
+    ReadOnly why = node.mode.readOnly().orElseThrow();
     return switch (why.cause()) {
       case FULL -> new Reply.Refused(Reply.Refused.Kind.STORE_FULL, why.reason());
       case FAILED -> new Reply.Refused(Reply.Refused.Kind.STORE_FAILED, why.reason());
@@ -275,10 +271,10 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result forgetPeer(Command.ForgetPeer forgetPeer) {
-    if (!mode.writable()) {
+    if (!node.mode.writable()) {
       return refused();
     }
-    return forget.test(forgetPeer.peer())
+    return peers.forget(forgetPeer.peer())
         ? new Reply.Accepted(Optional.empty())
         : new Reply.Refused(
             Reply.Refused.Kind.NOT_FOUND,
@@ -287,7 +283,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result checkNow(Command.CheckNow checkNow) {
-    checkSoon.run();
+    reporter.checkSoon(node.now);
     return new Reply.Accepted(Optional.empty());
   }
 

@@ -93,4 +93,11 @@ final class ContinuityJudge {
       ContinuityBreak.Kind kind, String detail, long nowWallMillis) {
     return Optional.of(new ContinuityBreak(kind, nowWallMillis, detail));
   }
+
+  /** Returns the highest session in the store or the record. */
+  static long sessionFloor(Restored restored, ContinuityFound found) {
+    return Math.max(
+        restored.counter(Write.Counter.Name.SESSION),
+        found.kept().map(Continuity::session).orElse(0L));
+  }
 }

@@ -1,11 +1,9 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /**
  * Checks at the start whether this node may continue its log, and opens a new epoch if not. Later
@@ -26,11 +24,7 @@ final class ContinuityMonitor {
   static final long NOTICE_MILLIS = 86_400_000;
 
   // fixed
-  private final OwnLog own;
-  private final IncarnationDetector incarnations;
-  private final SyncEngine engine;
-  private final OutcomeBuilder out;
-  private final RandomGenerator random;
+  private final NodeContext node;
   private final Restored restored;
   private final ContinuityFound found;
 
@@ -45,43 +39,22 @@ final class ContinuityMonitor {
   private long dueMono = Long.MAX_VALUE;
   private String fault = "";
 
-  ContinuityMonitor(
-      OwnLog own,
-      IncarnationDetector incarnations,
-      SyncEngine engine,
-      OutcomeBuilder out,
-      RandomGenerator random,
-      Restored restored,
-      ContinuityFound found) {
-    this.own = own;
-    this.incarnations = incarnations;
-    this.engine = engine;
-    this.out = out;
-    this.random = random;
+  ContinuityMonitor(NodeContext node, Restored restored, ContinuityFound found) {
+    this.node = node;
     this.restored = restored;
     this.found = found;
     // A new key is a new identity with a new log, so breaks of the old log no longer matter.
     this.lastBreak =
-        found
-            .kept()
-            .filter(kept -> kept.author().equals(own.author()))
-            .flatMap(Continuity::lastBreak);
+        found.kept().filter(kept -> kept.author().equals(node.self)).flatMap(Continuity::lastBreak);
     this.nonceKept = found.kept().map(Continuity::nonce).orElse(0L);
-  }
-
-  /** Returns the highest session in the store or the record. */
-  static long sessionFloor(Restored restored, ContinuityFound found) {
-    return Math.max(
-        restored.counter(Write.Counter.Name.SESSION),
-        found.kept().map(Continuity::session).orElse(0L));
   }
 
   /** Opens a new epoch unless the log may be continued. Call before anything is written. */
   void begin(LedgerWriter writer, Now at) {
     now = at;
-    incarnations.started(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
+    node.incarnations.started(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
     Optional<ContinuityBreak> broken =
-        ContinuityJudge.judge(own.author(), restored, found, at.wallMillis());
+        ContinuityJudge.judge(node.self, restored, found, at.wallMillis());
     if (broken.isPresent()) {
       lastBreak = broken;
       writer.openEpoch(Body.EpochStart.Cause.NONCE, floor());
@@ -92,7 +65,7 @@ final class ContinuityMonitor {
   }
 
   void clockSet(ClockStep step) {
-    incarnations.clockSet(step);
+    node.incarnations.clockSet(step);
     lastBreak =
         lastBreak.map(
             b -> new ContinuityBreak(b.kind(), step.moved(b.sinceWallMillis()), b.detail()));
@@ -109,7 +82,7 @@ final class ContinuityMonitor {
   /** Takes note of what the current event showed, and renews the proof when it is due. */
   void pump(Now at) {
     now = at;
-    incarnations.takeSightings().forEach(this::note);
+    node.incarnations.takeSightings().forEach(this::note);
     boolean stale = newest.filter(this::isCurrent).isEmpty();
     if (stale || at.monoMillis() >= dueMono) {
       renew();
@@ -117,8 +90,8 @@ final class ContinuityMonitor {
   }
 
   private boolean isCurrent(Continuity record) {
-    return record.session() == engine.session()
-        && record.epoch() == own.epoch()
+    return record.session() == node.engine.session()
+        && record.epoch() == node.own.epoch()
         && record.lastBreak().equals(lastBreak);
   }
 
@@ -140,16 +113,21 @@ final class ContinuityMonitor {
   }
 
   private void renew() {
-    long nonce = random.nextLong();
+    long nonce = node.parts.random().nextLong();
     while (nonce == 0 || nonce == nonceKept) {
-      nonce = random.nextLong();
+      nonce = node.parts.random().nextLong();
     }
-    out.counter(Write.Counter.Name.NONCE, nonce);
-    out.counter(Write.Counter.Name.NONCE_BEFORE, nonceKept);
+    node.out.counter(Write.Counter.Name.NONCE, nonce);
+    node.out.counter(Write.Counter.Name.NONCE_BEFORE, nonceKept);
     Continuity record =
         new Continuity(
-            own.author(), nonce, engine.session(), own.epoch(), own.lastSeq(), lastBreak);
-    out.keep(record);
+            node.self,
+            nonce,
+            node.engine.session(),
+            node.own.epoch(),
+            node.own.lastSeq(),
+            lastBreak);
+    node.out.keep(record);
     newest = Optional.of(record);
     dueMono = now.monoMillis() + RENEW_MILLIS;
   }
@@ -166,12 +144,12 @@ final class ContinuityMonitor {
   }
 
   ContinuityView view(long nowWallMillis) {
-    boolean elsewhere = incarnations.elsewhere(now);
+    boolean elsewhere = node.incarnations.elsewhere(now);
     Optional<ContinuityBreak> shown =
         standing(nowWallMillis)
             .or(() -> lastBreak.filter(b -> elsewhere))
             .map(b -> elsewhere ? b : past(b));
-    return new ContinuityView(shown, own.epoch(), fault);
+    return new ContinuityView(shown, node.own.epoch(), fault);
   }
 
   private Optional<ContinuityBreak> standing(long nowWallMillis) {

@@ -8,17 +8,14 @@ import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.heal.Turns;
 import io.echofield.swarmkit.core.health.Findings;
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -41,11 +38,7 @@ final class DisruptionGuard {
    */
   private static final long DARK_MILLIS = 3_600_000;
 
-  private final Author self;
-  private final HealthBoard board;
-  private final Function<ActionName, Precautions> precautions;
-  private final long settleMillis;
-  private final List<String> outward;
+  private final NodeContext node;
   private final Turns turns = new Turns();
   private final SecondLook look = new SecondLook();
 
@@ -58,17 +51,8 @@ final class DisruptionGuard {
   private boolean changed;
   private boolean unanswered;
 
-  DisruptionGuard(
-      Author self,
-      HealthBoard board,
-      Function<ActionName, Precautions> precautions,
-      long settleMillis,
-      List<String> outward) {
-    this.self = self;
-    this.board = board;
-    this.precautions = precautions;
-    this.settleMillis = settleMillis;
-    this.outward = outward;
+  DisruptionGuard(NodeContext node) {
+    this.node = node;
   }
 
   /** Takes a report that another node sent just now. */
@@ -108,15 +92,21 @@ final class DisruptionGuard {
       return remembered(now, CUT_MILLIS);
     }
     List<Peer> present =
-        board.present(now.wallMillis()).stream().flatMap(who -> board.peer(who).stream()).toList();
+        node.board.present(now.wallMillis()).stream()
+            .flatMap(who -> node.board.peer(who).stream())
+            .toList();
     return AgedReport.of(present, now.wallMillis());
   }
 
   /** Whether an episode's next action would disturb anything at present. */
   boolean disturbs(Episode episode, Findings found) {
-    Precautions needed = precautions.apply(episode.action());
+    Precautions needed = precautions(episode);
     Optional<Reading> running = needed.calmReading().flatMap(name -> reading(found, name));
     return needed.disruptive() && running.filter(reading -> reading.milli() == 0).isEmpty();
+  }
+
+  private Precautions precautions(Episode episode) {
+    return node.parts.gate().precautions(episode.action());
   }
 
   static Optional<Reading> reading(Findings found, String name) {
@@ -170,7 +160,7 @@ final class DisruptionGuard {
       become(Turn.WANTS);
       wantedMono = mono;
     }
-    long settled = wantedMono + settleMillis;
+    long settled = wantedMono + node.settings.sync().beaconMillis();
     boolean linked = cutMono == Long.MAX_VALUE;
     if (mono < settled && (linked || !reports.isEmpty())) {
       return Optional.of(new NextStep.WaitsUntil(WaitCode.WAIT_REPAIR_TURN.reason(), settled));
@@ -181,7 +171,7 @@ final class DisruptionGuard {
       return silence;
     }
     return turns
-        .before(self, mono)
+        .before(node.self, mono)
         .map(
             other ->
                 new NextStep.Waits(
@@ -194,26 +184,27 @@ final class DisruptionGuard {
    */
   private Optional<Reason> silence(Episode episode, Now now) {
     String trouble = episode.rule().trouble().reading();
-    if (outward.contains(trouble) || trouble.equals(HealthReporter.LINKS_UP)) {
+    if (node.settings.healing().outward().contains(trouble)
+        || trouble.equals(HealthReporter.LINKS_UP)) {
       return Optional.empty();
     }
     long memory =
-        precautions.apply(episode.action()).restarts()
-            ? DARK_MILLIS + Math.floorMod(self.hashCode(), DARK_MILLIS)
+        precautions(episode).restarts()
+            ? DARK_MILLIS + Math.floorMod(node.self.hashCode(), DARK_MILLIS)
             : CUT_MILLIS;
     return FleetBrake.silenced(
         remembered(now, memory), trouble, episode.troubleMillis(now.monoMillis()));
   }
 
   private List<AgedReport> remembered(Now now, long ageMillis) {
-    List<Peer> remaining = board.peers().stream().filter(peer -> !peer.goodbye()).toList();
+    List<Peer> remaining = node.board.peers().stream().filter(peer -> !peer.goodbye()).toList();
     return AgedReport.of(remaining, now.wallMillis()).stream()
         .filter(last -> last.ageMillis() <= ageMillis)
         .toList();
   }
 
   private String nameOf(Author other) {
-    return board.peer(other).map(board::label).orElse(other.brief());
+    return node.board.peer(other).map(node.board::label).orElse(other.brief());
   }
 
   /** Takes the turn, since a disruptive action starts. */
@@ -231,7 +222,7 @@ final class DisruptionGuard {
   private boolean acting(List<Episode> episodes) {
     return episodes.stream()
         .filter(e -> e.phase() == Phase.ACTS || e.phase() == Phase.VERIFIES)
-        .anyMatch(episode -> precautions.apply(episode.action()).disruptive());
+        .anyMatch(episode -> precautions(episode).disruptive());
   }
 
   /** Gives the turn up if no disruptive action is running or wanted any more. */

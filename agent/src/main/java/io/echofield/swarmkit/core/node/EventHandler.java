@@ -12,59 +12,61 @@ import java.util.Optional;
 /** Passes each event to the parts of the node that it concerns. One thread. */
 final class EventHandler implements Event.Visitor {
   private final NodeCore core;
+  private final NodeContext node;
 
   EventHandler(NodeCore core) {
     this.core = core;
+    this.node = core.node;
   }
 
   @Override
   public void tick(Event.Tick tick) {
-    core.writer.runner().timePassed(core.now);
-    core.card.timePassed(core.now);
+    core.writer.runner().timePassed(node.now);
+    core.card.timePassed(node.now);
   }
 
   @Override
   public void linkUp(Event.LinkUp linkUp) {
-    core.engine.linkUp(linkUp.link(), linkUp.limits(), core.now.monoMillis());
-    core.gateway.linkUp(linkUp.link(), linkUp.limits(), core.now.monoMillis());
+    node.engine.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
+    core.gateway.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
     core.far.linkUp(linkUp.link(), linkUp.limits());
-    core.feeds.linkUp(linkUp.link(), linkUp.limits(), core.now.monoMillis());
-    core.reporter.linkUp(linkUp.link(), core.now.monoMillis());
+    core.feeds.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
+    core.reporter.linkUp(linkUp.link(), node.now.monoMillis());
   }
 
   @Override
   public void linkDown(Event.LinkDown linkDown) {
-    core.engine.linkDown(linkDown.link());
+    node.engine.linkDown(linkDown.link());
     core.gateway.linkDown(linkDown.link());
     core.far.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
-    core.engine.beaconSoon(core.now.monoMillis());
+    node.engine.beaconSoon(node.now.monoMillis());
     cutOff();
   }
 
   @Override
   public void linkRemoved(Event.LinkRemoved linkRemoved) {
-    core.engine.remove(linkRemoved.link());
+    node.engine.remove(linkRemoved.link());
     cutOff();
   }
 
   @Override
   public void linkRefused(Event.LinkRefused linkRefused) {
-    core.engine.refused(linkRefused.link(), core.now.monoMillis());
+    node.engine.refused(linkRefused.link(), node.now.monoMillis());
   }
 
   @Override
   public void linkSlowed(Event.LinkSlowed slowed) {
-    core.engine.slow(slowed.link(), slowed.times());
+    node.engine.slow(slowed.link(), slowed.times());
   }
 
   @Override
   public void frame(Event.FrameReceived received) {
-    core.rejections.at(core.now.wallMillis());
-    core.engine.configure(received.link());
-    Decoded<Frame> decoded = core.parts.frameCodec().decode(received.bytes());
+    node.rejections.at(node.now.wallMillis());
+    node.engine.configure(received.link());
+    Decoded<Frame> decoded = node.parts.frameCodec().decode(received.bytes());
     if (decoded instanceof Decoded.Accepted<Frame> frame) {
-      frame.value().sender().ifPresent(core.rejections::recovered);
+      frame.value().sender().ifPresent(node.rejections::recovered);
       core.messages.take(received, frame.value());
     } else {
       refuse(received.bytes(), ((Decoded.Rejected<Frame>) decoded).reason());
@@ -73,22 +75,22 @@ final class EventHandler implements Event.Visitor {
 
   /** Notes whose key is the reason, so that people learn who it is and when it is over. */
   private void refuse(Bytes frame, String reason) {
-    core.rejections.count(reason);
+    node.rejections.count(reason);
     if (reason.equals(FrameCodec.OPEN_SWARM)
         || reason.equals(FrameCodec.EARLIER_KEY)
         || reason.equals(FrameCodec.WRONG_MAC)) {
-      core.parts
+      node.parts
           .frameCodec()
           .claimedSender(frame)
-          .ifPresent(author -> core.rejections.sentBy(author, reason));
+          .ifPresent(author -> node.rejections.sentBy(author, reason));
     }
   }
 
   @Override
   public void vanished(Event.PeerVanished vanished) {
-    if (core.board.hint(vanished.node().text(), vanished.session(), core.now.wallMillis())) {
-      core.engine.statusSoon(core.now.monoMillis());
-      core.far.changed(core.now);
+    if (node.board.hint(vanished.node().text(), vanished.session(), node.now.wallMillis())) {
+      node.engine.statusSoon(node.now.monoMillis());
+      core.far.changed(node.now);
     }
   }
 
@@ -104,12 +106,12 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void remedied(Event.RemedyFinished remedied) {
-    if (!core.mode.writable()
+    if (!node.mode.writable()
         || !core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())) {
       return;
     }
     if (core.repairs.ended(remedied, core.writer)) {
-      core.reporter.checkSoon(core.now);
+      core.reporter.checkSoon(node.now);
       return;
     }
     Bytes task = remedied.task().bytes();
@@ -133,36 +135,36 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void storeReadOnly(Event.StoreReadOnly readOnly) {
-    core.engine.storing(false, core.now.monoMillis());
+    node.engine.storing(false, node.now.monoMillis());
     reportStore();
   }
 
   @Override
   public void storeWritable(Event.StoreWritable writable) {
-    core.mode.set(Optional.empty());
+    node.mode.set(Optional.empty());
     core.checkContinuity();
     // Only a write can show whether the store works, so there must be one even if none is due.
-    core.out.counter(Write.Counter.Name.SESSION, core.engine.session());
-    core.engine.storing(true, core.now.monoMillis());
+    node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
+    node.engine.storing(true, node.now.monoMillis());
     core.writer.runner().lookAgain();
     reportStore();
   }
 
   private void reportStore() {
     if (!core.leaving) {
-      core.reporter.report(core.uptimeSeconds(), core.now);
+      core.reporter.report(core.uptimeSeconds(), node.now);
     }
   }
 
   @Override
   public void command(Event.CommandReceived received) {
-    core.out.reply(new Reply(received.id(), received.command().accept(core.commands)));
+    node.out.reply(new Reply(received.id(), received.command().accept(core.commands)));
   }
 
   /** Marks the peers as suspect that were reachable only by a link that is gone. */
   private void cutOff() {
-    long mono = core.now.monoMillis();
-    core.board.cutOff(author -> core.engine.hears(author, mono), core.now.wallMillis());
-    core.far.changed(core.now);
+    long mono = node.now.monoMillis();
+    node.board.cutOff(author -> node.engine.hears(author, mono), node.now.wallMillis());
+    core.far.changed(node.now);
   }
 }

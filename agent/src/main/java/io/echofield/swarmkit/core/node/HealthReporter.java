@@ -2,17 +2,14 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.health.Findings;
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Scoring;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.sync.LinkView;
-import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine.HealthNews;
-import io.echofield.swarmkit.core.time.HybridClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,15 +34,10 @@ final class HealthReporter {
   static final String LINKS_UP = "links_up";
 
   // fixed
-  private final long healthMillis;
   private final LedgerNumbers numbers;
   private final LedgerWriter writer;
-  private final StoreMode mode;
-  private final HealthBoard board;
-  private final SyncEngine engine;
-  private final HybridClock clock;
+  private final NodeContext node;
   private final RepairRecorder repairs;
-  private final OutcomeBuilder out;
 
   // while the process runs
   private Optional<HealthReport> report = Optional.empty();
@@ -59,25 +51,11 @@ final class HealthReporter {
   private long dueMono;
   private final SortedMap<LinkName, Long> publishedMono = new TreeMap<>();
 
-  HealthReporter(
-      NodeSettings settings,
-      Ledger ledger,
-      LedgerWriter writer,
-      StoreMode mode,
-      HealthBoard board,
-      SyncEngine engine,
-      HybridClock clock,
-      RepairRecorder repairs,
-      OutcomeBuilder out) {
-    this.healthMillis = settings.healthMillis();
-    this.numbers = new LedgerNumbers(ledger);
+  HealthReporter(NodeContext node, LedgerWriter writer, RepairRecorder repairs) {
+    this.node = node;
+    this.numbers = new LedgerNumbers(node.ledger);
     this.writer = writer;
-    this.mode = mode;
-    this.board = board;
-    this.engine = engine;
-    this.clock = clock;
     this.repairs = repairs;
-    this.out = out;
   }
 
   /** Returns the newest report; empty before the first cycle has ended. */
@@ -111,6 +89,17 @@ final class HealthReporter {
     return report;
   }
 
+  /** Notes that a peer holds the same task states now, whatever it reported last. */
+  void agreed(Author author) {
+    current(node.now).ifPresent(own -> node.board.agreed(author, own));
+  }
+
+  /** Takes a health report that a peer sent just now. */
+  void heard(Author author, HealthReport theirs) {
+    repairs.guard().heard(author, theirs, node.now);
+    clocks.heard(author, theirs, node.now);
+  }
+
   private HealthReport fresh(HealthReport old) {
     return new HealthReport(
         old.state(),
@@ -118,7 +107,7 @@ final class HealthReporter {
         old.time(),
         old.readings(),
         old.uptimeSeconds(),
-        engine.pending(),
+        node.engine.pending(),
         numbers.openTasks(),
         numbers.hashPrefix(),
         old.peers());
@@ -151,8 +140,8 @@ final class HealthReporter {
     if (now.monoMillis() >= dueMono()) {
       checking = true;
       begunMono = now.monoMillis();
-      dueMono = now.monoMillis() + healthMillis;
-      out.job(new Job.RunChecks());
+      dueMono = now.monoMillis() + node.settings.healthMillis();
+      node.out.job(new Job.RunChecks());
     }
   }
 
@@ -164,7 +153,7 @@ final class HealthReporter {
     faults = checked.faults();
     Findings own = clocks.found(checked.now());
     found = checked.findings().and(own);
-    if (mode.writable()) {
+    if (node.mode.writable()) {
       own = own.and(Findings.of(ownReadings()));
       repairs.observe(
           checked.findings().and(own),
@@ -195,7 +184,7 @@ final class HealthReporter {
     HealthNews news = report.map(before -> news(before, newer)).orElse(HealthNews.STATE);
     report = Optional.of(newer);
     publish(report, news != HealthNews.NONE, now.monoMillis());
-    engine.healthReported(news, now.monoMillis());
+    node.engine.healthReported(news, now.monoMillis());
   }
 
   private static HealthNews news(HealthReport before, HealthReport after) {
@@ -229,7 +218,8 @@ final class HealthReporter {
   /** Returns the readings that no check measures. */
   private List<Reading> ownReadings() {
     List<Reading> readings = new ArrayList<>(links());
-    mode.readOnly()
+    node.mode
+        .readOnly()
         .map(why -> new Reading(why.cause().reading(), 1_000, HealthState.CRITICAL))
         .ifPresent(readings::add);
     return readings;
@@ -240,9 +230,10 @@ final class HealthReporter {
    * node is offline, on all.
    */
   void publish(Optional<HealthReport> shown, boolean news, long nowMono) {
-    for (LinkView link : engine.views()) {
+    for (LinkView link : node.engine.views()) {
       long last = publishedMono.getOrDefault(link.name(), Long.MIN_VALUE / 2);
-      boolean due = shown.isEmpty() || nowMono - last >= engine.documentMillis(link.name(), news);
+      boolean due =
+          shown.isEmpty() || nowMono - last >= node.engine.documentMillis(link.name(), news);
       if (link.up() && due) {
         publish(link.name(), shown, nowMono);
       }
@@ -250,7 +241,7 @@ final class HealthReporter {
   }
 
   private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {
-    out.send(new Send.OfHealth(link, engine.session(), shown));
+    node.out.send(new Send.OfHealth(link, node.engine.session(), shown));
     publishedMono.put(link, nowMono);
   }
 
@@ -264,7 +255,7 @@ final class HealthReporter {
    * node without peers is healthy, but rules may use them.
    */
   private List<Reading> links() {
-    List<LinkView> views = engine.views();
+    List<LinkView> views = node.engine.views();
     if (views.isEmpty()) {
       return List.of();
     }
@@ -280,12 +271,12 @@ final class HealthReporter {
     return new HealthReport(
         scoring.state(),
         scoring.score(),
-        clock.stamp(wallMillis),
+        node.clock.stamp(wallMillis),
         Scoring.forReport(measured),
         uptimeSeconds,
-        engine.pending(),
+        node.engine.pending(),
         numbers.openTasks(),
         numbers.hashPrefix(),
-        board.present(wallMillis).size());
+        node.board.present(wallMillis).size());
   }
 }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -11,19 +10,13 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LogState;
-import io.echofield.swarmkit.core.ledger.Proofs;
-import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
-import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.time.HybridClock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Adds entries and head signatures to the ledger, both this node's own and those of others.
@@ -31,7 +24,7 @@ import java.util.function.Predicate;
  * <p>Collects the writes that must become durable, and notifies the sync engine and the task runner
  * of each change. One thread.
  */
-final class LedgerWriter implements TaskRunner.Host {
+final class LedgerWriter {
   /** Most makers of carried files whose names are remembered. */
   private static final int MAKERS_MAX = 1_024;
 
@@ -41,107 +34,39 @@ final class LedgerWriter implements TaskRunner.Host {
   private static final long NEVER = Long.MAX_VALUE;
 
   // fixed
-  private final NodeParts parts;
-  private final RosterBook roster;
-  private final Ledger ledger;
-  private final Proofs proofs;
-  private final HybridClock clock;
-  private final OwnLog own;
-  private final SyncEngine engine;
-  private final IncarnationDetector incarnations;
-  private final OutcomeBuilder out;
+  private final NodeContext node;
   private final TaskRunner runner;
 
   // while the process runs
-  private Now now = new Now(0, 0);
+
   private long signDueMono;
-  private final Approvals approvals = new Approvals();
   private final Map<Author, String> makers = new TreeMap<>();
   private long alarms;
   private long clockSuspects;
 
-  LedgerWriter(
-      NodeParts parts,
-      RosterBook roster,
-      Ledger ledger,
-      Proofs proofs,
-      HybridClock clock,
-      OwnLog own,
-      SyncEngine engine,
-      IncarnationDetector incarnations,
-      OutcomeBuilder out,
-      NodeSettings settings,
-      HealthBoard board,
-      RepairRecorder repairs,
-      Restored restored) {
-    this.parts = parts;
-    this.roster = roster;
-    this.ledger = ledger;
-    this.proofs = proofs;
-    this.clock = clock;
-    this.own = own;
-    this.engine = engine;
-    this.incarnations = incarnations;
-    this.out = out;
-    this.runner = runner(settings, board, repairs, restored.due());
-    if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != roster.version()) {
+  LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
+    this.node = node;
+    this.runner =
+        new TaskRunner(
+            node, repairs, (task, body) -> writeOwn(task.id().key().bytes(), body), restored.due());
+    if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
       runner.rosterChanged();
     }
-    out.counter(Write.Counter.Name.EPOCH, own.epoch());
+    node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     signDueMono = NEVER;
     signBy(0);
   }
 
   /** Schedules a signature for this time at the latest if there is something to sign. */
   private void signBy(long mono) {
-    if (own.lastSeq() > ledger.log(own.id()).provenSeq()) {
+    if (node.own.lastSeq() > node.ledger.log(node.own.id()).provenSeq()) {
       signDueMono = Math.min(signDueMono, mono);
     }
   }
 
-  private TaskRunner runner(
-      NodeSettings settings, HealthBoard board, RepairRecorder repairs, List<TaskKey> due) {
-    Author self = own.author();
-    LeaseBook leases = new LeaseBook(settings.leaseMillis());
-    ExecutionGate gate =
-        (asked, author, members, wallMillis) ->
-            parts.gate().judge(approvals.with(asked), author, members, wallMillis);
-    BoundTasks bound = new BoundTasks(self, roster, gate, () -> (int) own.epoch(), repairs);
-    ClaimPlanner claims =
-        new ClaimPlanner(
-            self,
-            roster,
-            gate,
-            new Labels(settings.labels()),
-            new Candidates(self, parts.hash(), board),
-            leases,
-            new EarlierClaims(self, ledger),
-            engine::hearsLate);
-    Predicate<TaskView> isOrder =
-        task -> parts.gate().isOrder(task) && repairs.episode(task).isEmpty();
-    return new TaskRunner(self, ledger, bound, claims, leases, isOrder, this, due);
-  }
-
-  /** Call with each event, before anything else. */
-  void at(Now eventNow) {
-    now = eventNow;
-    runner.at(eventNow);
-  }
-
   TaskRunner runner() {
     return runner;
-  }
-
-  /**
-   * Lets a task of another node run here, as this node's owner wishes.
-   *
-   * @return whether it was not approved before
-   */
-  boolean approveHere(TaskView task) {
-    boolean given = approvals.give(task);
-    runner.changed(task.id().key());
-    return given;
   }
 
   /** Returns when {@link #sign} is due. */
@@ -164,7 +89,7 @@ final class LedgerWriter implements TaskRunner.Host {
 
   /** Begins a new epoch if this node's log cannot be continued with what is here. */
   void checkContinuity() {
-    if (own.chain().isEmpty()) {
+    if (node.own.chain().isEmpty()) {
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
   }
@@ -191,14 +116,16 @@ final class LedgerWriter implements TaskRunner.Host {
   void takeCarried(Command.TakeCarried carried) {
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
     carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
-    if (!carried.maker().equals(own.author())) { // a node's own file confirms nothing
+    if (!carried.maker().equals(node.self)) { // a node's own file confirms nothing
       if (!carried.makerName().isEmpty() && makers.size() < MAKERS_MAX) {
         makers.put(carried.maker(), carried.makerName());
       }
       carried
           .heads()
           .forEach(
-              heads -> engine.carried(carried.link(), carried.maker(), heads, now.monoMillis()));
+              heads ->
+                  node.engine.carried(
+                      carried.link(), carried.maker(), heads, node.now.monoMillis()));
     }
   }
 
@@ -210,7 +137,7 @@ final class LedgerWriter implements TaskRunner.Host {
    */
   private boolean merge(
       Entry entry, Optional<LinkName> from, Optional<LinkName> heldThere, boolean foreign) {
-    Optional<Ledger.Merged> merged = ledger.merge(entry);
+    Optional<Ledger.Merged> merged = node.ledger.merge(entry);
     merged.ifPresent(added -> added(added, from, heldThere, foreign));
     return merged.isPresent();
   }
@@ -226,51 +153,51 @@ final class LedgerWriter implements TaskRunner.Host {
     if (foreign) {
       witness(merged.stored());
     }
-    engine.merged(merged.stored(), heldThere, now.monoMillis());
-    long provenSeq = ledger.log(entry.log()).provenSeq();
-    proofs.retry(entry).ifPresent(log -> signed(log, provenSeq, from));
+    node.engine.merged(merged.stored(), heldThere, node.now.monoMillis());
+    long provenSeq = node.ledger.log(entry.log()).provenSeq();
+    node.proofs.retry(entry).ifPresent(log -> signed(log, provenSeq, from));
     if (merged.newStanding()) {
       if (!merged.task().equals(Optional.of(TaskKey.ROSTER))) {
         // If the process ends before all tasks are searched, the next one must start again. The
         // roster's version cannot show that, since it did not change.
-        out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
+        node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
       }
       runner.rosterChanged();
-      signBy(now.monoMillis() + SIGN_PAUSE_MILLIS);
+      signBy(node.now.monoMillis() + SIGN_PAUSE_MILLIS);
     }
     merged.task().filter(key -> !key.equals(TaskId.ROSTER.key())).ifPresent(runner::changed);
   }
 
   private void write(Ledger.Merged merged) {
-    out.append(new Write.Append(merged.stored()));
-    merged.task().ifPresent(key -> out.live(new Write.Live(key, merged.liveEntries())));
-    out.log(new Write.Log(merged.log()));
-    out.digest(new Write.Digest(ledger.live()));
+    node.out.append(new Write.Append(merged.stored()));
+    merged.task().ifPresent(key -> node.out.live(new Write.Live(key, merged.liveEntries())));
+    node.out.log(new Write.Log(merged.log()));
+    node.out.digest(new Write.Digest(node.ledger.live()));
   }
 
   private void witness(StoredEntry stored) {
     Entry entry = stored.entry();
-    if (clock.witness(entry.hlc(), now.wallMillis()) == HybridClock.Admission.SUSPECT) {
+    if (node.clock.witness(entry.hlc(), node.now.wallMillis()) == HybridClock.Admission.SUSPECT) {
       clockSuspects++;
     }
-    out.counter(Write.Counter.Name.HYBRID_TIME, clock.last().bits());
-    if (entry.author().equals(own.author())) {
+    node.out.counter(Write.Counter.Name.HYBRID_TIME, node.clock.last().bits());
+    if (entry.author().equals(node.self)) {
       witnessOwn(entry);
     }
   }
 
   /** Examines an entry in this node's name that this process did not write. */
   private void witnessOwn(Entry entry) {
-    boolean genuine = roster.valid(entry);
-    boolean atHand = entry.log().equals(own.id());
+    boolean genuine = node.roster.valid(entry);
+    boolean atHand = entry.log().equals(node.own.id());
     if (genuine && atHand) {
-      incarnations.contradicted(entry.seq(), now);
+      node.incarnations.contradicted(entry.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     } else if (atHand) {
       alarms++;
     }
     if (genuine) {
-      incarnations.entry(entry, now);
+      node.incarnations.entry(entry, node.now);
     }
   }
 
@@ -281,25 +208,25 @@ final class LedgerWriter implements TaskRunner.Host {
    */
   void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known) {
     sign();
-    Entry start = own.newEpoch(cause, known, now.wallMillis());
-    out.counter(Write.Counter.Name.EPOCH, own.epoch());
+    Entry start = node.own.newEpoch(cause, known, node.now.wallMillis());
+    node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     mergeOwn(start);
   }
 
   /** Writes an entry of this node. */
   Entry writeOwn(Bytes task, Body body) {
-    Entry entry = own.compose(task, body, now.wallMillis());
+    Entry entry = node.own.compose(task, body, node.now.wallMillis());
     mergeOwn(entry);
     return entry;
   }
 
   private void mergeOwn(Entry entry) {
-    out.counter(Write.Counter.Name.OWN_SEQ, own.lastSeq());
-    out.counter(Write.Counter.Name.HYBRID_TIME, clock.last().bits());
-    ledger
+    node.out.counter(Write.Counter.Name.OWN_SEQ, node.own.lastSeq());
+    node.out.counter(Write.Counter.Name.HYBRID_TIME, node.clock.last().bits());
+    node.ledger
         .mergeOwn(entry)
         .ifPresent(merged -> added(merged, Optional.empty(), Optional.empty(), false));
-    signDueMono = Math.min(signDueMono, now.monoMillis() + SIGN_PAUSE_MILLIS);
+    signDueMono = Math.min(signDueMono, node.now.monoMillis() + SIGN_PAUSE_MILLIS);
   }
 
   /**
@@ -310,12 +237,13 @@ final class LedgerWriter implements TaskRunner.Host {
   void sign() {
     signDueMono = NEVER;
     Optional<LogState> signed =
-        own.chain()
-            .filter(chain -> roster.vouchesFor(own.author()))
-            .flatMap(chain -> proofs.sign(own.id(), own.lastSeq(), chain));
+        node.own
+            .chain()
+            .filter(chain -> node.roster.vouchesFor(node.self))
+            .flatMap(chain -> node.proofs.sign(node.own.id(), node.own.lastSeq(), chain));
     if (signed.isPresent()) {
-      out.log(new Write.Log(signed.get()));
-      engine.signed(own.id(), Optional.empty(), now.monoMillis());
+      node.out.log(new Write.Log(signed.get()));
+      node.engine.signed(node.own.id(), Optional.empty(), node.now.monoMillis());
     }
   }
 
@@ -323,33 +251,34 @@ final class LedgerWriter implements TaskRunner.Host {
   void admit(HeadSig sig, Optional<LinkName> from) {
     keysMayHaveChanged(sig.publicKey());
     boolean atHand =
-        sig.log().equals(own.id()) && !ledger.log(own.id()).signature().equals(Optional.of(sig));
-    if (atHand && genuineOwn(sig) && own.contradictedBy(sig)) {
-      incarnations.contradicted(sig.seq(), now);
+        sig.log().equals(node.own.id())
+            && !node.ledger.log(node.own.id()).signature().equals(Optional.of(sig));
+    if (atHand && genuineOwn(sig) && node.own.contradictedBy(sig)) {
+      node.incarnations.contradicted(sig.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
-    long provenSeq = ledger.log(sig.log()).provenSeq();
-    proofs.admit(sig).ifPresent(log -> signed(log, provenSeq, from));
+    long provenSeq = node.ledger.log(sig.log()).provenSeq();
+    node.proofs.admit(sig).ifPresent(log -> signed(log, provenSeq, from));
   }
 
   /** Stores and publishes a log's new signature or proof. */
   private void signed(LogState log, long provenBefore, Optional<LinkName> from) {
-    out.log(new Write.Log(log));
-    engine.signed(log.log(), from, now.monoMillis());
-    if (log.log().author().equals(own.author()) && log.provenSeq() > provenBefore) {
-      incarnations.proven(log, now);
+    node.out.log(new Write.Log(log));
+    node.engine.signed(log.log(), from, node.now.monoMillis());
+    if (log.log().author().equals(node.self) && log.provenSeq() > provenBefore) {
+      node.incarnations.proven(log, node.now);
     }
   }
 
   private boolean genuineOwn(HeadSig sig) {
-    Bytes input = parts.hash().headSignInput(sig.log(), sig.seq(), sig.chain());
-    return parts.verifier().verify(parts.signer().publicKey(), input, sig.signature());
+    Bytes input = node.parts.hash().headSignInput(sig.log(), sig.seq(), sig.chain());
+    return node.parts.verifier().verify(node.parts.signer().publicKey(), input, sig.signature());
   }
 
   /** Accepts a received public key where that is safe, and looks again at what it may verify. */
   void keysMayHaveChanged(Bytes publicKey) {
-    if (!publicKey.isEmpty() && roster.learn(publicKey)) {
-      ledger.standingChanged();
+    if (!publicKey.isEmpty() && node.roster.learn(publicKey)) {
+      node.ledger.standingChanged();
       runner.lookAgain();
     }
   }
@@ -362,7 +291,7 @@ final class LedgerWriter implements TaskRunner.Host {
   /** Writes a task of this node that is done from the start. */
   TaskId recordTask(Command.RecordTask fact) {
     Command.AddTask add =
-        new Command.AddTask(fact.action(), own.author(), Spec.of(fact.parameters()), false);
+        new Command.AddTask(fact.action(), node.self, Spec.of(fact.parameters()), false);
     TaskId task = addTask(add);
     writeOwn(task.key().bytes(), TaskSteps.done(0, 1));
     return task;
@@ -374,7 +303,7 @@ final class LedgerWriter implements TaskRunner.Host {
    * @throws IllegalArgumentException if {@link #addTask} would throw it
    */
   void checkTask(Command.AddTask add) {
-    own.check(create(add));
+    node.own.check(create(add));
   }
 
   private Body.Create create(Command.AddTask add) {
@@ -391,32 +320,14 @@ final class LedgerWriter implements TaskRunner.Host {
 
   private Bytes salt() {
     byte[] salt = new byte[Body.Create.SALT_BYTES];
-    parts.random().nextBytes(salt);
+    node.parts.random().nextBytes(salt);
     return Bytes.copyOf(salt);
   }
 
   /** Returns the epoch that a node writes in now, as far as the ledger shows; 0 if it does not. */
-  private int epochOf(Author node) {
-    return node.equals(own.author()) ? (int) own.epoch() : TargetEpochs.newest(ledger, node);
-  }
-
-  @Override
-  public void write(TaskView task, Body body, Now at) {
-    writeOwn(task.id().key().bytes(), body);
-  }
-
-  @Override
-  public void due(TaskKey task, boolean due) {
-    out.due(task, due);
-  }
-
-  @Override
-  public void sought() {
-    out.counter(Write.Counter.Name.ROSTER_VERSION, roster.version());
-  }
-
-  @Override
-  public void start(Job.RunRemedy job) {
-    out.job(job);
+  private int epochOf(Author target) {
+    return target.equals(node.self)
+        ? (int) node.own.epoch()
+        : TargetEpochs.newest(node.ledger, target);
   }
 }

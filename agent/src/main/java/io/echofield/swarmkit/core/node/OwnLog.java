@@ -51,22 +51,14 @@ final class OwnLog {
   // older signatures over the beginning of this chain
   private final Recent<HeadSig> own = new Recent<>(OWN_MAX);
 
-  OwnLog(
-      Signer signer,
-      EntryCodec codec,
-      SwarmHash hash,
-      Ledger ledger,
-      Proofs proofs,
-      HybridClock clock,
-      RandomGenerator random,
-      Restored restored) {
-    this.signer = signer;
-    this.codec = codec;
-    this.hash = hash;
+  OwnLog(NodeParts parts, Ledger ledger, Proofs proofs, HybridClock clock, Restored restored) {
+    this.signer = parts.signer();
+    this.codec = parts.entryCodec();
+    this.hash = parts.hash();
     this.ledger = ledger;
     this.proofs = proofs;
     this.clock = clock;
-    this.random = random;
+    this.random = parts.random();
     int before = (int) restored.counter(Write.Counter.Name.EPOCH);
     this.epoch = before == 0 ? freshEpoch() : before;
     this.lastSeq = restored.counter(Write.Counter.Name.OWN_SEQ);

@@ -1,13 +1,11 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,12 +38,8 @@ final class RadioGateway {
   private static final int HEX = 16;
 
   // fixed
-  private final Author self;
-  private final NodeSettings settings;
-  private final HealthBoard board;
-  private final SyncEngine engine;
+  private final NodeContext node;
   private final Function<Author, String> names;
-  private final OutcomeBuilder out;
 
   // while the process runs
   private final SortedMap<NodeId, Far> nodes = new TreeMap<>();
@@ -66,19 +60,9 @@ final class RadioGateway {
    */
   private record Far(Optional<Author> author, long heardMono, long newsMono) {}
 
-  RadioGateway(
-      Author self,
-      NodeSettings settings,
-      HealthBoard board,
-      SyncEngine engine,
-      Function<Author, String> names,
-      OutcomeBuilder out) {
-    this.self = self;
-    this.settings = settings;
-    this.board = board;
-    this.engine = engine;
+  RadioGateway(NodeContext node, Function<Author, String> names) {
+    this.node = node;
     this.names = names;
-    this.out = out;
   }
 
   void linkUp(LinkName link, LinkLimits limits, long nowMono) {
@@ -112,10 +96,10 @@ final class RadioGateway {
   void seen(Event.NodeShown shown) {
     long nowMono = shown.now().monoMillis();
     ShownNodes place = places.get(shown.link());
-    if (radios.isEmpty() || place == null || shown.node().equals(settings.node())) {
+    if (radios.isEmpty() || place == null || shown.node().equals(node.settings.node())) {
       return;
     }
-    boolean mine = shown.via().equals(settings.node());
+    boolean mine = shown.via().equals(node.settings.node());
     place.seen(shown.node(), shown.wallMillis(), shown.offline(), mine, nowMono);
     Far known = nodes.get(shown.node());
     if (known == null) {
@@ -146,15 +130,17 @@ final class RadioGateway {
     if (nowMono < dueMono()) {
       return;
     }
-    nodes.values().removeIf(far -> far.author().filter(a -> board.peer(a).isEmpty()).isPresent());
+    nodes
+        .values()
+        .removeIf(far -> far.author().filter(a -> node.board.peer(a).isEmpty()).isPresent());
     dueMono = nodes.isEmpty() ? ShownNodes.NEVER : nowMono + LOOK_MILLIS;
     for (Map.Entry<LinkName, ShownNodes> place : places.entrySet()) {
       SortedSet<String> speakers = speakers(place.getKey(), nowMono);
-      for (Map.Entry<NodeId, Far> node : nodes.entrySet()) {
-        if (speakers.contains(node.getKey().text())) {
-          place.getValue().speaksItself(node.getKey());
+      for (Map.Entry<NodeId, Far> far : nodes.entrySet()) {
+        if (speakers.contains(far.getKey().text())) {
+          place.getValue().speaksItself(far.getKey());
         } else {
-          show(place.getKey(), place.getValue(), node.getKey(), node.getValue(), nowMono);
+          show(place.getKey(), place.getValue(), far.getKey(), far.getValue(), nowMono);
         }
       }
       dueMono = Math.min(dueMono, place.getValue().dueMono());
@@ -163,7 +149,7 @@ final class RadioGateway {
 
   private SortedSet<String> speakers(LinkName link, long nowMono) {
     SortedSet<String> speakers = new TreeSet<>();
-    engine.heard(link, nowMono).forEach(author -> speakers.add(names.apply(author)));
+    node.engine.heard(link, nowMono).forEach(author -> speakers.add(names.apply(author)));
     return speakers;
   }
 
@@ -173,16 +159,16 @@ final class RadioGateway {
       place.settled(name);
     } else if (place.mayWrite(name, waitMillis(), nowMono)) {
       place.wrote(news.get(), nowMono);
-      out.send(new Send.OfFarNode(link, news.get()));
+      node.out.send(new Send.OfFarNode(link, news.get()));
     }
   }
 
   /** Returns the document that is missing on a link; empty if none is. */
   private Optional<FarNode> news(ShownNodes place, NodeId name, Far far, long nowMono) {
-    Optional<Peer> peer = far.author().flatMap(board::peer);
+    Optional<Peer> peer = far.author().flatMap(node.board::peer);
     boolean left = peer.filter(Peer::hasLeft).isPresent();
     long newsMono = Math.max(far.newsMono(), radioSinceMono);
-    boolean silent = nowMono - newsMono > engine.silenceMillisMax(radios.first());
+    boolean silent = nowMono - newsMono > node.engine.silenceMillisMax(radios.first());
     if (left || silent) {
       long wallMillis =
           peer.flatMap(Peer::report)
@@ -204,7 +190,7 @@ final class RadioGateway {
   }
 
   private long waitMillis() {
-    String digits = self.toString();
+    String digits = node.self.toString();
     int digit = Character.digit(digits.charAt(waits++ % digits.length()), HEX);
     return WAIT_MILLIS + digit * SPREAD_MILLIS;
   }

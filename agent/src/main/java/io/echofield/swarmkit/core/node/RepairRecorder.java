@@ -7,16 +7,13 @@ import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.heal.RunningTime;
 import io.echofield.swarmkit.core.health.Findings;
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
@@ -42,10 +39,8 @@ final class RepairRecorder {
   static final String CURES_READING = "repairs_week";
 
   // fixed
-  private final Author self;
-  private final Ledger ledger;
+  private final NodeContext node;
   private final ExecutionGate gate;
-  private final OutcomeBuilder out;
   private final long boot;
   private final DisruptionGuard guard;
   private final HealingState restored;
@@ -57,38 +52,24 @@ final class RepairRecorder {
   private Findings found = Findings.of(List.of());
   private boolean dryRun;
 
-  RepairRecorder(
-      Author self,
-      NodeSettings settings,
-      NodeParts parts,
-      Ledger ledger,
-      HealthBoard board,
-      OutcomeBuilder out,
-      Restored restored) {
-    this.self = self;
-    this.ledger = ledger;
-    this.gate = parts.gate();
-    this.out = out;
+  RepairRecorder(NodeContext node, HealingState restored) {
+    this.node = node;
+    NodeSettings settings = node.settings;
+    this.gate = node.parts.gate();
     this.boot = settings.healing().boot();
-    this.time = new RunningTime(restored.healing());
-    this.savedRun = restored.healing().run();
-    this.restored = restored.healing();
+    this.time = new RunningTime(restored);
+    this.savedRun = restored.run();
+    this.restored = restored;
     this.healer =
         new Healer(
             settings.rules(),
-            restored.healing(),
-            parts.gate()::precautions,
+            restored,
+            gate::precautions,
             settings.healing().verifyMillis(),
             settings.healthMillis(),
             settings.healing().all(),
-            parts.random());
-    this.guard =
-        new DisruptionGuard(
-            self,
-            board,
-            parts.gate()::precautions,
-            settings.sync().beaconMillis(),
-            settings.healing().outward());
+            node.parts.random());
+    this.guard = new DisruptionGuard(node);
     guard.resume(healer.episodes());
   }
 
@@ -106,7 +87,7 @@ final class RepairRecorder {
 
   private void save(Now now) {
     savedRun = run(now);
-    out.healing(new Write.Healing(state(now)));
+    node.out.healing(new Write.Healing(state(now)));
   }
 
   HealingState state(Now now) {
@@ -173,7 +154,7 @@ final class RepairRecorder {
   private boolean mayActNow(Episode episode) {
     return episode.phase() == Phase.FINISHED
         && whyPassive(episode).isEmpty()
-        && episode.task().flatMap(ledger::task).flatMap(RepairNote::wouldDo).isPresent();
+        && episode.task().flatMap(node.ledger::task).flatMap(RepairNote::wouldDo).isPresent();
   }
 
   /**
@@ -181,7 +162,8 @@ final class RepairRecorder {
    * action does. If the task cannot be reopened, an operator has cancelled it.
    */
   private void followTask(Episode episode, LedgerWriter writer) {
-    Optional<TaskView> settled = episode.task().flatMap(ledger::task).filter(TaskView::settled);
+    Optional<TaskView> settled =
+        episode.task().flatMap(node.ledger::task).filter(TaskView::settled);
     if (settled.isEmpty() || episode.phase() != Phase.OPEN) {
       return;
     }
@@ -217,7 +199,7 @@ final class RepairRecorder {
     Spec once = Spec.of(new TreeMap<>());
     int attempts = gate.asksForEach(episode.rule().name()) ? 1 : Spec.ATTEMPTS_MAX;
     Spec often = new Spec(once.version(), once.priority(), 0, attempts, once.parameters());
-    TaskId task = writer.addTask(new Command.AddTask(episode.action(), self, often, false));
+    TaskId task = writer.addTask(new Command.AddTask(episode.action(), node.self, often, false));
     Optional<TaskKey> before = episode.state().task();
     boolean again = healer.begun(episode, task.key(), run(now));
     if (again) {
@@ -230,11 +212,11 @@ final class RepairRecorder {
   /** Whether any other task for this node already runs the same action. */
   private boolean othersAct(Episode episode, LedgerWriter writer) {
     return writer.runner().dueTasks().stream()
-        .map(ledger::task)
+        .map(node.ledger::task)
         .flatMap(Optional::stream)
         .anyMatch(
             task ->
-                task.target().filter(self::equals).isPresent()
+                task.target().filter(node.self::equals).isPresent()
                     && !task.settled()
                     && task.body().action().equals(episode.action()));
   }
@@ -252,7 +234,7 @@ final class RepairRecorder {
   }
 
   private Optional<TaskView> running(TaskKey key) {
-    return ledger.task(key).filter(task -> task.status() == TaskStatus.RUNNING);
+    return node.ledger.task(key).filter(task -> task.status() == TaskStatus.RUNNING);
   }
 
   private void done(TaskView task, Episode episode, LedgerWriter writer) {
@@ -270,7 +252,7 @@ final class RepairRecorder {
   }
 
   private void cancel(TaskKey key, String reason, LedgerWriter writer) {
-    ledger
+    node.ledger
         .task(key)
         .ifPresent(
             task ->

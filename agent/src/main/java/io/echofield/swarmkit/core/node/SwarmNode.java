@@ -42,6 +42,7 @@ public final class SwarmNode {
   private static final long SETTLE_MILLIS = 3_000;
 
   private final NodeCore core;
+  private final NodeContext node;
   private final EventHandler handler;
 
   // while the process runs
@@ -58,15 +59,16 @@ public final class SwarmNode {
   public SwarmNode(
       NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
     this.core = new NodeCore(settings, parts, restored, found);
+    this.node = core.node;
     this.handler = new EventHandler(core);
   }
 
   /** Applies an event and returns what follows from it. */
   public Outcome apply(Event event) {
-    Now before = core.now;
+    Now before = node.now;
     Now now = event.now();
-    core.now = now;
-    core.writer.at(now);
+    node.now = now;
+    core.writer.runner().at(now);
     if (begun) {
       followClock(before, now);
     } else {
@@ -74,24 +76,24 @@ public final class SwarmNode {
     }
     if (event instanceof Event.StoreReadOnly fault) {
       // This may be the first event, and nothing may be written from here on.
-      core.mode.set(Optional.of(fault.why()));
+      node.mode.set(Optional.of(fault.why()));
     }
     core.checkContinuity();
     event.accept(handler);
     core.peers.followRoster();
     pump(now);
-    return core.out.take(wakeMono(now), core.mode.writable());
+    return node.out.take(wakeMono(now), node.mode.writable());
   }
 
   /** Does what is due in each part of the node. */
   private void pump(Now now) {
-    boolean writable = core.mode.writable();
+    boolean writable = node.mode.writable();
     if (writable && now.monoMillis() >= core.writer.signDueMono()) {
       core.writer.sign();
     }
     if (writable && !core.leaving) {
       DisruptionGuard guard = core.repairs.guard();
-      guard.linked(core.engine.views().stream().anyMatch(LinkView::up), now);
+      guard.linked(node.engine.views().stream().anyMatch(LinkView::up), now);
       core.writer.runner().pump(now);
       if (guard.takeChange()) {
         core.reporter.report(uptimeSeconds(), now);
@@ -100,7 +102,7 @@ public final class SwarmNode {
     if (!core.leaving) {
       core.reporter.pump(now);
     }
-    core.engine.pump(now.monoMillis());
+    node.engine.pump(now.monoMillis());
     if (!core.leaving) {
       core.gateway.pump(now.monoMillis());
       core.feeds.pump(now);
@@ -111,8 +113,8 @@ public final class SwarmNode {
   }
 
   private long wakeMono(Now now) {
-    boolean writable = core.mode.writable();
-    long wake = core.engine.wakeMono(now.monoMillis());
+    boolean writable = node.mode.writable();
+    long wake = node.engine.wakeMono(now.monoMillis());
     if (writable) {
       wake = Math.min(wake, Math.min(core.writer.signDueMono(), core.continuity.dueMono()));
     }
@@ -133,8 +135,8 @@ public final class SwarmNode {
       ClockStep set = new ClockStep(startedWall, before.wallMillis(), step);
       startedWall += step;
       core.writer.clockSet();
-      core.peers.clockSet(set, now);
-      core.rejections.clockSet(set);
+      core.peers.clockSet(set);
+      node.rejections.clockSet(set);
       core.reporter.clocks().clockSet();
       core.continuity.clockSet(set);
     }
@@ -144,7 +146,7 @@ public final class SwarmNode {
     begun = true;
     core.startedMono = Math.min(core.startedMono, now.monoMillis());
     startedWall = now.wallMillis();
-    core.board.expect(core.settings.expectedPeers(), now.wallMillis());
+    node.board.expect(node.settings.expectedPeers(), now.wallMillis());
   }
 
   /**
@@ -156,13 +158,13 @@ public final class SwarmNode {
    */
   public void resume(SwarmNode predecessor, List<Job.RunRemedy> running) {
     NodeCore earlier = predecessor.core;
-    core.engine.resume(earlier.engine);
-    core.out.counter(Write.Counter.Name.SESSION, core.engine.session());
-    core.board.resume(earlier.board);
+    node.engine.resume(earlier.node.engine);
+    node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
+    node.board.resume(earlier.node.board);
     core.peers.dropRemoved();
-    earlier.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
+    earlier.node.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
     core.reporter.resume(earlier.reporter);
-    core.mode.resume(earlier.mode);
+    node.mode.resume(earlier.node.mode);
     core.startedMono = earlier.startedMono;
     core.leaving = earlier.leaving;
     core.writer.runner().resume(earlier.writer.runner(), running);
@@ -170,7 +172,7 @@ public final class SwarmNode {
 
   /** Call when the writes of all outcomes so far are durable and visible to the reader. */
   public void committed(Now now) {
-    core.ledger.settled();
+    node.ledger.settled();
     core.writer.runner().committed(now);
   }
 
@@ -190,12 +192,12 @@ public final class SwarmNode {
   }
 
   public Author self() {
-    return core.own.author();
+    return node.self;
   }
 
   /** Returns the version that this program reports to others; empty if it is not known. */
   public String version() {
-    return core.settings.version();
+    return node.settings.version();
   }
 
   /**
@@ -203,7 +205,7 @@ public final class SwarmNode {
    * unsigned.
    */
   public long rank(Bytes of, Author author) {
-    return core.parts.hash().rank(of, author);
+    return node.parts.hash().rank(of, author);
   }
 
   /**
@@ -211,22 +213,22 @@ public final class SwarmNode {
    * hour, elsewhere as long as the caller says.
    */
   public long patienceMillis(LinkName link, long usualMillis) {
-    return isRadio(link) ? Math.max(usualMillis, core.engine.silenceMillisMax(link)) : usualMillis;
+    return isRadio(link) ? Math.max(usualMillis, node.engine.silenceMillisMax(link)) : usualMillis;
   }
 
   /** Whether this node sends members with metered links all that they need on a link. */
   public boolean feeds(LinkName link) {
-    return core.engine.feeds(link);
+    return node.engine.feeds(link);
   }
 
   /** {@link SyncEngine#hopTo(LinkName, Author, long)}. */
   public Optional<Hop> hopTo(LinkName link, Author member) {
-    return core.engine.hopTo(link, member, core.now.monoMillis());
+    return node.engine.hopTo(link, member, node.now.monoMillis());
   }
 
   /** {@link SyncEngine#hopTo(Author, long)}. */
   public Optional<Hop> hopTo(Author member) {
-    return core.engine.hopTo(member, core.now.monoMillis());
+    return node.engine.hopTo(member, node.now.monoMillis());
   }
 
   /** Whether a link is a radio that is up. */
@@ -244,38 +246,38 @@ public final class SwarmNode {
         !links().isEmpty() && links().stream().allMatch(link -> isRadio(link.name()));
     return view.peer().isEmpty()
         && view.author().isPresent()
-        && (onlyRadio || core.ledger.hasLogOf(view.author().get()));
+        && (onlyRadio || node.ledger.hasLogOf(view.author().get()));
   }
 
   /** Returns the time of the newest event, by which all other times here are right. */
   public Now now() {
-    return core.now;
+    return node.now;
   }
 
   /** Returns a node's labels, mode and actions; empty if it has not reported them. */
   public Optional<Card> card(Author author) {
-    return author.equals(self()) ? core.card.get() : core.board.peer(author).flatMap(Peer::card);
+    return author.equals(self()) ? core.card.get() : node.board.peer(author).flatMap(Peer::card);
   }
 
   public long session() {
-    return core.engine.session();
+    return node.engine.session();
   }
 
   /** Returns the log epoch that this node writes in, as an unsigned 32-bit number. */
   public long epoch() {
-    return core.own.epoch();
+    return node.own.epoch();
   }
 
   public Ledger ledger() {
-    return core.ledger;
+    return node.ledger;
   }
 
   public RosterBook roster() {
-    return core.roster;
+    return node.roster;
   }
 
   public HealthBoard board() {
-    return core.board;
+    return node.board;
   }
 
   /** Returns the state of this node's remediation rules. */
@@ -290,7 +292,7 @@ public final class SwarmNode {
 
   /** Returns how far the rules were at the latest event, and their actions of the last week. */
   public HealingState healingState() {
-    return begun ? core.repairs.state(core.now) : core.repairs.restored();
+    return begun ? core.repairs.state(node.now) : core.repairs.restored();
   }
 
   /** Returns this node's newest health report; empty before the first cycle has ended. */
@@ -314,36 +316,36 @@ public final class SwarmNode {
   }
 
   public List<LinkView> links() {
-    return core.engine.views();
+    return node.engine.views();
   }
 
   /** {@link SyncEngine#pending}. */
   public PendingEntries pending(LinkName link, int oldestMax) {
-    return core.engine.pending(link, oldestMax);
+    return node.engine.pending(link, oldestMax);
   }
 
   /** Whether a link is configured; the store also has those of earlier configurations. */
   public boolean isConfigured(LinkName link) {
-    return core.settings.links().contains(link);
+    return node.settings.links().contains(link);
   }
 
   /** {@link SyncEngine#headsHash}. */
   public Bytes headsHash() {
-    return core.engine.headsHash();
+    return node.engine.headsHash();
   }
 
   /** {@link SyncEngine#holds}. */
   public boolean holds(Author member, StoredEntry entry) {
-    return core.engine.holds(member, entry);
+    return node.engine.holds(member, entry);
   }
 
   /** Returns the number of entries that are pending on some link. */
   public long pendingEntries() {
-    return core.engine.pending();
+    return node.engine.pending();
   }
 
   public Rejections rejections() {
-    return core.rejections;
+    return node.rejections;
   }
 
   /** Returns the number of entries that name this node as author, but that it did not write. */
@@ -358,7 +360,7 @@ public final class SwarmNode {
 
   /** Returns why the store takes no writes at present; empty if it does. */
   public Optional<ReadOnly> readOnly() {
-    return core.mode.readOnly();
+    return node.mode.readOnly();
   }
 
   /**
@@ -366,7 +368,7 @@ public final class SwarmNode {
    * a single frame brought too many. Peers resend them.
    */
   public long deferred() {
-    return core.mode.deferred();
+    return node.mode.deferred();
   }
 
   /** Returns the number of unsettled tasks that are for this node or for any node. */
@@ -382,18 +384,18 @@ public final class SwarmNode {
   /** Whether a check or an action is running or about to start. */
   public boolean busy() {
     boolean running =
-        core.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running();
+        node.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running();
     return core.reporter.checking() || running;
   }
 
   /** Returns which node holds an any-node task, and until when; empty if none does. */
   public Optional<LeaseView> lease(TaskKey key) {
-    return core.writer.runner().lease(key, core.now);
+    return core.writer.runner().lease(key, node.now);
   }
 
   /** Returns why a task that this node could run does not run now; empty if nothing holds it. */
   public Optional<Reason> waitingFor(TaskKey key) {
-    return core.mode
+    return node.mode
         .readOnly()
         .map(mode -> WaitCode.WAIT_READ_ONLY.reason().with("text", mode.reason()))
         .or(() -> core.writer.runner().waitingFor(key));
@@ -410,14 +412,14 @@ public final class SwarmNode {
    */
   public boolean comparable() {
     long reported =
-        REPORT_INTERVALS * (core.settings.healthMillis() + core.engine.pauseMillisMax());
-    return core.engine.quietMillis(core.now.monoMillis()) > reported;
+        REPORT_INTERVALS * (node.settings.healthMillis() + node.engine.pauseMillisMax());
+    return node.engine.quietMillis(node.now.monoMillis()) > reported;
   }
 
   /** Whether a peer has sent something since this ledger last changed. */
   public boolean reportsAfterChange(PeerView peer) {
     long changedMillis =
-        core.now.wallMillis() - core.engine.quietMillis(core.now.monoMillis()) + SETTLE_MILLIS;
+        node.now.wallMillis() - node.engine.quietMillis(node.now.monoMillis()) + SETTLE_MILLIS;
     return peer.peer().filter(known -> known.heardWallMillis() > changedMillis).isPresent();
   }
 

@@ -26,58 +26,59 @@ final class SyncSender implements SyncHost {
   @Override
   public Message.Beacon beacon(
       LinkName link, Message.Stamp stamp, Digests digests, BeaconForm form, int leasesMax) {
-    NodeSettings settings = core.settings;
+    NodeContext node = core.node;
     boolean whole = form.whole() || form == BeaconForm.FEED;
-    boolean open = core.roster.open();
+    boolean open = node.roster.open();
     Optional<HealthReport> health =
-        form == BeaconForm.DIGEST ? Optional.empty() : core.reporter.current(core.now);
+        form == BeaconForm.DIGEST ? Optional.empty() : core.reporter.current(node.now);
     return new Message.Beacon(
         stamp,
         digests,
-        core.roster.version(),
-        core.roster.pauseVersion(),
-        settings.sync().liveOnly(),
+        node.roster.version(),
+        node.roster.pauseVersion(),
+        node.settings.sync().liveOnly(),
         form == BeaconForm.DIGEST ? List.of() : leases(leasesMax),
         health.map(r -> core.leaving ? offline(r) : r).map(r -> form.whole() ? r : r.brief()),
-        form != BeaconForm.DIGEST && (whole || open) ? settings.node().text() : "",
-        whole && open ? core.parts.signer().publicKey() : Bytes.EMPTY,
+        form != BeaconForm.DIGEST && (whole || open) ? node.settings.node().text() : "",
+        whole && open ? node.parts.signer().publicKey() : Bytes.EMPTY,
         core.leaving,
-        whole ? settings.version() : "",
+        whole ? node.settings.version() : "",
         far(link, form),
         form == BeaconForm.WITH_CARD ? core.card.get() : Optional.empty());
   }
 
   private List<Message.Beacon.Far> far(LinkName link, BeaconForm form) {
     if (form == BeaconForm.FEED) {
-      return core.feeds.reports(link, core.now);
+      return core.feeds.reports(link, core.node.now);
     }
-    return form.whole() ? core.far.reports(link, core.now) : List.of();
+    return form.whole() ? core.far.reports(link, core.node.now) : List.of();
   }
 
   @Override
   public boolean holdsLeases() {
-    return core.writer.runner().holdsLeases(core.now);
+    return core.writer.runner().holdsLeases(core.node.now);
   }
 
   @Override
   public boolean isSound(Author peer) {
-    return core.board
-        .view(peer, core.now.wallMillis())
+    return core.node
+        .board
+        .view(peer, core.node.now.wallMillis())
         .filter(view -> view.state().isThere())
         .isPresent();
   }
 
   @Override
   public void listen(LinkName link, Listening listening) {
-    if (listening == Listening.TAILS && !core.engine.anyFed()) {
-      core.board.unfed();
+    if (listening == Listening.TAILS && !core.node.engine.anyFed()) {
+      core.node.board.unfed();
     }
-    core.out.send(new Send.OfListening(link, listening));
+    core.node.out.send(new Send.OfListening(link, listening));
   }
 
   private List<Message.Beacon.Lease> leases(int leasesMax) {
-    boolean claimsToo = core.mode.writable() && !core.leaving;
-    return core.writer.runner().renew(claimsToo, leasesMax, core.now);
+    boolean claimsToo = core.node.mode.writable() && !core.leaving;
+    return core.writer.runner().renew(claimsToo, leasesMax, core.node.now);
   }
 
   private static HealthReport offline(HealthReport r) {
@@ -95,12 +96,12 @@ final class SyncSender implements SyncHost {
 
   @Override
   public int send(LinkName link, Channel channel, int slot, Message message, boolean signed) {
-    Optional<Signer> signer = signed ? Optional.of(core.parts.signer()) : Optional.empty();
-    Bytes frame = core.parts.frameCodec().encode(message, signer);
+    Optional<Signer> signer = signed ? Optional.of(core.node.parts.signer()) : Optional.empty();
+    Bytes frame = core.node.parts.frameCodec().encode(message, signer);
     if (message instanceof Message.Beacon beacon) {
-      core.incarnations.sent(beacon.stamp(), frame);
+      core.node.incarnations.sent(beacon.stamp(), frame);
     }
-    core.out.send(new Send.OfFrame(link, channel, slot, frame));
+    core.node.out.send(new Send.OfFrame(link, channel, slot, frame));
     return frame.size();
   }
 
@@ -111,11 +112,11 @@ final class SyncSender implements SyncHost {
 
   @Override
   public void session(long session) {
-    core.out.counter(Write.Counter.Name.SESSION, session);
+    core.node.out.counter(Write.Counter.Name.SESSION, session);
   }
 
   @Override
   public void cursor(LinkName link, long arrival) {
-    core.out.cursor(new Write.Cursor(link, arrival));
+    core.node.out.cursor(new Write.Cursor(link, arrival));
   }
 }

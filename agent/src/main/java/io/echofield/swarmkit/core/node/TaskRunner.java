@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Runs the due tasks of this node one after the other, and its orders in the same way beside them.
@@ -44,52 +42,39 @@ final class TaskRunner {
   /** The attempt whose action runs. */
   private record Run(TaskKey task, int gen, int term, boolean order) {}
 
-  /** Carries out what the runner decides. */
-  interface Host {
-    void write(TaskView task, Body body, Now now);
-
-    void due(TaskKey task, boolean due);
-
-    /** Every task that is due under the current roster was reported with {@link #due}. */
-    void sought();
-
-    void start(Job.RunRemedy job);
+  /** Writes the entries that the runner decides on. */
+  interface Steps {
+    void write(TaskView task, Body body);
   }
 
   // fixed
-  private final Author self;
-  private final Ledger ledger;
+  private final NodeContext node;
   private final BoundTasks bound;
   private final ClaimPlanner claims;
   private final LeaseBook leases;
-  private final Predicate<TaskView> isOrder;
-  private final Host host;
+  private final RepairRecorder repairs;
+  private final Steps steps;
   // durable: the keys
   private final DueTasks due;
   // while the process runs
   private final SortedMap<TaskKey, Reason> waiting = new TreeMap<>();
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
+  private final Approvals approvals = new Approvals();
   private final List<Run> running = new ArrayList<>(2);
   private boolean seeking;
   private Optional<TaskKey> soughtTo = Optional.empty();
   private long lookAgainMono = Long.MIN_VALUE;
 
-  TaskRunner(
-      Author self,
-      Ledger ledger,
-      BoundTasks bound,
-      ClaimPlanner claims,
-      LeaseBook leases,
-      Predicate<TaskView> isOrder,
-      Host host,
-      List<TaskKey> due) {
-    this.self = self;
-    this.ledger = ledger;
-    this.bound = bound;
-    this.claims = claims;
-    this.leases = leases;
-    this.isOrder = isOrder;
-    this.host = host;
+  TaskRunner(NodeContext node, RepairRecorder repairs, Steps steps, List<TaskKey> due) {
+    this.node = node;
+    ExecutionGate gate =
+        (asked, self, roster, wallMillis) ->
+            node.parts.gate().judge(approvals.with(asked), self, roster, wallMillis);
+    this.leases = new LeaseBook(node.settings.leaseMillis());
+    this.bound = new BoundTasks(node, gate, repairs);
+    this.claims = new ClaimPlanner(node, gate, leases);
+    this.repairs = repairs;
+    this.steps = steps;
     this.due = new DueTasks(due);
   }
 
@@ -103,14 +88,25 @@ final class TaskRunner {
     due.lookBehind(key);
   }
 
+  /**
+   * Lets a task of another node run here, as this node's owner wishes.
+   *
+   * @return whether it was not approved before
+   */
+  boolean approveHere(TaskView task) {
+    boolean given = approvals.give(task);
+    changed(task.id().key());
+    return given;
+  }
+
   /** Returns the task if it concerns this node and is not settled. */
   private Optional<TaskView> toDo(TaskKey key) {
-    return ledger.task(key).filter(task -> concerns(task) && !task.settled());
+    return node.ledger.task(key).filter(task -> concerns(task) && !task.settled());
   }
 
   private void becomesDue(TaskView task) {
     due.put(task);
-    host.due(task.id().key(), true);
+    node.out.due(task.id().key(), true);
   }
 
   /**
@@ -125,7 +121,7 @@ final class TaskRunner {
 
   /** Searches the next part of the ledger for due tasks. */
   private void seek(Now now) {
-    List<TaskKey> page = ledger.reader().tasks(soughtTo, LOOKED_AT_MAX);
+    List<TaskKey> page = node.ledger.reader().tasks(soughtTo, LOOKED_AT_MAX);
     for (TaskKey key : page) {
       if (!due.contains(key)) {
         toDo(key).ifPresent(task -> found(task, now));
@@ -135,7 +131,7 @@ final class TaskRunner {
       soughtTo = Optional.of(page.get(page.size() - 1));
     } else {
       seeking = false;
-      host.sought();
+      node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
   }
 
@@ -189,7 +185,7 @@ final class TaskRunner {
 
   /** Returns which node holds an any-node task; empty if none does. */
   Optional<LeaseView> lease(TaskKey key, Now now) {
-    return ledger.task(key).flatMap(task -> claims.lease(task, runs(task), now));
+    return node.ledger.task(key).flatMap(task -> claims.lease(task, runs(task), now));
   }
 
   int dueCount() {
@@ -278,7 +274,7 @@ final class TaskRunner {
 
   private void lookAt(TaskKey key, Now now) {
     waiting.remove(key);
-    Optional<TaskView> task = ledger.task(key);
+    Optional<TaskView> task = node.ledger.task(key);
     if (task.isEmpty() || !concerns(task.get()) || task.get().settled()) {
       settle(key);
     } else if (due.misplaced(task.get())) {
@@ -287,14 +283,15 @@ final class TaskRunner {
       }
       due.put(task.get());
     } else {
-      boolean order = isOrder.test(task.get());
-      follow(task.get(), order, look(task.get(), order, now), now);
+      boolean order =
+          node.parts.gate().isOrder(task.get()) && repairs.episode(task.get()).isEmpty();
+      follow(task.get(), order, look(task.get(), order, now));
     }
   }
 
   private void settle(TaskKey key) {
     if (due.drop(key)) {
-      host.due(key, false);
+      node.out.due(key, false);
     }
     // While its action still runs, the lease is kept.
     if (!runs(key)) {
@@ -307,7 +304,7 @@ final class TaskRunner {
       return new NextStep.Waits(
           (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
     }
-    if (!ledger.mayWrite(self)) {
+    if (!node.ledger.mayWrite(node.self)) {
       return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
     }
     Optional<TaskId> earlier = undone(task);
@@ -336,11 +333,11 @@ final class TaskRunner {
   }
 
   private Optional<TaskView> other(TaskId id) {
-    return ledger.task(id.key()).filter(task -> task.id().equals(id));
+    return node.ledger.task(id.key()).filter(task -> task.id().equals(id));
   }
 
   /** Carries out a task's next step. */
-  private void follow(TaskView task, boolean order, NextStep look, Now now) {
+  private void follow(TaskView task, boolean order, NextStep look) {
     TaskKey key = task.id().key();
     if (look instanceof NextStep.Waits waits) {
       waits(key, waits.reason());
@@ -348,7 +345,7 @@ final class TaskRunner {
       waits(key, asks.reason());
       if (!RepairNote.asked(task).equals(Optional.of(asks.action().text()))) {
         // All nodes show it, so that people find it wherever they look.
-        host.write(task, new Body.Note(RepairNote.asks(asks.action())), now);
+        steps.write(task, new Body.Note(RepairNote.asks(asks.action())));
       }
     } else if (look instanceof NextStep.WaitsUntil waits) {
       waits(key, waits.reason());
@@ -363,9 +360,9 @@ final class TaskRunner {
       waits(key, needs.reason());
       due.await(key, order && !isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
     } else if (look instanceof NextStep.Writes writes) {
-      host.write(task, writes.life(), now);
+      steps.write(task, writes.life());
     } else if (look instanceof NextStep.Starts starts) {
-      begin(task, starts, now);
+      begin(task, starts);
     }
   }
 
@@ -377,7 +374,7 @@ final class TaskRunner {
     waiting.put(key, lastReason);
   }
 
-  private void begin(TaskView task, NextStep.Starts starts, Now now) {
+  private void begin(TaskView task, NextStep.Starts starts) {
     Body.Life life = starts.life();
     boolean order = starts.run().order();
     if (!isFree(order)) {
@@ -387,8 +384,8 @@ final class TaskRunner {
     }
     running.add(new Run(task.id().key(), life.gen(), life.term(), order));
     leases.started(task.id().key());
-    host.write(task, life, now);
-    host.start(
+    steps.write(task, life);
+    node.out.job(
         new Job.RunRemedy(
             task.id(),
             life.gen(),
@@ -425,13 +422,14 @@ final class TaskRunner {
   }
 
   /** Releases the claims that were not started, because the node shuts down. */
-  void leave(Now now) {
+  void leave() {
     for (TaskKey key : leases.notStarted()) {
       leases.drop(key);
-      ledger
+      node.ledger
           .task(key)
           .ifPresent(
-              task -> TaskSteps.release(task, self).ifPresent(life -> host.write(task, life, now)));
+              task ->
+                  TaskSteps.release(task, node.self).ifPresent(life -> steps.write(task, life)));
     }
   }
 
@@ -444,6 +442,6 @@ final class TaskRunner {
   }
 
   private boolean concerns(TaskView task) {
-    return task.target().isEmpty() || task.target().get().equals(self);
+    return task.target().isEmpty() || task.target().get().equals(node.self);
   }
 }
