@@ -55,19 +55,9 @@ final class CommandHandler implements Command.Visitor {
         });
   }
 
-  private Reply.Result fit(Command.AddTask add, Supplier<Optional<TaskId>> deed) {
-    if (!node.mode.writable()) {
-      return refused();
-    }
+  private Reply.Result fit(Command.AddTask add, Supplier<Optional<TaskId>> entries) {
     Optional<Reply.Refused> refusal = unfit(add);
-    if (refusal.isPresent()) {
-      return refusal.get();
-    }
-    try {
-      return new Reply.Accepted(deed.get());
-    } catch (IllegalArgumentException e) {
-      return new Reply.Refused(Reply.Refused.Kind.INVALID, e.getMessage());
-    }
+    return node.mode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
   }
 
   /** Returns why a task should not be written, although the ledger would accept it. */
@@ -96,14 +86,13 @@ final class CommandHandler implements Command.Visitor {
     return govern(
         cancel.task(),
         "cancel",
-        task -> TaskSteps.cancel(task, cancel.reason()).map(body -> body),
+        task -> TaskSteps.cancel(task, cancel.reason()),
         task -> "the task is " + task.status().word() + " already");
   }
 
   @Override
   public Reply.Result retryTask(Command.RetryTask retry) {
-    return govern(
-        retry.task(), "retry", task -> TaskSteps.retry(task).map(body -> body), this::noRetry);
+    return govern(retry.task(), "retry", TaskSteps::retry, this::noRetry);
   }
 
   private String noRetry(TaskView task) {
@@ -134,7 +123,7 @@ final class CommandHandler implements Command.Visitor {
     return govern(
         reopen.task(),
         "reopen",
-        task -> TaskSteps.reopen(task).map(body -> body),
+        TaskSteps::reopen,
         task ->
             task.settled()
                 ? "the task was reopened " + task.gen() + " times, which is the limit"
@@ -158,7 +147,7 @@ final class CommandHandler implements Command.Visitor {
     return govern(
         approve.task(),
         "approve",
-        task -> TaskSteps.approve(task).map(body -> body),
+        TaskSteps::approve,
         task ->
             task.settled()
                 ? "the task is " + task.status().word() + " already"
@@ -167,28 +156,30 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result recordTask(Command.RecordTask fact) {
-    return write(() -> writer.recordTask(fact));
+    return write(() -> Optional.of(writer.recordTask(fact)));
   }
 
   @Override
   public Reply.Result addNote(Command.AddNote note) {
     Optional<TaskView> task = node.ledger.task(note.task());
-    return task.isEmpty()
-        ? unknown(note.task())
-        : write(
-            () -> {
-              String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);
-              writer.writeOwn(task.get().id().bytes(), new Body.Note(text));
-              return task.get().id();
-            });
+    String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);
+    return task.isEmpty() ? unknown(note.task()) : writeTo(task.get(), new Body.Note(text));
   }
 
-  private Reply.Result write(Supplier<TaskId> entries) {
+  private Reply.Result writeTo(TaskView task, Body body) {
+    return write(
+        () -> {
+          writer.writeOwn(task.id().bytes(), body);
+          return Optional.of(task.id());
+        });
+  }
+
+  private Reply.Result write(Supplier<Optional<TaskId>> entries) {
     if (!node.mode.writable()) {
       return refused();
     }
     try {
-      return new Reply.Accepted(Optional.of(entries.get()));
+      return new Reply.Accepted(entries.get());
     } catch (IllegalArgumentException e) {
       return new Reply.Refused(Reply.Refused.Kind.INVALID, e.getMessage());
     }
@@ -207,7 +198,7 @@ final class CommandHandler implements Command.Visitor {
   private Reply.Result govern(
       TaskKey key,
       String verb,
-      Function<TaskView, Optional<Body>> step,
+      Function<TaskView, Optional<? extends Body>> step,
       Function<TaskView, String> why) {
     Optional<TaskView> found = node.ledger.task(key);
     if (found.isEmpty()) {
@@ -224,15 +215,11 @@ final class CommandHandler implements Command.Visitor {
               + verb
               + " this task; run the command there");
     }
-    Optional<Body> body = step.apply(task);
+    Optional<? extends Body> body = step.apply(task);
     if (body.isEmpty()) {
       return new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, why.apply(task));
     }
-    return write(
-        () -> {
-          writer.writeOwn(task.id().bytes(), body.get());
-          return task.id();
-        });
+    return writeTo(task, body.get());
   }
 
   @Override
