@@ -1,8 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.ArrayList;
@@ -24,8 +22,6 @@ public record RepairUnderWay(
     boolean runs,
     boolean stuck,
     long sinceMillis) {
-  /** Unsettled tasks that are searched for repairs. */
-  private static final int TASKS_MAX = 50;
 
   private static final long PATIENCE_MILLIS = 600_000;
 
@@ -37,21 +33,11 @@ public record RepairUnderWay(
   /** Returns the current repairs of all machines. The task list must be up to date. */
   public static SortedMap<Author, List<RepairUnderWay>> all(SwarmNode node) {
     SortedMap<Author, List<RepairUnderWay>> repairs = new TreeMap<>();
-    for (TaskPlace place : node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX)) {
-      if (!place.unsettled()) {
-        break;
+    for (TaskView task : StalledTask.unsettled(node)) {
+      Optional<RepairNote> note = RepairNote.of(task);
+      if (note.isPresent()) {
+        repairs.computeIfAbsent(task.creator(), any -> new ArrayList<>()).add(of(task, note.get()));
       }
-      node.ledger()
-          .task(place.task())
-          .filter(TaskView::counts)
-          .ifPresent(
-              task ->
-                  RepairNote.of(task)
-                      .ifPresent(
-                          note ->
-                              repairs
-                                  .computeIfAbsent(task.creator(), any -> new ArrayList<>())
-                                  .add(of(task, note))));
     }
     return repairs;
   }

@@ -66,16 +66,7 @@ public record StalledTask(
    */
   public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
     List<StalledTask> stalled = new ArrayList<>();
-    for (TaskPlace place : node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX)) {
-      if (!place.unsettled()) {
-        break;
-      }
-      node.ledger()
-          .task(place.task())
-          .filter(TaskView::counts)
-          .flatMap(task -> ofUnsettled(node, task))
-          .ifPresent(stalled::add);
-    }
+    unsettled(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
     for (TaskPlace place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
@@ -92,6 +83,15 @@ public record StalledTask(
   /** Returns a task as one that waits at this node for an approval. */
   public static StalledTask approvalHere(SwarmNode node, TaskView task) {
     return of(node, For.APPROVAL, task, node.self());
+  }
+
+  /** Returns the newest accepted tasks that are not settled. */
+  static List<TaskView> unsettled(SwarmNode node) {
+    return node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
+        .takeWhile(TaskPlace::unsettled)
+        .flatMap(place -> node.ledger().task(place.task()).stream())
+        .filter(TaskView::counts)
+        .toList();
   }
 
   private static Optional<StalledTask> ofUnsettled(SwarmNode node, TaskView task) {
