@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.wire;
 
 import com.google.protobuf.ByteString;
-import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -41,12 +40,9 @@ final class ChangeFromProto {
   }
 
   private static Write append(Append proto, EntryCodec entries) throws Refusal {
-    Decoded<Entry> decoded = entries.decode(Limits.bytes(proto.getCanonical()));
-    if (decoded instanceof Decoded.Accepted<Entry> good) {
-      return new Write.Append(
-          new StoredEntry(good.value(), arrival(proto.getArrival(), 1), proto.getProven()));
-    }
-    throw new Refusal(decoded.fold(entry -> "", reason -> "entry: " + reason));
+    Entry entry = EntryLists.decode(Limits.bytes(proto.getCanonical()), entries);
+    return new Write.Append(
+        new StoredEntry(entry, arrival(proto.getArrival(), 1), proto.getProven()));
   }
 
   private static Write live(LiveOf proto) throws Refusal {

@@ -68,17 +68,14 @@ public final class EnrolWire {
 
   /** Decodes a payload that {@link #isEnrolment}. */
   public static Decoded<EnrolMessage> decode(Bytes payload) {
-    try {
-      Limits.require(isEnrolment(payload), "no enrolment message");
-      Limits.require(payload.size() <= FrameCodec.FRAME_BYTES_MAX, "enrolment message too large");
-      return new Decoded.Accepted<>(
-          read(Enrolment.parseFrom(payload.slice(MAGIC.size(), payload.size()).toArray())));
-    } catch (InvalidProtocolBufferException e) {
-      // The sender is unknown: the position in its bytes would not help.
-      return new Decoded.Rejected<>("enrolment message malformed");
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return Refusal.decode("enrolment message malformed", () -> readMessage(payload));
+  }
+
+  private static EnrolMessage readMessage(Bytes payload)
+      throws Refusal, InvalidProtocolBufferException {
+    Limits.require(isEnrolment(payload), "no enrolment message");
+    Limits.require(payload.size() <= FrameCodec.FRAME_BYTES_MAX, "enrolment message too large");
+    return read(Enrolment.parseFrom(payload.slice(MAGIC.size(), payload.size()).toArray()));
   }
 
   private static EnrolMessage read(Enrolment enrolment) throws Refusal {
@@ -133,22 +130,20 @@ public final class EnrolWire {
 
   /** Decodes the bytes of {@link #encode(EnrolMessage.Wish)}. */
   public static Decoded<EnrolMessage.Wish> decodeWish(Bytes content) {
-    try {
-      JoinWish wish = JoinWish.parseFrom(content.toArray());
-      return new Decoded.Accepted<>(
-          new EnrolMessage.Wish(
-              wish.getName(),
-              Limits.exactly(wish.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
-              wish.getSwarmId().isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(
-                      new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
-              Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature")));
-    } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Rejected<>("join request malformed");
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return Refusal.decode("join request malformed", () -> readWish(content));
+  }
+
+  private static EnrolMessage.Wish readWish(Bytes content)
+      throws Refusal, InvalidProtocolBufferException {
+    JoinWish wish = JoinWish.parseFrom(content.toArray());
+    return new EnrolMessage.Wish(
+        wish.getName(),
+        Limits.exactly(wish.getPublicKey(), PUBLIC_KEY_BYTES, "public key"),
+        wish.getSwarmId().isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
+        Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"));
   }
 
   /** Returns the content of {@link EnrolMessage.JoinAnswer#sealed} before it is encrypted. */
@@ -172,28 +167,26 @@ public final class EnrolWire {
 
   /** Decodes the bytes of {@link #encode(EnrolMessage.Grant)}; the keys of a refusal are empty. */
   public static Decoded<EnrolMessage.Grant> decodeGrant(Bytes content) {
-    try {
-      JoinGrant grant = JoinGrant.parseFrom(content.toArray());
-      boolean refused = !grant.getError().isEmpty();
-      return new Decoded.Accepted<>(
-          new EnrolMessage.Grant(
-              grant.getError(),
-              grant.getNext(),
-              grant.getNode(),
-              grant.getTitle(),
-              grant.getTopicRoot(),
-              key(grant.getSwarmId(), 16, refused, "swarm id"),
-              key(grant.getSwarmKey(), 32, refused, "swarm key"),
-              Limits.between(grant.getKeyVersion(), 0, Integer.MAX_VALUE, "key version"),
-              key(grant.getAuthority(), PUBLIC_KEY_BYTES, refused, "authority"),
-              grant.getInvitedBy(),
-              grant.getLinksList(),
-              grant.getRosterList().stream().map(Limits::bytes).toList()));
-    } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Rejected<>("join answer malformed");
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return Refusal.decode("join answer malformed", () -> readGrant(content));
+  }
+
+  private static EnrolMessage.Grant readGrant(Bytes content)
+      throws Refusal, InvalidProtocolBufferException {
+    JoinGrant grant = JoinGrant.parseFrom(content.toArray());
+    boolean refused = !grant.getError().isEmpty();
+    return new EnrolMessage.Grant(
+        grant.getError(),
+        grant.getNext(),
+        grant.getNode(),
+        grant.getTitle(),
+        grant.getTopicRoot(),
+        key(grant.getSwarmId(), 16, refused, "swarm id"),
+        key(grant.getSwarmKey(), 32, refused, "swarm key"),
+        Limits.between(grant.getKeyVersion(), 0, Integer.MAX_VALUE, "key version"),
+        key(grant.getAuthority(), PUBLIC_KEY_BYTES, refused, "authority"),
+        grant.getInvitedBy(),
+        grant.getLinksList(),
+        grant.getRosterList().stream().map(Limits::bytes).toList());
   }
 
   private static Bytes key(ByteString field, int bytes, boolean refused, String what)

@@ -135,7 +135,8 @@ final class EntryLists {
     return entries;
   }
 
-  private static Entry decode(Bytes canonical, EntryCodec codec) throws Refusal {
+  /** Returns an entry, or refuses the message or record that holds it. */
+  static Entry decode(Bytes canonical, EntryCodec codec) throws Refusal {
     Decoded<Entry> decoded = codec.decode(canonical);
     if (decoded instanceof Decoded.Accepted<Entry> good) {
       return good.value();
@@ -144,11 +145,12 @@ final class EntryLists {
   }
 
   /** Writes the fields of one message. */
-  private interface Fields {
+  interface Fields {
     void writeTo(CodedOutputStream out) throws IOException;
   }
 
-  private static byte[] write(Fields fields) {
+  /** Returns the bytes of these fields. */
+  static byte[] write(Fields fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     try {

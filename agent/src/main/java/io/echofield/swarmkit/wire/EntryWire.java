@@ -59,14 +59,8 @@ public final class EntryWire implements EntryCodec {
 
   @Override
   public Decoded<Entry> decode(Bytes canonical) {
-    try {
-      return new Decoded.Accepted<>(read(canonical));
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    } catch (InvalidProtocolBufferException e) {
-      // The syntax is valid, so only the text encoding can be wrong.
-      return new Decoded.Rejected<>("text is not UTF-8");
-    }
+    // The syntax is checked before protobuf parses, so only the text encoding can be wrong.
+    return Refusal.decode("text is not UTF-8", () -> read(canonical));
   }
 
   private Entry read(Bytes canonical) throws Refusal, InvalidProtocolBufferException {

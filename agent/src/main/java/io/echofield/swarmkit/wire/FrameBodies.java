@@ -22,10 +22,7 @@ final class FrameBodies {
   static final int RANGES = 8;
   static final int WANT = 9;
   static final int FRAG = 10;
-
-  /** Reserved for history retention, never sent in version 1. */
-  static final int FLOOR = 11;
-
+  // Field 11, FLOOR, is reserved for history retention and never sent in version 1.
   static final int HEAD = 12;
 
   private FrameBodies() {}

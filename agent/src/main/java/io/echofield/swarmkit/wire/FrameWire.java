@@ -11,8 +11,6 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -266,19 +264,16 @@ public final class FrameWire implements FrameCodec {
   }
 
   private Bytes unsigned(FrameBodies.Body... fields) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-    try {
-      out.writeUInt32(FrameEnvelope.VERSION_FIELD, FrameEnvelope.VERSION);
-      out.writeByteArray(FrameEnvelope.SENDER_FIELD, self.bytes().toArray());
-      for (FrameBodies.Body field : fields) {
-        out.writeByteArray(field.kind(), field.bytes().toArray());
-      }
-      out.flush();
-    } catch (IOException e) {
-      throw new IllegalStateException("an array gives no I/O failure", e);
-    }
-    return Bytes.copyOf(bytes.toByteArray());
+    byte[] bytes =
+        EntryLists.write(
+            out -> {
+              out.writeUInt32(FrameEnvelope.VERSION_FIELD, FrameEnvelope.VERSION);
+              out.writeByteArray(FrameEnvelope.SENDER_FIELD, self.bytes().toArray());
+              for (FrameBodies.Body field : fields) {
+                out.writeByteArray(field.kind(), field.bytes().toArray());
+              }
+            });
+    return Bytes.copyOf(bytes);
   }
 
   private Bytes signed(Bytes unsigned, Signer signer) {

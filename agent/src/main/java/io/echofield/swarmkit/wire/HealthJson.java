@@ -108,12 +108,11 @@ public final class HealthJson {
       }
     }
     return write(
+        node,
+        report.time().wallMillis(),
+        report.state(),
+        report.score(),
         json -> {
-          json.writeNumberField("v", VERSION);
-          json.writeStringField("node", node.text());
-          json.writeStringField("ts", Instant.ofEpochMilli(report.time().wallMillis()).toString());
-          json.writeStringField("state", report.state().word());
-          json.writeNumberField("score", report.score());
           for (String name : USUAL_READINGS) {
             number(json, name, readings.remove(name));
           }
@@ -164,14 +163,11 @@ public final class HealthJson {
    */
   public static Bytes offline(NodeId node, long session, long wallMillis) {
     return write(
-        json -> {
-          json.writeNumberField("v", VERSION);
-          json.writeStringField("node", node.text());
-          json.writeStringField("ts", Instant.ofEpochMilli(wallMillis).toString());
-          json.writeStringField("state", HealthState.OFFLINE.word());
-          json.writeNumberField("score", 0);
-          json.writeNumberField("session", session);
-        });
+        node,
+        wallMillis,
+        HealthState.OFFLINE,
+        0,
+        json -> json.writeNumberField("session", session));
   }
 
   /**
@@ -182,14 +178,11 @@ public final class HealthJson {
    */
   public static Bytes offlineVia(NodeId gateway, NodeId node, long wallMillis) {
     return write(
-        json -> {
-          json.writeNumberField("v", VERSION);
-          json.writeStringField("node", node.text());
-          json.writeStringField("ts", Instant.ofEpochMilli(wallMillis).toString());
-          json.writeStringField("state", HealthState.OFFLINE.word());
-          json.writeNumberField("score", 0);
-          json.writeStringField(VIA, gateway.text());
-        });
+        node,
+        wallMillis,
+        HealthState.OFFLINE,
+        0,
+        json -> json.writeStringField(VIA, gateway.text()));
   }
 
   /**
@@ -286,11 +279,18 @@ public final class HealthJson {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  private static Bytes write(Fields fields) {
+  /** Returns a document: the fields that every one begins with, and further ones. */
+  private static Bytes write(
+      NodeId node, long wallMillis, HealthState state, int score, Fields further) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(bytes)) {
       json.writeStartObject();
-      fields.writeTo(json);
+      json.writeNumberField("v", VERSION);
+      json.writeStringField("node", node.text());
+      json.writeStringField("ts", Instant.ofEpochMilli(wallMillis).toString());
+      json.writeStringField("state", state.word());
+      json.writeNumberField("score", score);
+      further.writeTo(json);
       json.writeEndObject();
     } catch (IOException e) {
       throw new IllegalStateException("an array gives no I/O failure", e);

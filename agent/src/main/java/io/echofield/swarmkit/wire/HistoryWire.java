@@ -66,39 +66,37 @@ public final class HistoryWire {
 
   /** Reads the result of {@link #sign}, of any node. */
   public Decoded<Signed> decode(Bytes bytes) {
-    try {
-      Limits.require(bytes.size() > FrameEnvelope.SIGNATURE_BYTES, "history message too short");
-      History read = History.parseFrom(content(bytes).toArray());
-      History.Kind kind = read.getKind();
-      Limits.require(
-          kind != History.Kind.KIND_OTHER && kind != History.Kind.UNRECOGNIZED, "kind unknown");
-      long clock = read.getClockSeconds();
-      long from = read.getFromSeconds();
-      long until = read.getUntilSeconds();
-      Limits.require(
-          0 <= from && from < until && until <= clock && clock < SECONDS_MAX, "time out of range");
-      Bytes key = Limits.exactly(read.getPublicKey(), PUBLIC_KEY_BYTES, "public key");
-      Author author = verifier.author(key);
-      Author to = Limits.author(read.getTo(), "addressee");
-      Author about = Limits.author(read.getAbout(), "subject");
-      Limits.require(kind != History.Kind.REQUEST || about.equals(to), "request about another");
-      Limits.require(kind != History.Kind.ANSWER || about.equals(author), "answer about another");
-      HistoryMessage message =
-          new HistoryMessage(
-              HistoryMessage.Kind.valueOf(kind.name()),
-              to,
-              about,
-              read.getPaid(),
-              clock * 1_000,
-              from * 1_000,
-              until * 1_000,
-              Limits.bytes(read.getSummaries()));
-      return new Decoded.Accepted<>(new Signed(message, author, key, bytes));
-    } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Rejected<>("history message malformed");
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return Refusal.decode("history message malformed", () -> readSigned(bytes));
+  }
+
+  private Signed readSigned(Bytes bytes) throws Refusal, InvalidProtocolBufferException {
+    Limits.require(bytes.size() > FrameEnvelope.SIGNATURE_BYTES, "history message too short");
+    History read = History.parseFrom(content(bytes).toArray());
+    History.Kind kind = read.getKind();
+    Limits.require(
+        kind != History.Kind.KIND_OTHER && kind != History.Kind.UNRECOGNIZED, "kind unknown");
+    long clock = read.getClockSeconds();
+    long from = read.getFromSeconds();
+    long until = read.getUntilSeconds();
+    Limits.require(
+        0 <= from && from < until && until <= clock && clock < SECONDS_MAX, "time out of range");
+    Bytes key = Limits.exactly(read.getPublicKey(), PUBLIC_KEY_BYTES, "public key");
+    Author author = verifier.author(key);
+    Author to = Limits.author(read.getTo(), "addressee");
+    Author about = Limits.author(read.getAbout(), "subject");
+    Limits.require(kind != History.Kind.REQUEST || about.equals(to), "request about another");
+    Limits.require(kind != History.Kind.ANSWER || about.equals(author), "answer about another");
+    HistoryMessage message =
+        new HistoryMessage(
+            HistoryMessage.Kind.valueOf(kind.name()),
+            to,
+            about,
+            read.getPaid(),
+            clock * 1_000,
+            from * 1_000,
+            until * 1_000,
+            Limits.bytes(read.getSummaries()));
+    return new Signed(message, author, key, bytes);
   }
 
   /** Whether its author signed a message for this swarm. */
@@ -132,27 +130,24 @@ public final class HistoryWire {
 
   /** Reads a frame that {@link FrameWire#hasHistory}; checks its MAC first. */
   public Decoded<Part> part(Bytes frame) {
-    try {
-      if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
-        throw new Refusal(rejected.reason());
-      }
-      Frame read = Frame.parseFrom(frame.toArray());
-      HistoryPart part = read.getHistory();
-      int total = Limits.between(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
-      int offset = Limits.between(part.getOffset(), 0, total - 1, "offset");
-      Limits.between(part.getBytes().size(), 1, total - offset, "part");
-      return new Decoded.Accepted<>(
-          new Part(
-              Limits.author(read.getSender(), "sender"),
-              Limits.author(part.getNext(), "next node"),
-              Limits.between(part.getHops(), 0, HOPS_MAX, "hops"),
-              total,
-              offset,
-              Limits.bytes(part.getBytes())));
-    } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Rejected<>("history part malformed");
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
+    return Refusal.decode("history part malformed", () -> readPart(frame));
+  }
+
+  private Part readPart(Bytes frame) throws Refusal, InvalidProtocolBufferException {
+    if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
+      throw new Refusal(rejected.reason());
     }
+    Frame read = Frame.parseFrom(frame.toArray());
+    HistoryPart part = read.getHistory();
+    int total = Limits.between(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
+    int offset = Limits.between(part.getOffset(), 0, total - 1, "offset");
+    Limits.between(part.getBytes().size(), 1, total - offset, "part");
+    return new Part(
+        Limits.author(read.getSender(), "sender"),
+        Limits.author(part.getNext(), "next node"),
+        Limits.between(part.getHops(), 0, HOPS_MAX, "hops"),
+        total,
+        offset,
+        Limits.bytes(part.getBytes()));
   }
 }

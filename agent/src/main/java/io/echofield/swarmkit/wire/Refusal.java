@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.wire;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Decoded;
+
 /**
  * Reports invalid bytes from elsewhere; the message is the reason that is counted and shown.
  *
@@ -10,5 +13,25 @@ package io.echofield.swarmkit.wire;
 final class Refusal extends Exception {
   Refusal(String reason) {
     super(reason, null, false, false);
+  }
+
+  /** Parses and checks bytes. */
+  interface Parser<T> {
+    T parse() throws Refusal, InvalidProtocolBufferException;
+  }
+
+  /**
+   * Returns the parser's value, or the reason for refusing the bytes.
+   *
+   * @param malformed the reason if protobuf cannot parse them; the position in them would not help
+   */
+  static <T> Decoded<T> decode(String malformed, Parser<T> parser) {
+    try {
+      return new Decoded.Accepted<>(parser.parse());
+    } catch (InvalidProtocolBufferException e) {
+      return new Decoded.Rejected<>(malformed);
+    } catch (Refusal refusal) {
+      return new Decoded.Rejected<>(refusal.getMessage());
+    }
   }
 }

@@ -31,18 +31,15 @@ public final class WriteWire {
   }
 
   public Decoded<List<Write>> decode(Bytes record) {
-    try {
-      Batch batch = Batch.parseFrom(record.toArray());
-      List<Write> writes = new ArrayList<>(batch.getChangesCount());
-      for (Change change : batch.getChangesList()) {
-        writes.add(ChangeFromProto.write(change, entries));
-      }
-      return new Decoded.Accepted<>(List.copyOf(writes));
-    } catch (Refusal refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    } catch (InvalidProtocolBufferException e) {
-      // The position in the bytes would not help.
-      return new Decoded.Rejected<>("journal record malformed");
+    return Refusal.decode("journal record malformed", () -> read(record));
+  }
+
+  private List<Write> read(Bytes record) throws Refusal, InvalidProtocolBufferException {
+    Batch batch = Batch.parseFrom(record.toArray());
+    List<Write> writes = new ArrayList<>(batch.getChangesCount());
+    for (Change change : batch.getChangesList()) {
+      writes.add(ChangeFromProto.write(change, entries));
     }
+    return List.copyOf(writes);
   }
 }
