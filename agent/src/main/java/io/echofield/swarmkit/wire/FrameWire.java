@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -288,13 +289,9 @@ public final class FrameWire implements FrameCodec {
 
   /** Returns tag and MAC, little-endian as protobuf writes a fixed64. */
   private Bytes macField(Bytes key, Bytes covered) {
-    long mac = hash.frameMac(key, covered);
-    byte[] field = new byte[FrameEnvelope.MAC_FIELD_BYTES];
-    field[0] = FrameEnvelope.MAC_TAG;
-    for (int i = 0; i < Long.BYTES; i++) {
-      field[1 + i] = (byte) (mac >>> (8 * i));
-    }
-    return Bytes.copyOf(field);
+    long mac = Long.reverseBytes(hash.frameMac(key, covered));
+    ByteBuffer field = ByteBuffer.allocate(FrameEnvelope.MAC_FIELD_BYTES);
+    return Bytes.copyOf(field.put(FrameEnvelope.MAC_TAG).putLong(mac).array());
   }
 
   /** Returns the size of a length-delimited field with a tag of one byte. */

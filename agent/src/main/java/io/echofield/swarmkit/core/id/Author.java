@@ -5,10 +5,7 @@ public record Author(Bytes bytes) implements Comparable<Author> {
   public static final int BYTES = 6;
 
   public Author {
-    if (bytes.size() != BYTES) {
-      throw new IllegalArgumentException(
-          "key id must have " + BYTES + " bytes but had " + bytes.size());
-    }
+    bytes.requireSize(BYTES, "key id");
   }
 
   /** Returns the first four hex digits, for display. */

@@ -40,6 +40,17 @@ public final class Bytes implements Comparable<Bytes> {
     return array.length;
   }
 
+  /**
+   * Checks the size of an ID.
+   *
+   * @throws IllegalArgumentException if it is another one
+   */
+  void requireSize(int bytes, String what) {
+    if (size() != bytes) {
+      throw new IllegalArgumentException(what + " must have " + bytes + " bytes but had " + size());
+    }
+  }
+
   public boolean isEmpty() {
     return array.length == 0;
   }

@@ -6,10 +6,7 @@ public record EntryId(Bytes bytes) implements Comparable<EntryId> {
   public static final int PREFIX_BYTES = 8;
 
   public EntryId {
-    if (bytes.size() != BYTES) {
-      throw new IllegalArgumentException(
-          "entry id must have " + BYTES + " bytes but had " + bytes.size());
-    }
+    bytes.requireSize(BYTES, "entry id");
   }
 
   /** Returns the first 8 bytes, for indexes and digests. */

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.id;
 
+import java.nio.ByteBuffer;
+
 /** A log: one author in one epoch (32 random bits). */
 public record LogId(Author author, int epoch) implements Comparable<LogId> {
   /** Bytes of a {@link #key}. */
@@ -7,12 +9,8 @@ public record LogId(Author author, int epoch) implements Comparable<LogId> {
 
   /** Returns author and epoch, big-endian. Logs are ordered by these bytes. */
   public Bytes key() {
-    byte[] key = new byte[KEY_BYTES];
-    author.bytes().copyTo(key, 0);
-    for (int i = 0; i < Integer.BYTES; i++) {
-      key[Author.BYTES + i] = (byte) (epoch >>> (24 - 8 * i));
-    }
-    return Bytes.copyOf(key);
+    return Bytes.copyOf(
+        ByteBuffer.allocate(KEY_BYTES).put(author.bytes().toArray()).putInt(epoch).array());
   }
 
   /** Returns the log whose key these bytes begin with. */

@@ -5,9 +5,6 @@ public record SwarmId(Bytes bytes) {
   public static final int BYTES = 16;
 
   public SwarmId {
-    if (bytes.size() != BYTES) {
-      throw new IllegalArgumentException(
-          "swarm id must have " + BYTES + " bytes but had " + bytes.size());
-    }
+    bytes.requireSize(BYTES, "swarm id");
   }
 }

@@ -6,10 +6,7 @@ public record TaskId(Bytes bytes) implements Comparable<TaskId> {
   public static final TaskId ROSTER = new TaskId(Bytes.copyOf(new byte[BYTES]));
 
   public TaskId {
-    if (bytes.size() != BYTES) {
-      throw new IllegalArgumentException(
-          "task id must have " + BYTES + " bytes but had " + bytes.size());
-    }
+    bytes.requireSize(BYTES, "task id");
   }
 
   public static TaskId of(EntryId create) {

@@ -12,10 +12,7 @@ public record TaskKey(Bytes bytes) implements Comparable<TaskKey> {
   public static final TaskKey ROSTER = new TaskKey(Bytes.copyOf(new byte[BYTES]));
 
   public TaskKey {
-    if (bytes.size() != BYTES) {
-      throw new IllegalArgumentException(
-          "task key must have " + BYTES + " bytes but had " + bytes.size());
-    }
+    bytes.requireSize(BYTES, "task key");
   }
 
   /** Returns the key of the task that an entry with this ID creates. */

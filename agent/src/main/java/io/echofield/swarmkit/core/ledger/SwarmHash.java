@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -61,8 +62,7 @@ public final class SwarmHash {
 
   /** Returns the bytes that an author signs in a head signature. */
   public Bytes headSignInput(LogId log, long seq, Bytes chain) {
-    return input(
-        HEAD, log.author().bytes().concat(number(log.epoch())).concat(number(seq)).concat(chain));
+    return input(HEAD, log.key().concat(number(seq)).concat(chain));
   }
 
   /** Returns the bytes that the sender of a signed frame signs. */
@@ -138,19 +138,12 @@ public final class SwarmHash {
     return Bytes.copyOf(all);
   }
 
-  /** Returns the low 32 bits, big-endian. */
-  private static Bytes number(long value) {
-    return Bytes.copyOf(
-        new byte[] {
-          (byte) (value >>> 24), (byte) (value >>> 16), (byte) (value >>> 8), (byte) value
-        });
+  /** Returns the low 32 bits, big-endian, as numbers go into hashes. */
+  public static Bytes number(long value) {
+    return Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array());
   }
 
   private static long firstLong(byte[] bytes) {
-    long value = 0;
-    for (int i = 0; i < 8; i++) {
-      value = (value << 8) | (bytes[i] & 0xff);
-    }
-    return value;
+    return ByteBuffer.wrap(bytes).getLong();
   }
 }

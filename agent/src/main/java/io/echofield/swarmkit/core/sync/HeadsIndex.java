@@ -156,17 +156,10 @@ public final class HeadsIndex {
     Bytes content =
         item.log()
             .key()
-            .concat(number(item.maxSeq()))
-            .concat(number(item.count()))
+            .concat(SwarmHash.number(item.maxSeq()))
+            .concat(SwarmHash.number(item.count()))
             .concat(item.sum().bytes())
-            .concat(number(item.signedSeq()));
+            .concat(SwarmHash.number(item.signedSeq()));
     return Bytes.copyOf(SwarmHash.sha256().digest(content.toArray()));
-  }
-
-  private static Bytes number(long value) {
-    return Bytes.copyOf(
-        new byte[] {
-          (byte) (value >>> 24), (byte) (value >>> 16), (byte) (value >>> 8), (byte) value
-        });
   }
 }

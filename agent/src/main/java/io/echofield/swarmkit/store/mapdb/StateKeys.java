@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.store.mapdb;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.node.Write;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -28,9 +26,7 @@ final class StateKeys implements Write.Visitor<Optional<Bytes>> {
 
   @Override
   public Optional<Bytes> log(Write.Log log) {
-    LogId id = log.state().log();
-    byte[] epoch = ByteBuffer.allocate(Integer.BYTES).putInt(id.epoch()).array();
-    return key('l', id.author().bytes().concat(Bytes.copyOf(epoch)));
+    return key('l', log.state().log().key());
   }
 
   @Override

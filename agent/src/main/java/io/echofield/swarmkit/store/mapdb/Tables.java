@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -264,20 +265,12 @@ final class Tables {
   private static byte[] sealed(byte[] key, byte[] content) {
     byte[] value = new byte[CRC_BYTES + content.length];
     System.arraycopy(content, 0, value, CRC_BYTES, content.length);
-    int crc = crc(key, value);
-    for (int i = 0; i < CRC_BYTES; i++) {
-      value[i] = (byte) (crc >>> (8 * (CRC_BYTES - 1 - i)));
-    }
-    return value;
+    return ByteBuffer.wrap(value).putInt(crc(key, value)).array();
   }
 
   private static void unsealed(Cell cell, String what) {
     byte[] value = cell.value();
-    int crc = 0;
-    for (int i = 0; i < CRC_BYTES && i < value.length; i++) {
-      crc = (crc << 8) | (value[i] & 0xff);
-    }
-    if (value.length < CRC_BYTES || crc != crc(cell.key(), value)) {
+    if (value.length < CRC_BYTES || ByteBuffer.wrap(value).getInt() != crc(cell.key(), value)) {
       throw new UncheckedIOException(new IOException(what + " is damaged"));
     }
   }
