@@ -25,11 +25,11 @@ final class Batch {
   private final List<Write> writes = new ArrayList<>();
   private long bytes;
   private Optional<Continuity> kept = Optional.empty();
-  private List<Send> sends = new ArrayList<>();
-  private List<Reply> replies = new ArrayList<>();
-  private List<Job> jobs = new ArrayList<>();
+  private final List<Send> sends = new ArrayList<>();
+  private final List<Reply> replies = new ArrayList<>();
+  private final List<Job> jobs = new ArrayList<>();
   // to be done even if the writes fail
-  private List<Runnable> lasts = new ArrayList<>();
+  private final List<Runnable> lasts = new ArrayList<>();
   // why the core must be rebuilt
   private Optional<UncheckedIOException> unread = Optional.empty();
   private long refusedBytes;
@@ -94,26 +94,24 @@ final class Batch {
   }
 
   List<Send> takeSends() {
-    List<Send> taken = sends;
-    sends = new ArrayList<>();
-    return taken;
+    return take(sends);
   }
 
   List<Reply> takeReplies() {
-    List<Reply> taken = replies;
-    replies = new ArrayList<>();
-    return taken;
+    return take(replies);
   }
 
   List<Job> takeJobs() {
-    List<Job> taken = jobs;
-    jobs = new ArrayList<>();
-    return taken;
+    return take(jobs);
   }
 
   List<Runnable> takeLasts() {
-    List<Runnable> taken = lasts;
-    lasts = new ArrayList<>();
+    return take(lasts);
+  }
+
+  private static <T> List<T> take(List<T> all) {
+    List<T> taken = List.copyOf(all);
+    all.clear();
     return taken;
   }
 

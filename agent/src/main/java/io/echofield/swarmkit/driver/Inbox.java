@@ -30,9 +30,13 @@ final class Inbox {
   /** Something to do on the node's thread. */
   interface Item {
     void run(NodeLoop loop);
+  }
 
-    default boolean isFrame() {
-      return false;
+  /** An item that counts against {@link #FRAMES_MAX}. */
+  private record FrameItem(Item item) implements Item {
+    @Override
+    public void run(NodeLoop loop) {
+      item.run(loop);
     }
   }
 
@@ -45,7 +49,7 @@ final class Inbox {
       frames.decrementAndGet();
       return false;
     }
-    items.add(item);
+    items.add(new FrameItem(item));
     return true;
   }
 
@@ -65,7 +69,7 @@ final class Inbox {
       batch.add(first);
       items.drainTo(batch, BATCH_MAX - 1);
       for (Item item : batch) {
-        if (item.isFrame()) {
+        if (item instanceof FrameItem) {
           frames.decrementAndGet();
         }
       }

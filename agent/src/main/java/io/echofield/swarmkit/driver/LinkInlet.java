@@ -66,27 +66,25 @@ final class LinkInlet implements LinkEvents {
   public boolean received(Incoming incoming) {
     if (incoming.channel() == Channel.SYNC && EnrolWire.isEnrolment(incoming.payload())) {
       enrolment.received(link.name(), incoming.payload());
-      return inbox.offerFrame(new WakeItem());
+      // Wakes the loop, so that the companion notices what the message changed.
+      return inbox.offerFrame(loop -> {});
     }
     scout.coming(link.name(), incoming);
-    return inbox.offerFrame(
-        new FrameItem(
-            now ->
-                new Event.FrameReceived(
-                    now,
-                    link.name(),
-                    incoming.channel(),
-                    incoming.writer(),
-                    incoming.retained(),
-                    incoming.payload())));
+    return offer(
+        now ->
+            new Event.FrameReceived(
+                now,
+                link.name(),
+                incoming.channel(),
+                incoming.writer(),
+                incoming.retained(),
+                incoming.payload()));
   }
 
   @Override
   public void vanished(NodeId peer, long session) {
     // Anyone can publish this, so it is bounded like frames. A refused one was only a hint.
-    boolean unused =
-        inbox.offerFrame(
-            new FrameItem(now -> new Event.PeerVanished(now, link.name(), peer, session)));
+    boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session));
   }
 
   @Override
@@ -96,41 +94,21 @@ final class LinkInlet implements LinkEvents {
     if (shown.isPresent()) {
       HealthText.Shown far = shown.get();
       boolean unused =
-          inbox.offerFrame(
-              new FrameItem(
-                  now ->
-                      new Event.NodeShown(
-                          now,
-                          link.name(),
-                          node,
-                          far.via(),
-                          far.wallMillis(),
-                          far.offline(),
-                          retained)));
+          offer(
+              now ->
+                  new Event.NodeShown(
+                      now,
+                      link.name(),
+                      node,
+                      far.via(),
+                      far.wallMillis(),
+                      far.offline(),
+                      retained));
     }
   }
 
-  /** Wakes the loop, so that the companion notices what the message changed. */
-  private record WakeItem() implements Inbox.Item {
-    @Override
-    public void run(NodeLoop loop) {}
-
-    @Override
-    public boolean isFrame() {
-      return true;
-    }
-  }
-
-  /** A message of a link that waits for the core. */
-  private record FrameItem(Function<Now, Event> event) implements Inbox.Item {
-    @Override
-    public void run(NodeLoop loop) {
-      loop.apply(event);
-    }
-
-    @Override
-    public boolean isFrame() {
-      return true;
-    }
+  /** Queues an event for the core; returns false if too many frames wait. */
+  private boolean offer(Function<Now, Event> event) {
+    return inbox.offerFrame(loop -> loop.apply(event));
   }
 }
