@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Numbered batches in segment files. A batch is durable when {@link #append} returns.
@@ -98,7 +99,7 @@ final class Journal implements AutoCloseable {
       StoreSettings settings,
       long afterBatch,
       SegmentReader.Sink sink,
-      LastArrival lastArrival,
+      LongSupplier lastArrival,
       Consumer<String> notices)
       throws IOException, StoreException {
     Disk disk = folder.disk();
@@ -150,16 +151,11 @@ final class Journal implements AutoCloseable {
       next = Math.max(next, end.nextBatch());
     }
     older.remove(next);
-    long arrivals = lastArrival.get();
+    long arrivals = lastArrival.getAsLong();
     Path path = segment(folder, next);
     SegmentWriter writer =
         SegmentWriter.create(disk, path, next, arrivals, settings.allocationBytes());
     return new Journal(folder, settings, older, writer, next, arrivals, next);
-  }
-
-  /** Returns the last arrival number so far. */
-  interface LastArrival {
-    long get();
   }
 
   /** The number of the last batch, 0 if there was none yet. */

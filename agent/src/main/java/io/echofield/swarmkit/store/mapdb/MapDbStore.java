@@ -201,13 +201,7 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public LedgerReader reader() {
-    return new MapDbLedger(
-        new MapDbLedger.Guard() {
-          @Override
-          public <T> T read(Function<Tables, T> lookUp) {
-            return MapDbStore.this.read(lookUp);
-          }
-        });
+    return new MapDbLedger(this::read);
   }
 
   @Override

@@ -122,7 +122,7 @@ final class OpenLedger {
     flush();
     for (Span hole : holes) {
       RunBuilder.build(files, hole, new Memtable());
-      install(hole);
+      install(hole, List.of());
     }
     journal.drop(flushed, Long.MAX_VALUE, 0);
   }
@@ -186,7 +186,7 @@ final class OpenLedger {
     boolean installed = false;
     try {
       ended.join();
-      install(ended.span());
+      install(ended.span(), List.of());
       installed = true;
     } finally {
       if (installed) {
@@ -198,9 +198,10 @@ final class OpenLedger {
     }
   }
 
-  /** Opens a run that was just sealed and adds it to the ones that are read. */
-  private void install(Span span) throws IOException {
+  /** Opens a run that was just sealed and reads it from now on, in place of the replaced ones. */
+  private void install(Span span, List<Run> replaced) throws IOException {
     List<Run> runs = new ArrayList<>(runs());
+    runs.removeAll(replaced);
     runs.add(Run.open(files, span));
     runs.sort(Comparator.comparing(Run::span));
     tables.cells().replaceRuns(runs);
@@ -212,12 +213,7 @@ final class OpenLedger {
         runs().stream()
             .filter(run -> merged.covers(run.span()) && !merged.equals(run.span()))
             .toList();
-    Run whole = Run.open(files, merged);
-    List<Run> kept = new ArrayList<>(runs());
-    kept.removeAll(parts);
-    kept.add(whole);
-    kept.sort(Comparator.comparing(Run::span));
-    tables.cells().replaceRuns(kept);
+    install(merged, parts);
     for (Run run : parts) {
       run.close();
       files.remove(run.span());
