@@ -100,7 +100,7 @@ public final class SyncEngine {
    */
   public void storing(boolean possible, long nowMono) {
     if (possible && !storing) {
-      links.values().stream().filter(link -> link.up).forEach(link -> link.wants.hurry(nowMono));
+      up().forEach(link -> link.wants.hurry(nowMono));
       changed(Optional.empty(), nowMono);
     }
     storing = possible;
@@ -173,11 +173,8 @@ public final class SyncEngine {
    */
   public void signed(LogId log, Optional<LinkName> from, long nowMono) {
     context.heads().changed(log);
-    for (LinkSession link : links.values()) {
-      if (link.up && from.filter(link.name::equals).isEmpty()) {
-        link.signatures.signed(log, nowMono);
-      }
-    }
+    up().filter(link -> from.filter(link.name::equals).isEmpty())
+        .forEach(link -> link.signatures.signed(log, nowMono));
     feeds()
         .filter(feed -> !feed.peers.isOnly(log.author()))
         .forEach(feed -> feed.signatures.signed(log, nowMono));
@@ -207,18 +204,19 @@ public final class SyncEngine {
     feeds().forEach(feed -> feed.beacon.changed(false, nowMono));
   }
 
+  /** Returns the links that are up, in the order of names. */
+  private Stream<LinkSession> up() {
+    return links.values().stream().filter(link -> link.up);
+  }
+
   /** Returns the sessions with the members that read only a feed of this node. */
   private Stream<LinkSession> feeds() {
-    return links.values().stream()
-        .filter(link -> link.up)
-        .flatMap(link -> link.feeder.feed().stream());
+    return up().flatMap(link -> link.feeder.feed().stream());
   }
 
   /** Sends a status soon on every radio: this node's state changed, or a member vanished. */
   public void statusSoon(long nowMono) {
-    links.values().stream()
-        .filter(link -> link.up && link.limits.radio())
-        .forEach(link -> link.status.changed(nowMono));
+    up().filter(link -> link.limits.radio()).forEach(link -> link.status.changed(nowMono));
   }
 
   /**
@@ -226,9 +224,7 @@ public final class SyncEngine {
    * so that members may take it for gone.
    */
   public void beaconSoon(long nowMono) {
-    links.values().stream()
-        .filter(link -> link.up && !link.limits.radio())
-        .forEach(link -> link.beacon.news(nowMono));
+    up().filter(link -> !link.limits.radio()).forEach(link -> link.beacon.news(nowMono));
   }
 
   /** What is new in a health report. */
@@ -249,8 +245,7 @@ public final class SyncEngine {
       statusSoon(nowMono);
       beaconSoon(nowMono);
       if (news == HealthNews.TURN) {
-        links.values().stream()
-            .filter(link -> link.up && link.limits.metered())
+        up().filter(link -> link.limits.metered())
             .forEach(
                 link -> {
                   link.beacon.now(nowMono);
@@ -433,7 +428,7 @@ public final class SyncEngine {
 
   /** Returns whether a member is reachable on any link that is up. */
   public boolean hears(Author member, long nowMono) {
-    return links.values().stream().anyMatch(link -> link.up && link.hears(member, nowMono));
+    return up().anyMatch(link -> link.hears(member, nowMono));
   }
 
   /** Returns whether a member is reachable on a link. */
@@ -444,8 +439,7 @@ public final class SyncEngine {
 
   /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
   public Optional<Hop> hopTo(Author member, long nowMono) {
-    return links.values().stream()
-        .filter(link -> link.up && link.hears(member, nowMono))
+    return up().filter(link -> link.hears(member, nowMono))
         .map(link -> link.hopTo(member, nowMono))
         .min(Comparator.comparing(Hop::cost));
   }
@@ -482,7 +476,7 @@ public final class SyncEngine {
 
   /** Returns whether entries of others may arrive some seconds late on every link. */
   public boolean hearsLate() {
-    List<LinkSession> up = links.values().stream().filter(link -> link.up).toList();
+    List<LinkSession> up = up().toList();
     return !up.isEmpty() && up.stream().allMatch(link -> link.listening.late());
   }
 
@@ -498,8 +492,7 @@ public final class SyncEngine {
 
   /** Returns the longest pause between two beacons of a reachable peer. */
   public long pauseMillisMax() {
-    return links.values().stream()
-        .filter(link -> link.up && !link.limits.radio())
+    return up().filter(link -> !link.limits.radio())
         .mapToLong(link -> link.beacon.pauseMillis())
         .max()
         .orElse(context.settings().beaconMillis());
