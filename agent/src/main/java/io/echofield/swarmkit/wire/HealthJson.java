@@ -79,11 +79,6 @@ public final class HealthJson {
    */
   public record Via(NodeId node, NodeId via, long wallMillis, boolean offline, long session) {}
 
-  /** Returns the document of one health cycle, without a version. */
-  public static Bytes report(NodeId node, HealthReport report, long session) {
-    return report(node, report, session, "");
-  }
-
   /**
    * Returns the document of one health cycle.
    *

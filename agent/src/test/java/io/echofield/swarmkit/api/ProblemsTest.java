@@ -194,7 +194,7 @@ class ProblemsTest {
 
   @Test
   void aMachineThatTakesTasksIsAskedToCleanItself() {
-    Card.Action clean = new Card.Action(new ActionName("clean-spool"), "", List.of(), false);
+    Card.Action clean = new Card.Action(new ActionName("clean-spool"), "", List.of(), false, false);
     van.card = Optional.of(new Card(new TreeMap<>(), "auto", "", List.of(clean), false));
     van.restart();
     reads(van, FULL);

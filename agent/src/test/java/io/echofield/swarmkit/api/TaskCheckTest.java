@@ -228,7 +228,8 @@ class TaskCheckTest {
             Optional.empty(),
             Spec.of(new TreeMap<>(parameters)),
             false,
-            false);
+            false,
+            Optional.empty());
     return new TaskCheck(by.core(), new KnownActions(BUILT_IN, true)).check(task);
   }
 }

@@ -33,7 +33,14 @@ class TaskReasonsTest {
     Spec spec = Spec.of(new TreeMap<>());
     Command add =
         new Command.AddTask(
-            new ActionName(action), Optional.empty(), labels, after, spec, exclusive, exclusive);
+            new ActionName(action),
+            Optional.empty(),
+            labels,
+            after,
+            spec,
+            exclusive,
+            exclusive,
+            Optional.empty());
     return id(add);
   }
 

@@ -43,7 +43,8 @@ class TaskSentencesTest {
             Optional.empty(),
             spec,
             false,
-            false);
+            false,
+            Optional.empty());
     return ((Reply.Accepted) base.command(add).orElseThrow()).task().orElseThrow();
   }
 

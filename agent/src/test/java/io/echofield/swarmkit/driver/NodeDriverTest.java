@@ -551,7 +551,8 @@ class NodeDriverTest {
             Optional.empty(),
             reader,
             gate,
-            new SplittableRandom(1)),
+            new SplittableRandom(1),
+            Optional.empty()),
         restored,
         found);
   }
@@ -658,7 +659,7 @@ class NodeDriverTest {
             .accept(
                 now ->
                     new Event.RemedyFinished(
-                        now, job.task().key(), job.gen(), job.term(), true, "did it"));
+                        now, job.task().key(), job.gen(), job.term(), true, "did it", false));
       }
     }
 

@@ -92,7 +92,8 @@ final class ClosedSwarm implements SwarmWatcher {
           parts.authorityKey(),
           parts.reader(),
           gate,
-          parts.random());
+          parts.random(),
+          Optional.empty());
     }
   }
 

@@ -118,6 +118,7 @@ class FlippedFramesTest {
         Optional.empty(),
         spec,
         false,
-        false);
+        false,
+        Optional.empty());
   }
 }

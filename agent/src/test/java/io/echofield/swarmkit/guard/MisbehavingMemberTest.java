@@ -27,6 +27,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -330,7 +331,7 @@ class MisbehavingMemberTest {
       Optional<HealthReport> health,
       boolean goodbye,
       List<Message.Beacon.Lease> leases) {
-    return new Message.Beacon(
+    return Messages.beacon(
         stamp, Digests.NONE, 1, 0, false, leases, health, "", Bytes.EMPTY, goodbye);
   }
 
@@ -400,7 +401,7 @@ class MisbehavingMemberTest {
   private static void inventsFingerprints(ClosedSwarm s) {
     for (int i = 1; i <= 200; i++) {
       Message.Beacon beacon =
-          new Message.Beacon(
+          Messages.beacon(
               new Message.Stamp(9, i),
               new Digests(new Digests.Digest(i, i), new Digests.Digest(i, i)),
               1,

@@ -3,12 +3,14 @@ package io.echofield.swarmkit.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
+import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.Restored;
 import io.echofield.swarmkit.core.node.Write;
@@ -20,14 +22,28 @@ import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every store must do; a test class for each implementation extends this. */
 public abstract class NodeStoreContract {
+  /** The state of a new store. */
+  public static final Restored NOTHING =
+      new Restored(
+          List.of(),
+          LiveDigest.EMPTY,
+          List.of(),
+          new TreeMap<>(),
+          List.of(),
+          Map.of(),
+          0,
+          HealingState.NOTHING);
+
   public static final SwarmHash HASH =
       new SwarmHash(new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES])));
   public static final EntryCodec CODEC = new EntryWire(HASH);
@@ -58,7 +74,7 @@ public abstract class NodeStoreContract {
   @Test
   void aNewStoreIsEmpty() throws StoreException {
     try (NodeStore store = store()) {
-      assertSame(store.open(), Restored.nothing());
+      assertSame(store.open(), NOTHING);
       LedgerReader reader = store.reader();
       assertThat(reader.arrivals(0, 10)).isEmpty();
       assertThat(reader.tasks(Optional.empty(), 10)).isEmpty();
@@ -74,7 +90,7 @@ public abstract class NodeStoreContract {
       store.commit(List.of());
     }
     try (NodeStore store = store()) {
-      assertSame(store.open(), Restored.nothing());
+      assertSame(store.open(), NOTHING);
     }
   }
 

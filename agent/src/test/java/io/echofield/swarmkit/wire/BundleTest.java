@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
 import java.io.ByteArrayInputStream;
@@ -208,7 +209,7 @@ final class BundleTest {
   private static byte[] bundle(List<Entry> entries, List<HeadSig> proofs) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BundleWriter bundle = new BundleWriter(out, HASH, SWARM, MAKER, MANIFEST);
-    bundle.heads(Message.Heads.ofAll(List.of(), new Message.Stamp(0, 0)));
+    bundle.heads(Messages.allHeads(List.of(), new Message.Stamp(0, 0)));
     for (HeadSig proof : proofs) {
       bundle.proof(proof);
     }

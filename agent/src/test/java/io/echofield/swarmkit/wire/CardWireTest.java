@@ -126,6 +126,6 @@ class CardWireTest {
   }
 
   private static Card.Action action(String name, String help, List<Card.Parameter> parameters) {
-    return new Card.Action(new ActionName(name), help, parameters, true);
+    return new Card.Action(new ActionName(name), help, parameters, true, false);
   }
 }

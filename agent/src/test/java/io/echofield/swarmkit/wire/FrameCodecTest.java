@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,7 +184,7 @@ final class FrameCodecTest {
 
   private static Message beacon(
       Message.Stamp stamp, long live, long heads, List<Message.Beacon.Lease> leases) {
-    return new Message.Beacon(
+    return Messages.beacon(
         stamp,
         new Digests(new Digests.Digest(1, live), new Digests.Digest(1, heads)),
         1,
@@ -213,7 +214,8 @@ final class FrameCodecTest {
               false,
               version,
               List.of(),
-              Optional.empty());
+              Optional.empty(),
+              Message.Beacon.Manner.NONE);
       Decoded<Frame> read = codec.decode(codec.encode(told, Optional.empty()));
       String heard = read.fold(frame -> ((Message.Beacon) frame.message()).version(), r -> r);
       assertThat(heard).isEqualTo(version.startsWith("1") ? version : "");

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.v1.Beacon;
 import io.echofield.swarmkit.wire.v1.Delta;
@@ -125,7 +126,7 @@ final class FrameRefusalTest {
         new Message.Entries(Collections.nCopies(4_097, statuses.get(0))), "at most 4096 entries");
     refusesMessage(
         new Message.Entries(Collections.nCopies(600, GoldenVectors.create())), "at most 65536");
-    refusesMessage(Message.Heads.ofAll(List.of(), new Message.Stamp(1L << 32, 0)), "session");
+    refusesMessage(Messages.allHeads(List.of(), new Message.Stamp(1L << 32, 0)), "session");
     refusesMessage(new Message.Frag(Bytes.ofHex("01"), 2, 0, Bytes.ofHex("01")), "8 bytes");
   }
 

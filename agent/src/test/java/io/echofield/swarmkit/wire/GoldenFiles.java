@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.wire.v1.BundleEnd;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
 import java.io.ByteArrayOutputStream;
@@ -39,7 +40,7 @@ final class GoldenFiles {
   /** Name of the file to its bytes. */
   static SortedMap<String, Bytes> all() {
     SortedMap<String, Bytes> files = new TreeMap<>();
-    files.put("health.json", HealthJson.report(NODE, report(), SESSION));
+    files.put("health.json", HealthJson.report(NODE, report(), SESSION, ""));
     files.put("will.json", HealthJson.offline(NODE, SESSION, 1_800_000_000_000L));
     files.put("ledger.bundle", plain(bundle()));
     return files;
@@ -75,7 +76,7 @@ final class GoldenFiles {
           new BundleManifest(GoldenVectors.ROVER.author(), GoldenVectors.TIME, entries.size());
       BundleWriter bundle =
           new BundleWriter(out, GoldenVectors.HASH, SWARM, GoldenVectors.ROVER, manifest);
-      bundle.heads(Message.Heads.ofAll(GoldenLedger.items(), new Message.Stamp(0, 0)));
+      bundle.heads(Messages.allHeads(GoldenLedger.items(), new Message.Stamp(0, 0)));
       for (HeadSig signature : GoldenLedger.signatures()) {
         bundle.proof(signature);
       }

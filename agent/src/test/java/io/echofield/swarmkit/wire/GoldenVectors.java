@@ -31,6 +31,7 @@ import io.echofield.swarmkit.core.node.Write;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +144,7 @@ final class GoldenVectors {
     all.put("frame-beacon", beacon(stamp));
     all.put("frame-beacon-card", cardBeacon(stamp));
     all.put("frame-beacon-radio", radioBeacon(stamp));
-    all.put("frame-heads", Message.Heads.ofAll(GoldenLedger.items(), stamp));
+    all.put("frame-heads", Messages.allHeads(GoldenLedger.items(), stamp));
     all.put("frame-heads-bounded", boundedHeads(stamp));
     all.put("frame-heads-partial", partialHeads(stamp));
     all.put("frame-head-sig", new Message.HeadSigMessage(headSig()));
@@ -243,7 +244,8 @@ final class GoldenVectors {
         false,
         "0.1.0",
         List.of(),
-        Optional.of(card()));
+        Optional.of(card()),
+        Message.Beacon.Manner.NONE);
   }
 
   private static Card card() {
@@ -270,9 +272,13 @@ final class GoldenVectors {
         "approve",
         "https://192.0.2.7:8443/",
         List.of(
-            new Card.Action(new ActionName("clean-spool"), "", List.of(olderThan), false),
+            new Card.Action(new ActionName("clean-spool"), "", List.of(olderThan), false, false),
             new Card.Action(
-                new ActionName("reset-modem"), "switches it off and on", List.of(port), true)),
+                new ActionName("reset-modem"),
+                "switches it off and on",
+                List.of(port),
+                true,
+                false)),
         true);
   }
 
@@ -345,7 +351,7 @@ final class GoldenVectors {
       Bytes publicKey) {
     FingerprintTree.Summary live = GoldenLedger.live().summary(Bytes.EMPTY, Bytes.EMPTY);
     FingerprintTree.Summary heads = GoldenLedger.heads().summary(Bytes.EMPTY, Bytes.EMPTY);
-    return new Message.Beacon(
+    return Messages.beacon(
         stamp,
         new Digests(
             new Digests.Digest(

@@ -28,7 +28,7 @@ final class HealthJsonTest {
             reading("load1", 420),
             reading("mem_pct", 63_000),
             reading("disk_pct", 41_000));
-    assertThat(text(HealthJson.report(NODE, report, 17)))
+    assertThat(text(HealthJson.report(NODE, report, 17, "")))
         .isEqualTo(
             "{\"v\":1,\"node\":\"rover-07\",\"ts\":\"2026-11-23T08:00:00Z\",\"state\":\"ok\",\"score\":97,"
                 + "\"disk_pct\":41,\"mem_pct\":63,\"load1\":0.42,\"temp_c\":38,\"battery_pct\":88,"
@@ -43,7 +43,7 @@ final class HealthJsonTest {
     HealthReport report =
         report(
             reading("zram_mb", 1_234_567), reading("disk_pct", 7_250), reading("link_db", -90_001));
-    assertThat(text(HealthJson.report(NODE, report, 17)))
+    assertThat(text(HealthJson.report(NODE, report, 17, "")))
         .contains("\"score\":97,\"disk_pct\":7.25,\"outbox\":0,")
         .endsWith("\"session\":17,\"link_db\":-90.001,\"zram_mb\":1234.567}");
   }
@@ -53,7 +53,7 @@ final class HealthJsonTest {
   void aReadingCannotTakeTheNameOfAField() {
     HealthReport report =
         report(reading("state", 1_000), reading("via", 2_000), reading("session", 5_000));
-    assertThat(text(HealthJson.report(NODE, report, 17)))
+    assertThat(text(HealthJson.report(NODE, report, 17, "")))
         .contains("\"state\":\"ok\"")
         .endsWith("\"session\":17}");
   }
@@ -74,7 +74,7 @@ final class HealthJsonTest {
   void numbersArePlainAtTheirEnds() {
     HealthReport report =
         report(reading("a", Long.MIN_VALUE), reading("b", 10_000_000), reading("c", 0));
-    assertThat(text(HealthJson.report(NODE, report, 17)))
+    assertThat(text(HealthJson.report(NODE, report, 17, "")))
         .endsWith(",\"a\":-9223372036854775.808,\"b\":10000,\"c\":0}");
   }
 
@@ -111,7 +111,7 @@ final class HealthJsonTest {
   @Test
   @Shows("T-4")
   void aReportOfAWorkingNodeIsNoHint() {
-    assertThat(HealthJson.offlineHint(HealthJson.report(NODE, report(), 17))).isEmpty();
+    assertThat(HealthJson.offlineHint(HealthJson.report(NODE, report(), 17, ""))).isEmpty();
   }
 
   @ParameterizedTest(name = "case {index}")

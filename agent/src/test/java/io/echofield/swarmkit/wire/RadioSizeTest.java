@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,7 @@ final class RadioSizeTest {
 
   /** No name, no health, no leases. */
   private static Message inSync(Message.Stamp stamp) {
-    return new Message.Beacon(
+    return Messages.beacon(
         stamp,
         new Digests(
             new Digests.Digest(1_200, 0x0123_4567_89ab_cdefL),

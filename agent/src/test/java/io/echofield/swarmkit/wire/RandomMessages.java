@@ -92,7 +92,8 @@ public final class RandomMessages {
         random.nextBoolean(),
         version(),
         list(3, this::far),
-        random.nextBoolean() ? Optional.of(card()) : Optional.empty());
+        random.nextBoolean() ? Optional.of(card()) : Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   Card card() {
@@ -101,7 +102,7 @@ public final class RandomMessages {
     List<Card.Action> actions =
         random.nextBoolean()
             ? List.of()
-            : List.of(new Card.Action(new ActionName("act"), "help", List.of(), true));
+            : List.of(new Card.Action(new ActionName("act"), "help", List.of(), true, false));
     return new Card(labels, version(), "", actions, random.nextBoolean());
   }
 

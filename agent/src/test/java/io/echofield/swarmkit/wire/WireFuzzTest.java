@@ -50,7 +50,7 @@ class WireFuzzTest {
             GoldenVectors.WRITES::decode),
         target(
             "a health document",
-            () -> HealthJson.report(new NodeId("a"), messages.report(), 7),
+            () -> HealthJson.report(new NodeId("a"), messages.report(), 7, ""),
             bytes -> {
               HealthJson.offlineHint(bytes);
               HealthJson.via(bytes);

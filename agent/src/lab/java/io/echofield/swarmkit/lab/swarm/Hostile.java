@@ -204,7 +204,20 @@ public final class Hostile implements SwarmWatcher {
 
   private static Message beacon(Message.Stamp stamp) {
     return new Message.Beacon(
-        stamp, Digests.NONE, 0, 0, false, List.of(), Optional.empty(), "", Bytes.EMPTY, false);
+        stamp,
+        Digests.NONE,
+        0,
+        0,
+        false,
+        List.of(),
+        Optional.empty(),
+        "",
+        Bytes.EMPTY,
+        false,
+        "",
+        List.of(),
+        Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   /** Returns a signer that uses this key in the victim's name. */

@@ -373,7 +373,8 @@ public final class VirtualNode implements Comparable<VirtualNode> {
             after,
             spec,
             exclusive,
-            exclusive);
+            exclusive,
+            Optional.empty());
     Optional<TaskId> task =
         command(command)
             .flatMap(

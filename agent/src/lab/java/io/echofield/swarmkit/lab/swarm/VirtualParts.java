@@ -57,7 +57,8 @@ final class VirtualParts {
             swarm.isOpen() ? Optional.empty() : Optional.of(parts.authority().publicKey()),
             node.store().reader(),
             new LabGate(node.asks, node.tells),
-            new SplittableRandom(swarm.random().nextLong()));
+            new SplittableRandom(swarm.random().nextLong()),
+            Optional.empty());
     return swarm.tamper().parts(node, sound);
   }
 

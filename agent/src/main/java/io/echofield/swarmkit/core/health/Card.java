@@ -43,11 +43,6 @@ public record Card(
     public Action {
       parameters = List.copyOf(parameters);
     }
-
-    /** An action that is no order. */
-    public Action(ActionName name, String help, List<Parameter> parameters, boolean operators) {
-      this(name, help, parameters, operators, false);
-    }
   }
 
   /**

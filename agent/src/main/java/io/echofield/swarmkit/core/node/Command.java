@@ -77,21 +77,17 @@ public sealed interface Command {
       labels = List.copyOf(labels);
     }
 
-    /** With a salt that the node chooses. */
-    public AddTask(
-        ActionName action,
-        Optional<Author> target,
-        List<String> labels,
-        Optional<TaskId> after,
-        Spec spec,
-        boolean exclusive,
-        boolean risked) {
-      this(action, target, labels, after, spec, exclusive, risked, Optional.empty());
-    }
-
     /** For one node. */
     public AddTask(ActionName action, Author target, Spec spec, boolean exclusive) {
-      this(action, Optional.of(target), List.of(), Optional.empty(), spec, exclusive, false);
+      this(
+          action,
+          Optional.of(target),
+          List.of(),
+          Optional.empty(),
+          spec,
+          exclusive,
+          false,
+          Optional.empty());
     }
 
     @Override

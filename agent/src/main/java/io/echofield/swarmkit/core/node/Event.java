@@ -204,10 +204,6 @@ public sealed interface Event {
   record RemedyFinished(
       Now now, TaskKey task, int gen, int term, boolean done, String text, boolean untried)
       implements Event {
-    /** An action that was at least tried. */
-    public RemedyFinished(Now now, TaskKey task, int gen, int term, boolean done, String text) {
-      this(now, task, gen, term, done, text, false);
-    }
 
     @Override
     public void accept(Visitor visitor) {

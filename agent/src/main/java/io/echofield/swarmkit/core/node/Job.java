@@ -27,16 +27,5 @@ public sealed interface Job {
     public RunRemedy {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
-
-    /** Run what is no order. */
-    public RunRemedy(
-        TaskId task,
-        int gen,
-        int term,
-        ActionName action,
-        SortedMap<String, String> parameters,
-        boolean dryRun) {
-      this(task, gen, term, action, parameters, dryRun, false);
-    }
   }
 }

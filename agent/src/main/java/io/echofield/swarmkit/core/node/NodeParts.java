@@ -30,28 +30,4 @@ public record NodeParts(
     LedgerReader reader,
     ExecutionGate gate,
     RandomGenerator random,
-    Optional<Supplier<Card>> card) {
-  /** For a node whose card never changes. */
-  public NodeParts(
-      SwarmHash hash,
-      EntryCodec entryCodec,
-      FrameCodec frameCodec,
-      Signer signer,
-      Verifier verifier,
-      Optional<Bytes> authorityKey,
-      LedgerReader reader,
-      ExecutionGate gate,
-      RandomGenerator random) {
-    this(
-        hash,
-        entryCodec,
-        frameCodec,
-        signer,
-        verifier,
-        authorityKey,
-        reader,
-        gate,
-        random,
-        Optional.empty());
-  }
-}
+    Optional<Supplier<Card>> card) {}

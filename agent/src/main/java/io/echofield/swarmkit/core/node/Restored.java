@@ -38,29 +38,6 @@ public record Restored(
     counters = Collections.unmodifiableMap(copy);
   }
 
-  /** Without repairs. */
-  public Restored(
-      List<LogState> logs,
-      LiveDigest live,
-      List<TaskKey> due,
-      SortedMap<LinkName, Long> cursors,
-      List<Peer> peers,
-      Map<Write.Counter.Name, Long> counters,
-      long arrivals) {
-    this(logs, live, due, cursors, peers, counters, arrivals, HealingState.NOTHING);
-  }
-
-  public static Restored nothing() {
-    return new Restored(
-        List.of(),
-        LiveDigest.EMPTY,
-        List.of(),
-        new TreeMap<>(),
-        List.of(),
-        new EnumMap<>(Write.Counter.Name.class),
-        0);
-  }
-
   /** Returns a copy with the cursors of these links only. */
   public Restored withLinks(Predicate<LinkName> kept) {
     SortedMap<LinkName, Long> some = new TreeMap<>(cursors);

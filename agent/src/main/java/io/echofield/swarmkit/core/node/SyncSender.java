@@ -44,7 +44,8 @@ final class SyncSender implements SyncHost {
         core.leaving,
         whole ? node.settings.version() : "",
         far(link, form),
-        form == BeaconForm.WITH_CARD ? core.card.get() : Optional.empty());
+        form == BeaconForm.WITH_CARD ? core.card.get() : Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   private List<Message.Beacon.Far> far(LinkName link, BeaconForm form) {

@@ -87,66 +87,6 @@ public sealed interface Message {
       far = List.copyOf(far);
     }
 
-    /** A beacon that says nothing of how its sender uses the link, as in earlier releases. */
-    public Beacon(
-        Stamp stamp,
-        Digests digests,
-        long rosterVersion,
-        long pauseVersion,
-        boolean liveOnly,
-        List<Lease> leases,
-        Optional<HealthReport> health,
-        String name,
-        Bytes publicKey,
-        boolean goodbye,
-        String version,
-        List<Far> far,
-        Optional<Card> card) {
-      this(
-          stamp,
-          digests,
-          rosterVersion,
-          pauseVersion,
-          liveOnly,
-          leases,
-          health,
-          name,
-          publicKey,
-          goodbye,
-          version,
-          far,
-          card,
-          Manner.NONE);
-    }
-
-    /** A beacon without a version, far nodes and a card. */
-    public Beacon(
-        Stamp stamp,
-        Digests digests,
-        long rosterVersion,
-        long pauseVersion,
-        boolean liveOnly,
-        List<Lease> leases,
-        Optional<HealthReport> health,
-        String name,
-        Bytes publicKey,
-        boolean goodbye) {
-      this(
-          stamp,
-          digests,
-          rosterVersion,
-          pauseVersion,
-          liveOnly,
-          leases,
-          health,
-          name,
-          publicKey,
-          goodbye,
-          "",
-          List.of(),
-          Optional.empty());
-    }
-
     /** Returns this beacon without its card. */
     public Beacon withoutCard() {
       return with(health, name, version);
@@ -273,11 +213,6 @@ public sealed interface Message {
               "heads ascend within their bounds but not at " + items.get(i).log());
         }
       }
-    }
-
-    /** Creates a message about all logs. */
-    public static Heads ofAll(List<Item> items, Stamp stamp) {
-      return new Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, false);
     }
 
     private static boolean covers(Bytes lower, Bytes upper, LogId log) {

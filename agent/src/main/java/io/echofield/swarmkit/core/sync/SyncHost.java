@@ -22,22 +22,16 @@ public interface SyncHost {
   int send(LinkName link, Channel channel, int slot, Message message, boolean signed);
 
   /** Returns whether the node knows its own health yet. */
-  default boolean knowsHealth() {
-    return true;
-  }
+  boolean knowsHealth();
 
   /** Returns whether the node holds a lease, which its beacons renew. */
-  default boolean holdsLeases() {
-    return false;
-  }
+  boolean holdsLeases();
 
   /** Returns whether nothing suggests that a reachable peer is gone. */
-  default boolean isSound(Author peer) {
-    return true;
-  }
+  boolean isSound(Author peer);
 
   /** Sets what a metered link receives. */
-  default void listen(LinkName link, Listening listening) {}
+  void listen(LinkName link, Listening listening);
 
   /** Stores the number of a new session. */
   void session(long session);

@@ -217,7 +217,7 @@ class HostJobsTest {
 
   private static Job remedy(String action) {
     TaskId task = new TaskId(Bytes.copyOf(new byte[TaskId.BYTES]));
-    return new Job.RunRemedy(task, 1, 1, new ActionName(action), new TreeMap<>(), false);
+    return new Job.RunRemedy(task, 1, 1, new ActionName(action), new TreeMap<>(), false, false);
   }
 
   /** Ignores interrupts, like a read from a dead disk. */

@@ -139,7 +139,8 @@ class CardTest {
             false,
             "",
             List.of(),
-            card(site));
+            card(site),
+            Message.Beacon.Manner.NONE);
     Bytes frame = swarm.frames(by.author()).encode(beacon, signer);
     to.received(swarm.cell(0), Channel.BEACON, by.id(), false, frame);
   }

@@ -116,7 +116,14 @@ class ClaimTest {
 
   private static Command labelled(List<String> labels) {
     return new Command.AddTask(
-        new ActionName("noop"), Optional.empty(), labels, Optional.empty(), ONCE, false, false);
+        new ActionName("noop"),
+        Optional.empty(),
+        labels,
+        Optional.empty(),
+        ONCE,
+        false,
+        false,
+        Optional.empty());
   }
 
   @Test
@@ -272,7 +279,14 @@ class ClaimTest {
 
   private static Command after(TaskId first, Optional<Author> target) {
     return new Command.AddTask(
-        new ActionName("noop"), target, List.of(), Optional.of(first), ONCE, false, false);
+        new ActionName("noop"),
+        target,
+        List.of(),
+        Optional.of(first),
+        ONCE,
+        false,
+        false,
+        Optional.empty());
   }
 
   @Test
@@ -302,7 +316,8 @@ class ClaimTest {
             Optional.empty(),
             ONCE,
             true,
-            false);
+            false,
+            Optional.empty());
     assertThat(refused(swarm.node(0), unsaid).kind()).isEqualTo(Reply.Refused.Kind.DENIED);
     assertThat(refused(swarm.node(0), unsaid).reason()).contains("--on NODE").contains("--yes");
     TaskId task = add(swarm.node(0), "noop", 1, true);

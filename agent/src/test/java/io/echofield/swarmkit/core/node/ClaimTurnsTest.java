@@ -32,6 +32,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +163,7 @@ class ClaimTurnsTest {
         new HealthReport(
             HealthState.OK, 100, HybridTime.ofWall(healthWallMillis), List.of(), 0, 0, 0, 0, 0);
     Message beacon =
-        new Message.Beacon(
+        Messages.beacon(
             new Message.Stamp(1, 1),
             Digests.NONE,
             1,
@@ -207,7 +208,8 @@ class ClaimTurnsTest {
         Optional.empty(),
         Spec.of(new TreeMap<>()),
         false,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** Other nodes that have a higher rank for the task. */

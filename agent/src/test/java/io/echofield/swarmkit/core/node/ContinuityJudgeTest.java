@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
@@ -68,6 +69,13 @@ class ContinuityJudgeTest {
     counters.put(Write.Counter.Name.EPOCH, epoch);
     counters.put(Write.Counter.Name.OWN_SEQ, seq);
     return new Restored(
-        List.of(), LiveDigest.EMPTY, List.of(), new TreeMap<>(), List.of(), counters, 0);
+        List.of(),
+        LiveDigest.EMPTY,
+        List.of(),
+        new TreeMap<>(),
+        List.of(),
+        counters,
+        0,
+        HealingState.NOTHING);
   }
 }

@@ -375,7 +375,8 @@ class ContinuityTest {
                 p.authorityKey(),
                 p.reader(),
                 p.gate(),
-                first);
+                first,
+                Optional.empty());
           }
         });
     node.start();

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,7 +252,7 @@ class ForgeryTest {
     swarm.run(MINUTE);
     long session = victim.core().session();
     Message beacon =
-        new Message.Beacon(
+        Messages.beacon(
             new Message.Stamp(0xffff_ffffL, 1),
             Digests.NONE,
             0,

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.List;
 import java.util.Optional;
@@ -294,7 +295,7 @@ class LeaseTest {
 
   private Bytes renewal(VirtualNode sender, Message.Stamp stamp, TaskId task, long term) {
     Message.Beacon beacon =
-        new Message.Beacon(
+        Messages.beacon(
             stamp,
             Digests.NONE,
             1,

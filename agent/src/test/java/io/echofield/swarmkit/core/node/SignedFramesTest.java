@@ -18,6 +18,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,7 @@ class SignedFramesTest {
 
   private void goodbye(VirtualNode to, VirtualNode from, long counter, Optional<Signer> signer) {
     Message beacon =
-        new Message.Beacon(
+        Messages.beacon(
             new Message.Stamp(from.core().session(), counter),
             Digests.NONE,
             1,

@@ -35,7 +35,8 @@ final class SwarmTasks {
             Optional.empty(),
             new Spec(1, Spec.PRIORITY_DEFAULT, 0, attemptsMax, new TreeMap<>()),
             exclusive,
-            exclusive);
+            exclusive,
+            Optional.empty());
     return accepted(node, add);
   }
 

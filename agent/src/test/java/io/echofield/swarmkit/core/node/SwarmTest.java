@@ -21,6 +21,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -458,7 +459,8 @@ class SwarmTest {
     TaskId task = node.add(node, "noop").orElseThrow();
     swarm.run(1_000);
     String text = "\ud800" + "\u00e9".repeat(5_000);
-    node.core().apply(new Event.RemedyFinished(new Now(0, 5_000), task.key(), 0, 1, false, text));
+    node.core()
+        .apply(new Event.RemedyFinished(new Now(0, 5_000), task.key(), 0, 1, false, text, false));
     TaskView view = node.task(task).orElseThrow();
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
     assertThat(view.reason()).startsWith("\ufffd\u00e9").hasSize(1 + 126);
@@ -520,7 +522,7 @@ class SwarmTest {
     Message.Heads.Item item =
         new Message.Heads.Item(log, 4_000_000_000L, 4_000_000_000L, IdSum.ZERO, 4_000_000_000L);
     for (int i = 1; i <= 40; i++) {
-      Message heads = Message.Heads.ofAll(List.of(item), new Message.Stamp(1, i));
+      Message heads = Messages.allHeads(List.of(item), new Message.Stamp(1, i));
       Bytes frame = swarm.frames(ToyKeys.of("liar").author()).encode(heads, Optional.empty());
       swarm.nodes().forEach(node -> node.received(cell, Channel.HEAD, node.id(), false, frame));
       swarm.run(15_000);

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.store.mapdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.core.node.Restored;
 import io.echofield.swarmkit.core.node.Write;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
@@ -36,7 +35,7 @@ final class MapDbStoreFolderTest {
       assertRefused(store(folder, "gamma"), StoreException.Reason.HELD, "node alpha");
     }
     try (MapDbStore second = store(folder, "beta")) {
-      NodeStoreContract.assertSame(second.open(), Restored.nothing());
+      NodeStoreContract.assertSame(second.open(), NodeStoreContract.NOTHING);
     }
   }
 

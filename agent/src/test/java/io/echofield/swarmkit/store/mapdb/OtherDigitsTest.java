@@ -41,7 +41,7 @@ final class OtherDigitsTest {
   private long seed;
 
   /** The state at the end of the last start. */
-  private Restored left = Restored.nothing();
+  private Restored left = NodeStoreContract.NOTHING;
 
   @ParameterizedTest(name = "entries of each start: {0}, {1}, {2}")
   @CsvSource({

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.sync.engine;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Ledger;
@@ -10,6 +11,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.HeadsIndex;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.SyncSettings;
@@ -90,6 +92,24 @@ public final class LinkSessions {
     public int send(LinkName link, Channel channel, int slot, Message message, boolean signed) {
       throw new IllegalStateException("nobody pumps this link");
     }
+
+    @Override
+    public boolean knowsHealth() {
+      return true;
+    }
+
+    @Override
+    public boolean holdsLeases() {
+      return false;
+    }
+
+    @Override
+    public boolean isSound(Author peer) {
+      return true;
+    }
+
+    @Override
+    public void listen(LinkName link, Listening listening) {}
 
     @Override
     public void session(long session) {

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.testkit.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -100,7 +101,7 @@ final class Stranger {
     Message.Stamp stamp = next();
     LiveDigest live = peer.core().ledger().live();
     FingerprintTree heads = HeadsRecords.tree(peer.author(), peer.core().ledger());
-    return new Message.Beacon(
+    return Messages.beacon(
         stamp,
         new Digests(
             new Digests.Digest(

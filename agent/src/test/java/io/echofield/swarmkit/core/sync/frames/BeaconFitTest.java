@@ -27,7 +27,8 @@ class BeaconFitTest {
 
   @Test
   void theCardIsRemovedFirstAndCompletely() {
-    Card.Action action = new Card.Action(new ActionName("a"), "x".repeat(100), List.of(), false);
+    Card.Action action =
+        new Card.Action(new ActionName("a"), "x".repeat(100), List.of(), false, false);
     Card card = new Card(new TreeMap<>(), "auto", "", List.of(action), false);
     Message.Beacon beacon =
         new Message.Beacon(
@@ -43,7 +44,8 @@ class BeaconFitTest {
             false,
             "1.0",
             List.of(),
-            Optional.of(card));
+            Optional.of(card),
+            Message.Beacon.Manner.NONE);
     int whole = codec.encode(beacon, Optional.empty()).size();
     assertThat(BeaconFit.fit(beacon, false, codec, whole)).isEqualTo(beacon);
     Message.Beacon fitting = BeaconFit.fit(beacon, false, codec, whole - 1);

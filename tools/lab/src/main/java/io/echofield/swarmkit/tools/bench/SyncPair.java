@@ -18,6 +18,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -73,7 +74,8 @@ final class SyncPair {
           parts.authorityKey(),
           parts.reader(),
           parts.gate(),
-          parts.random());
+          parts.random(),
+          Optional.empty());
     }
   }
 

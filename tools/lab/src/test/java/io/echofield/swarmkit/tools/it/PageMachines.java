@@ -120,6 +120,7 @@ final class PageMachines {
         false,
         machine.version(),
         List.of(),
-        Optional.of(new Card(new TreeMap<>(machine.labels()), "auto", "", List.of(), false)));
+        Optional.of(new Card(new TreeMap<>(machine.labels()), "auto", "", List.of(), false)),
+        Message.Beacon.Manner.NONE);
   }
 }

@@ -175,6 +175,7 @@ final class Planted {
                                   life.term(),
                                   new ActionName("noop"),
                                   new TreeMap<>(),
+                                  false,
                                   false)));
             }
           }
@@ -367,7 +368,8 @@ final class Planted {
         p.authorityKey(),
         reader,
         p.gate(),
-        p.random());
+        p.random(),
+        Optional.empty());
   }
 
   private record Drafting(EntryCodec codec, UnaryOperator<Draft> changed) implements EntryCodec {

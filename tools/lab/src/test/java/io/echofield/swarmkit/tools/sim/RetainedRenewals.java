@@ -12,6 +12,7 @@ import io.echofield.swarmkit.lab.swarm.DecodingBy;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -60,7 +61,8 @@ final class RetainedRenewals implements Tamper {
         p.authorityKey(),
         p.reader(),
         p.gate(),
-        p.random());
+        p.random(),
+        Optional.empty());
   }
 
   /** Gives each beacon that was received before a newer time stamp. */
@@ -87,7 +89,11 @@ final class RetainedRenewals implements Tamper {
             beacon.health(),
             beacon.name(),
             beacon.publicKey(),
-            beacon.goodbye()),
+            beacon.goodbye(),
+            "",
+            List.of(),
+            Optional.empty(),
+            Message.Beacon.Manner.NONE),
         frame.signature(),
         frame.signedPart());
   }
