@@ -228,7 +228,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private synchronized <T> T restart(AgentNode from, Change<T> change) throws AgentException {
     if (node != from) {
       throw new AgentException(
-          Exit.UNAVAILABLE, "this node changed its swarm meanwhile", "echofield status", null);
+          Exit.UNAVAILABLE, "this node changed its swarm meanwhile", "echofield status");
     }
     changing = true;
     try {
@@ -245,7 +245,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   private void reopen() throws AgentException {
     if (closed.get()) {
-      throw new AgentException(Exit.UNAVAILABLE, "the agent is stopping", "start it again", null);
+      throw new AgentException(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
     }
     try {
       open();

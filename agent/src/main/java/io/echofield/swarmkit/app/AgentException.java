@@ -12,6 +12,10 @@ public final class AgentException extends Exception {
   private final int exit;
   private final String next;
 
+  public AgentException(int exit, String message, String next) {
+    this(exit, message, next, null);
+  }
+
   public AgentException(int exit, String message, String next, Throwable cause) {
     super(message, cause);
     this.exit = exit;

@@ -259,8 +259,7 @@ public final class AgentNode implements AutoCloseable {
       throw new AgentException(
           Exit.CONFIG,
           "the broker of an open swarm listens on loopback only, since anybody could log in",
-          "close the swarm: echofield swarm create NAME; or say --insecure",
-          null);
+          "close the swarm: echofield swarm create NAME; or say --insecure");
     }
   }
 
@@ -453,7 +452,7 @@ public final class AgentNode implements AutoCloseable {
       Reply.Result stored = driver.command(new Command.ImportEntries(identity.roster())).get();
       if (stored instanceof Reply.Refused refused) {
         throw new AgentException(
-            Exit.CANNOT_CREATE, "cannot store the roster: " + refused.reason(), "", null);
+            Exit.CANNOT_CREATE, "cannot store the roster: " + refused.reason(), "");
       }
     } catch (ExecutionException e) {
       throw new AgentException(

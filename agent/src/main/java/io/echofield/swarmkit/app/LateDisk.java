@@ -58,8 +58,7 @@ final class LateDisk {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "the disk of the data folder " + folder + " was mounted after the start",
-          "start the node again, so that it reads its name there",
-          null);
+          "start the node again, so that it reads its name there");
     }
   }
 

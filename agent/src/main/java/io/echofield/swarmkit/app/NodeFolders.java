@@ -122,8 +122,7 @@ public record NodeFolders(Path root) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "cannot use the data folder " + root + ": " + missing.get().reason(),
-          missing.get().next(),
-          null);
+          missing.get().next());
     }
   }
 
@@ -149,8 +148,7 @@ public record NodeFolders(Path root) {
                 + root
                 + " has no Unix rights, as FAT and NTFS: every user of this machine could read the "
                 + "node's keys",
-            "choose another folder with --data-dir, or allow it by agent run --unprotected-data",
-            null);
+            "choose another folder with --data-dir, or allow it by agent run --unprotected-data");
       }
       Files.createDirectories(temp());
     } catch (IOException e) {

@@ -74,7 +74,7 @@ public sealed interface SettingsResult {
     boolean flagsOnly = faults.stream().allMatch(fault -> fault.at().kind() == Origin.Kind.FLAG);
     String others = faults.size() == 1 ? "" : " (and " + (faults.size() - 1) + " more)";
     throw new AgentException(
-        flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line() + others, "", null);
+        flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line() + others, "");
   }
 
   /** Calls the one function that fits. */

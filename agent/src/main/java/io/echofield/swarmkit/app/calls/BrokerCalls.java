@@ -125,7 +125,6 @@ final class BrokerCalls {
     return new AgentException(
         Exit.FAILED,
         "%s has no broker that other machines can use".formatted(node.settings().nodeId()),
-        "echofield swarm create NAME opens it; in a closed swarm: broker.bind: 0.0.0.0",
-        null);
+        "echofield swarm create NAME opens it; in a closed swarm: broker.bind: 0.0.0.0");
   }
 }

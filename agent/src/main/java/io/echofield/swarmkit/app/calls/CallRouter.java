@@ -166,8 +166,7 @@ public final class CallRouter implements AgentCalls {
                     new AgentException(
                         Exit.FAILED,
                         "another program started this node, without a configuration file",
-                        "",
-                        null));
+                        ""));
     return ConfigDocument.of(loaded, agent.node().sharedTexts(), arguments.flag("effective"));
   }
 

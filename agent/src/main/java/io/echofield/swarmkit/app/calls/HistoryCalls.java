@@ -45,7 +45,7 @@ final class HistoryCalls {
     AgentNode node = agent.node();
     if (paid && arguments.optionalText("node").isEmpty()) {
       throw new AgentException(
-          Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE", null);
+          Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE");
     }
     Optional<OtherHistory> other = OtherHistory.find(node, arguments.optionalText("node"));
     long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
@@ -115,7 +115,6 @@ final class HistoryCalls {
             ? "start the node: echofield agent run"
             : Wording.misspelt(name, there)
                 .map(near -> "type: echofield health history " + near + option)
-                .orElse("there are " + String.join(", ", there)),
-        null);
+                .orElse("there are " + String.join(", ", there)));
   }
 }

@@ -57,13 +57,10 @@ final class NoticeCalls {
     String name = node.settings().nodeId().text();
     if (node.notices().isEmpty()) {
       throw new AgentException(
-          Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run", null);
+          Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run");
     } else if (!node.notices().get().hasReceivers()) {
       throw new AgentException(
-          Exit.FAILED,
-          name + " sends no notices",
-          "see how to change that: echofield notices",
-          null);
+          Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
     }
     List<Map<String, Object>> rows =
         node.notices().get().test(new Notice(name, TEST_TEXT, "", Instant.now(), false));

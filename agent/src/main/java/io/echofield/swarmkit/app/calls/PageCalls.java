@@ -29,7 +29,7 @@ final class PageCalls {
             .orElseThrow(
                 () ->
                     new AgentException(
-                        Exit.UNAVAILABLE, "no agent runs here", "echofield agent run", null));
+                        Exit.UNAVAILABLE, "no agent runs here", "echofield agent run"));
     if (arguments.flag("renew")) {
       doors.renewPage();
     }

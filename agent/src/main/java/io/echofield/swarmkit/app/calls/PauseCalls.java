@@ -45,8 +45,7 @@ final class PauseCalls {
           Exit.FAILED,
           "the swarm of %s is open, so nobody can pause it for all nodes"
               .formatted(node.settings().nodeId()),
-          "type on each node: echofield " + (paused ? "agent pause" : "agent resume"),
-          null);
+          "type on each node: echofield " + (paused ? "agent pause" : "agent resume"));
     }
     Pauses pauses = pauses(node);
     Pause pause = pause(arguments, pauses);
@@ -156,7 +155,6 @@ final class PauseCalls {
         node.settings().nodeId() + " has no check of " + Wording.shown(typed),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
-            : "there are " + String.join(", ", known),
-        null);
+            : "there are " + String.join(", ", known));
   }
 }

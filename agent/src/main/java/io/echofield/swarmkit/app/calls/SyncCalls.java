@@ -39,27 +39,25 @@ final class SyncCalls {
       throw new AgentException(
           Exit.USAGE,
           asked + " is not a folder",
-          "name the folder where a stick is mounted; for a single file: echofield sync import FILE",
-          null);
+          "name the folder where a stick is mounted; for a single file: echofield sync import FILE");
     }
     if (!asked.isAbsolute()) {
       throw new AgentException(
-          Exit.USAGE, asked + " is not an absolute path", "name the whole path", null);
+          Exit.USAGE, asked + " is not an absolute path", "name the whole path");
     }
     Path place = knownPath(asked);
     if (overlap(place, data) || overlap(real(place), real(data))) {
       throw new AgentException(
           Exit.USAGE,
           place + " cannot be used: the node's own data is in " + data,
-          "name the folder where a stick is mounted",
-          null);
+          "name the folder where a stick is mounted");
     }
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     KeptSettings before = KeptSettings.read(folders);
     KeptSettings updated = before.withInbox(place);
     if (updated.inboxes().size() > Bounds.LINKS_MAX) {
       throw new AgentException(
-          Exit.USAGE, "there are too many inboxes", "echofield link remove NAME", null);
+          Exit.USAGE, "there are too many inboxes", "echofield link remove NAME");
     }
     AgentNode node = agent.node();
     LinkName name =
@@ -112,7 +110,7 @@ final class SyncCalls {
     agent.node().inboxes().look();
     ApiAnswer links = agent.node().api().call("link.list", Map.of());
     if (links.isError()) {
-      throw new AgentException(links.exit(), links.text("error"), "", null);
+      throw new AgentException(links.exit(), links.text("error"), "");
     }
     Map<String, Object> document = Documents.of("sync.inboxes");
     document.put(
@@ -148,7 +146,7 @@ final class SyncCalls {
   Map<String, Object> now(Arguments unused) throws AgentException {
     if (!agent.isLive()) {
       throw new AgentException(
-          Exit.UNAVAILABLE, "no agent runs here, so no link is up", "echofield agent run", null);
+          Exit.UNAVAILABLE, "no agent runs here, so no link is up", "echofield agent run");
     }
     agent.node().syncNow();
     Map<String, Object> document = Documents.of("sync.now");

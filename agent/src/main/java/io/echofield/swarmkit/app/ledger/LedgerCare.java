@@ -62,8 +62,7 @@ public final class LedgerCare {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "there is no ledger in " + dataDir,
-          "choose the node with -n or --data-dir",
-          null);
+          "choose the node with -n or --data-dir");
     }
     return new LedgerCare(folders.store(), holder, Identity.load(folders.keys(), swarm));
   }

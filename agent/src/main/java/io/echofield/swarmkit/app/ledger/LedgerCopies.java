@@ -49,16 +49,14 @@ final class LedgerCopies {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           file + (odd ? " is not a file" : " is in the node's own data folder"),
-          "choose another place for the file",
-          null);
+          "choose another place for the file");
     }
     try {
       if (Files.exists(target) && !overOthers && !SnapshotFile.isOne(target)) {
         throw new AgentException(
             Exit.CANNOT_CREATE,
             file + " exists and is not a snapshot",
-            "choose another place, or replace it with --yes",
-            null);
+            "choose another place, or replace it with --yes");
       }
     } catch (IOException e) {
       throw new AgentException(
@@ -74,8 +72,7 @@ final class LedgerCopies {
       throw new AgentException(
           Exit.FAILED,
           "the ledger has a fault: " + view.faults().get(0),
-          "echofield ledger verify lists all faults, echofield ledger repair repairs them",
-          null);
+          "echofield ledger verify lists all faults, echofield ledger repair repairs them");
     }
   }
 

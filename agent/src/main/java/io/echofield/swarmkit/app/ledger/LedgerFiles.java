@@ -48,8 +48,7 @@ final class LedgerFiles {
     throw new AgentException(
         Exit.UNAVAILABLE,
         "the agent merged the files of the ledger while they were being read",
-        "try again, or stop the agent first",
-        null);
+        "try again, or stop the agent first");
   }
 
   private static <T> Optional<T> unlessStale(Look<T> look, StoreView view) throws AgentException {

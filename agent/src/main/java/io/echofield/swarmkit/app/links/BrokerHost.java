@@ -139,10 +139,7 @@ public final class BrokerHost implements AutoCloseable {
       throws AgentException {
     if (brokers.isEmpty()) {
       throw new AgentException(
-          Exit.CONFIG,
-          "this build of the agent has no embedded broker",
-          "broker.enabled: false",
-          null);
+          Exit.CONFIG, "this build of the agent has no embedded broker", "broker.enabled: false");
     }
     BrokerSetting wanted = settings.broker();
     Optional<BrokerCertificate> certificate = Optional.empty();

@@ -50,8 +50,7 @@ public final class BrokerTrial {
       throw new AgentException(
           Exit.USAGE,
           setting.address() + " belongs to the swarm and only admits its members",
-          "echofield link show reports this node's connection to it",
-          null);
+          "echofield link show reports this node's connection to it");
     }
     NodeId guest = new NodeId("test-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
     List<Finding> findings = BrokerProbe.run(LinkModule.stranger(setting, settings), guest);
@@ -102,7 +101,7 @@ public final class BrokerTrial {
     }
     String reason = ((Decoded.Rejected<LinkDraft>) read).reason();
     throw new AgentException(
-        Exit.USAGE, reason.startsWith("must ") ? "the broker " + reason : reason, "", null);
+        Exit.USAGE, reason.startsWith("must ") ? "the broker " + reason : reason, "");
   }
 
   private static MqttLinkSetting setting(String typed, Settings settings) throws AgentException {
@@ -114,9 +113,6 @@ public final class BrokerTrial {
       return mqtt;
     }
     throw new AgentException(
-        Exit.USAGE,
-        link.address() + " is not an MQTT broker",
-        "name one like 192.0.2.7:1883",
-        null);
+        Exit.USAGE, link.address() + " is not an MQTT broker", "name one like 192.0.2.7:1883");
   }
 }

@@ -94,8 +94,7 @@ public final class HubHost implements AutoCloseable {
         throw new AgentException(
             Exit.CONFIG,
             "in an open swarm the hub only answers on loopback, since anybody could call",
-            "close the swarm: echofield swarm create NAME; or accept the risk with --insecure",
-            null);
+            "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
       }
       certificate = Optional.of(BrokerHost.certificate(new NodeFolders(settings.dataDir())));
     }

@@ -74,8 +74,7 @@ public final class Authority {
       throw new AgentException(
           Exit.DENIED,
           "this node was removed from the swarm, so it cannot change it",
-          "join again with a new invitation: echofield join CODE",
-          null);
+          "join again with a new invitation: echofield join CODE");
     }
   }
 
@@ -93,8 +92,7 @@ public final class Authority {
                     Exit.DENIED,
                     "this node cannot change who is a member",
                     "type it on the node that created the swarm; if that is lost: echofield swarm"
-                        + " recover FILE",
-                    null));
+                        + " recover FILE"));
   }
 
   /** Returns whether this node has the authority's key. */

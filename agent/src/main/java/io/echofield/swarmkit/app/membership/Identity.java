@@ -50,8 +50,7 @@ public record Identity(
                 + " are of swarm \""
                 + swarm.name()
                 + "\"",
-            "--swarm " + swarm.name() + ", or topic_root: " + swarm.name(),
-            null);
+            "--swarm " + swarm.name() + ", or topic_root: " + swarm.name());
       }
       SwarmHash hash = new SwarmHash(swarm.swarmId());
       EntryCodec codec = new EntryWire(hash);

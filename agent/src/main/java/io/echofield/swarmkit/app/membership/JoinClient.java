@@ -192,15 +192,14 @@ final class JoinClient {
     String ask = "ask for a new one; on the machine that made it: echofield swarm invite";
     Optional<Invitation.End> end = end(denials);
     if (end.isPresent()) {
-      return new AgentException(Exit.DENIED, end.get().text(), ask, null);
+      return new AgentException(Exit.DENIED, end.get().text(), ask);
     }
     if (!denials.isEmpty()) {
       return new AgentException(
           Exit.DENIED,
           "%s does not accept this code: it was withdrawn, has been used or has expired"
               .formatted(denials.keySet().iterator().next()),
-          ask,
-          null);
+          ask);
     }
     List<String> reached = new ArrayList<>();
     List<String> failed = new ArrayList<>();
@@ -219,15 +218,13 @@ final class JoinClient {
               String.join(", ", reached), timeoutMillis / 1_000),
           "on the machine that issued the invitation, check that the agent is running and has the"
               + " same link: echofield link list; without a common link, a file does: echofield"
-              + " swarm invite NODE --file FILE --offline",
-          null);
+              + " swarm invite NODE --file FILE --offline");
     }
     return new AgentException(
         Exit.UNAVAILABLE,
         "cannot reach the inviting node: " + String.join(", ", failed),
         "check that the agent runs on the inviting machine and that this one is in its network; or"
-            + " name another link with --link or --sync-path",
-        null);
+            + " name another link with --link or --sync-path");
   }
 
   /** Collects the answers from the received messages. */

@@ -150,8 +150,7 @@ final class JoinRoutes {
           Exit.USAGE,
           "this code names no link to the swarm: the inviting node had no network address, or no"
               + " broker for other machines",
-          "name one that both machines use: --link mqtt://HOST or --sync-path DIR",
-          null);
+          "name one that both machines use: --link mqtt://HOST or --sync-path DIR");
     }
     return routes;
   }
@@ -224,8 +223,7 @@ final class JoinRoutes {
           Exit.CONFIG,
           "the swarm uses %s %s, but this machine is configured for %s"
               .formatted(key, needed, configured),
-          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, needed),
-          null);
+          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, needed));
     }
   }
 

@@ -84,15 +84,13 @@ final class MembershipFile {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "this machine already is %s".formatted(membership.node()),
-          "delete the file; see: echofield swarm members",
-          null);
+          "delete the file; see: echofield swarm members");
     } else if (belongs && !leave) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "%s belongs to the closed swarm \"%s\""
               .formatted(before.settings().nodeId(), before.closed().orElseThrow().title()),
-          "to leave it, add --leave",
-          null);
+          "to leave it, add --leave");
     }
     Optional<Map<String, Object>> left = belongs ? SwarmLeave.farewell(before) : Optional.empty();
     if (!rename) {
@@ -142,8 +140,7 @@ final class MembershipFile {
           "this file is for %s, but this node is called %s; nothing was changed"
               .formatted(given, present),
           "use the file for %s; or, to make this machine %s, repeat the command with --yes"
-              .formatted(present, given),
-          null);
+              .formatted(present, given));
     }
   }
 }

@@ -19,8 +19,7 @@ final class Required {
                     Exit.FAILED,
                     "the swarm of %s is open: it has no members"
                         .formatted(node.settings().nodeId()),
-                    "close it: echofield swarm create NAME, or join another: echofield join CODE",
-                    null));
+                    "close it: echofield swarm create NAME, or join another: echofield join CODE"));
   }
 
   static NodeId name(String text) {

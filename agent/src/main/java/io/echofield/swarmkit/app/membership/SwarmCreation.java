@@ -52,8 +52,7 @@ public final class SwarmCreation {
           Exit.CANNOT_CREATE,
           "%s belongs to the closed swarm \"%s\" already"
               .formatted(before.settings().nodeId(), closed.get().title()),
-          "see: echofield swarm members",
-          null);
+          "see: echofield swarm members");
     }
     Settings settings = before.settings();
     String topicRoot = topicRoot(arguments, settings.topicRoot());

@@ -61,8 +61,7 @@ public final class SwarmInvite {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "no agent runs here, so the new machine would get no answer",
-          "echofield agent run",
-          null);
+          "echofield agent run");
     }
     if (uses > 1 && name.isPresent()) {
       throw new IllegalArgumentException(
@@ -134,10 +133,7 @@ public final class SwarmInvite {
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     if (gone.isEmpty() && which.isPresent()) {
       throw new AgentException(
-          Exit.USAGE,
-          "there is no open invitation " + which.get(),
-          "see: echofield swarm members",
-          null);
+          Exit.USAGE, "there is no open invitation " + which.get(), "see: echofield swarm members");
     }
     Map<String, Object> document = Documents.of("swarm.withdraw");
     document.put("invitations", rows(gone));

@@ -90,7 +90,7 @@ public final class SwarmJoin {
     JoinClient.Answer answer = ask(before, member, invitation, ways);
     EnrolMessage.Grant grant = answer.grant();
     if (!grant.error().isEmpty()) {
-      throw new AgentException(Exit.DENIED, grant.error(), grant.next(), null);
+      throw new AgentException(Exit.DENIED, grant.error(), grant.next());
     }
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     KeptSettings past = KeptSettings.read(folders).withNames(agent.configured());

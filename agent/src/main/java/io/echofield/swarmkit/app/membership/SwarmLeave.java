@@ -96,8 +96,7 @@ public final class SwarmLeave {
           "only this machine can change the members of \"%s\", which still has: %s"
               .formatted(node.closed().get().title(), names(others)),
           "let one of them take over first: echofield swarm backup FILE, then there: echofield"
-              + " swarm recover FILE",
-          null);
+              + " swarm recover FILE");
     }
     if (!others.isEmpty()) {
       left.put("at", names(operators));

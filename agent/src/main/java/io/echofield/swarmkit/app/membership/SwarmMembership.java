@@ -125,8 +125,7 @@ public final class SwarmMembership {
           Exit.DENIED,
           "this node cannot remove itself",
           "let another member take over first: echofield swarm backup FILE, then there: echofield"
-              + " swarm recover FILE",
-          null);
+              + " swarm recover FILE");
     }
     long version = node.authority().remove(member.author());
     List<Invitation> withdrawn =

@@ -102,8 +102,7 @@ public final class SwarmMove {
         throw new AgentException(
             Exit.CANNOT_CREATE,
             "there is no space for another ledger in " + folders.root(),
-            "free 16 MB there",
-            null);
+            "free 16 MB there");
       }
       FolderRemoval.remove(draft);
       PrivateText.folder(fresh.keys());

@@ -64,8 +64,7 @@ public final class SwarmRecovery {
           Exit.DENIED,
           "this recovery file is for \"%s\", but this node belongs to \"%s\""
               .formatted(recovery.title(), swarm.title()),
-          "type it on a member of that swarm",
-          null);
+          "type it on a member of that swarm");
     }
     if (!node.authority().isHere()) {
       NewSwarm.keepAuthority(keys(node), recovery.authority());

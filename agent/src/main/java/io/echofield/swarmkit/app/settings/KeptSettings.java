@@ -101,7 +101,7 @@ public record KeptSettings(
     KeptSettings kept = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
     if (!faults.isEmpty()) {
       throw new AgentException(
-          Exit.CONFIG, faults.inOrder().get(0).line(), "correct the file, or delete it", null);
+          Exit.CONFIG, faults.inOrder().get(0).line(), "correct the file, or delete it");
     }
     return kept;
   }
@@ -292,8 +292,7 @@ public record KeptSettings(
       throw new AgentException(
           Exit.USAGE,
           "the node finds the link %s automatically as long as that broker is near".formatted(link),
-          "write \"discovery: {mdns: false}\" in the configuration",
-          null);
+          "write \"discovery: {mdns: false}\" in the configuration");
     }
     if (gone.isEmpty() && link.equals(LinkNames.LOCAL.text()) && now.broker().enabled()) {
       throw new AgentException(
@@ -303,12 +302,10 @@ public record KeptSettings(
           configured.broker().enabled()
               ? "to do without that broker, switch it off: echofield config show names the place"
               : "to do without that broker, stop the node and delete the line \"broker\" in "
-                  + new NodeFolders(configured.dataDir()).kept(),
-          null);
+                  + new NodeFolders(configured.dataDir()).kept());
     }
     if (gone.isEmpty()) {
-      throw new AgentException(
-          Exit.USAGE, "there is no link " + link, "see: echofield link list", null);
+      throw new AgentException(Exit.USAGE, "there is no link " + link, "see: echofield link list");
     }
     Origin at = Origin.flag("--link");
     List<String> rest = new ArrayList<>();
@@ -322,8 +319,7 @@ public record KeptSettings(
       throw new AgentException(
           Exit.USAGE,
           "the link %s comes from the configuration, not from an invitation".formatted(link),
-          "delete it there: echofield config show names the place",
-          null);
+          "delete it there: echofield config show names the place");
     }
     return new KeptSettings(name, topicRoot, cell, broker, rest, inboxes);
   }
@@ -408,8 +404,7 @@ public record KeptSettings(
     List<LinkSetting> all =
         LinkDraft.named(drafts, faults).stream().map(SourcedValue::value).toList();
     if (!faults.isEmpty()) {
-      throw new AgentException(
-          Exit.CONFIG, faults.inOrder().get(0).line(), "delete the line", null);
+      throw new AgentException(Exit.CONFIG, faults.inOrder().get(0).line(), "delete the line");
     }
     return all;
   }
@@ -424,7 +419,7 @@ public record KeptSettings(
     Optional<LinkDraft> draft = read.fold(Optional::of, reason -> Optional.empty());
     if (draft.isEmpty()) {
       String reason = read.fold(good -> "", why -> why);
-      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, "", null);
+      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, "");
     }
     return draft.get();
   }

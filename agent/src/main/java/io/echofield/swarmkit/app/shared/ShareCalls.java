@@ -179,8 +179,7 @@ public final class ShareCalls {
       throw new AgentException(
           Exit.DENIED,
           "this swarm is open, so anyone could change your machines",
-          "close it first: echofield swarm create TITLE",
-          null);
+          "close it first: echofield swarm create TITLE");
     }
     return node;
   }
@@ -198,8 +197,7 @@ public final class ShareCalls {
           operators.stream()
               .map(member -> member.name().text())
               .sorted()
-              .collect(Collectors.joining(" or ", "type the same on ", "")),
-          null);
+              .collect(Collectors.joining(" or ", "type the same on ", "")));
     }
   }
 
@@ -209,13 +207,12 @@ public final class ShareCalls {
     Reply.Result result =
         NodeAnswers.await(driver.command(new Command.RecordTask(action, parameters)));
     if (result instanceof Reply.Refused refused) {
-      throw new AgentException(
-          Exit.CANNOT_CREATE, "nothing was shared: " + refused.reason(), "", null);
+      throw new AgentException(Exit.CANNOT_CREATE, "nothing was shared: " + refused.reason(), "");
     }
     return ((Reply.Accepted) result).task().orElseThrow().key();
   }
 
   private static AgentException failure(String what, String next) {
-    return new AgentException(Exit.FAILED, what, next, null);
+    return new AgentException(Exit.FAILED, what, next);
   }
 }
