@@ -68,14 +68,14 @@ public final class AgentNode implements AutoCloseable {
   private final Identity identity;
   private final NodeDriver driver;
   private final AgentApi api;
-  private final Admissions fleet;
+  private final Admissions admissions;
   private final Authority authority;
   private final HealthHistory history;
   private final HistoryExchange histories;
   private final CarryCalls carry;
   private final Inboxes inboxes;
 
-  private Optional<JoinResponder> doorman = Optional.empty();
+  private Optional<JoinResponder> joinResponder = Optional.empty();
   private Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
@@ -98,11 +98,11 @@ public final class AgentNode implements AutoCloseable {
   private AgentNode(
       Settings settings,
       Identity identity,
-      Admissions fleet,
+      Admissions admissions,
       Injector injector,
       boolean live,
       Runnable stop) {
-    this.fleet = fleet;
+    this.admissions = admissions;
     this.settings = settings;
     this.identity = identity;
     this.driver = injector.getInstance(NodeDriver.class);
@@ -154,7 +154,7 @@ public final class AgentNode implements AutoCloseable {
     SharedFile stored = SharedFile.read(folder.root());
     Settings settings = stored.over(own);
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
-    Admissions fleet = Admissions.load(folder.keys(), settings.topicRoot());
+    Admissions admissions = Admissions.load(folder.keys(), settings.topicRoot());
     Plugins plugins = Plugins.find();
     NodeParts parts =
         plugins.with(
@@ -163,7 +163,7 @@ public final class AgentNode implements AutoCloseable {
             more -> NodeParts.live(Stage.PRODUCTION, settings, identity, brokers, more));
     plugins.leftOut().forEach(jar -> LOG.warn("plugins reason=\"{}\"", jar));
     Injector injector = parts.injector();
-    AgentNode node = new AgentNode(settings, identity, fleet, injector, true, stop);
+    AgentNode node = new AgentNode(settings, identity, admissions, injector, true, stop);
     try {
       parts.power().use(node.driver);
       node.histories.start(node.driver);
@@ -206,7 +206,7 @@ public final class AgentNode implements AutoCloseable {
                     parts.links(),
                     node.driver,
                     identity.keys()::currentSwarmKey,
-                    fleet,
+                    admissions,
                     injector.getInstance(BROKERS),
                     node.home));
       }
@@ -221,7 +221,8 @@ public final class AgentNode implements AutoCloseable {
                     () -> node.broker.flatMap(BrokerHost::reachable)));
       }
       if (settings.hub().address().isPresent()) {
-        node.hub = Optional.of(HubHost.start(settings, identity, fleet.invitations(), node.driver));
+        node.hub =
+            Optional.of(HubHost.start(settings, identity, admissions.invitations(), node.driver));
       }
       if (identity.closed().isPresent()) {
         Refit refit = new Refit(parts);
@@ -274,8 +275,8 @@ public final class AgentNode implements AutoCloseable {
         SharedFile.read(folder.root()).over(KeptSettings.read(folder).over(configured));
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Injector injector = NodeParts.offline(settings, identity);
-    Admissions fleet = Admissions.load(folder.keys(), settings.topicRoot());
-    AgentNode node = new AgentNode(settings, identity, fleet, injector, false, stop);
+    Admissions admissions = Admissions.load(folder.keys(), settings.topicRoot());
+    AgentNode node = new AgentNode(settings, identity, admissions, injector, false, stop);
     try {
       node.open(false);
       node.api.recall(new CausesFile(folder.causes()).read());
@@ -300,8 +301,8 @@ public final class AgentNode implements AutoCloseable {
     return identity.closed();
   }
 
-  public Admissions fleet() {
-    return fleet;
+  public Admissions admissions() {
+    return admissions;
   }
 
   public HealthHistory history() {
@@ -374,7 +375,7 @@ public final class AgentNode implements AutoCloseable {
     home.ifPresent(HomeAssistant::close);
     tasks.ifPresent(TaskNotices::close);
     nearby.ifPresent(NearbyBrokers::close);
-    doorman.ifPresent(JoinResponder::close);
+    joinResponder.ifPresent(JoinResponder::close);
     foldedTasks.ifPresent(FoldedTasksFile::close);
     histories.close();
     hub.ifPresent(HubHost::close);
@@ -394,14 +395,14 @@ public final class AgentNode implements AutoCloseable {
     if (closed().isPresent()) {
       JoinResponder made =
           new JoinResponder(
-              fleet.invitations(),
+              admissions.invitations(),
               authority,
               () -> closed().orElseThrow().withKey(identity.keys()),
               settings.nodeId(),
               this::ownLinks,
               driver::post,
               () -> broker.ifPresent(BrokerHost::accessMayHaveChanged));
-      doorman = Optional.of(made);
+      joinResponder = Optional.of(made);
       dispatcher.handleJoins(made);
     }
   }

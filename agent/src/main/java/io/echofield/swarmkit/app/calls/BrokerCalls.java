@@ -48,7 +48,7 @@ final class BrokerCalls {
     }
     List<String> read = arguments.list("read");
     List<String> write = arguments.list("write");
-    String password = node.fleet().tools().add(name, read, write);
+    String password = node.admissions().tools().add(name, read, write);
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     Map<String, Object> document = Documents.of("broker.account.add");
     document.put("name", name);
@@ -60,7 +60,7 @@ final class BrokerCalls {
 
   Map<String, Object> accounts(Arguments unused) {
     List<Object> rows = new ArrayList<>();
-    for (ToolAccount account : agent.node().fleet().tools().all()) {
+    for (ToolAccount account : agent.node().admissions().tools().all()) {
       Map<String, Object> row = new LinkedHashMap<>();
       row.put("name", account.name());
       row.put("read", account.read());
@@ -74,7 +74,7 @@ final class BrokerCalls {
 
   Map<String, Object> removeAccount(Arguments arguments) throws IOException {
     String name = arguments.text("name");
-    if (!agent.node().fleet().tools().remove(name)) {
+    if (!agent.node().admissions().tools().remove(name)) {
       throw new IllegalArgumentException(
           "there is no account \"%s\"; see: echofield broker account list".formatted(name));
     }

@@ -77,7 +77,7 @@ public final class TaskRouting {
     AgentNode node = agent.node();
     Set<String> names = new TreeSet<>();
     node.settings().peers().forEach(peer -> names.add(peer.text()));
-    node.fleet().invitations().open(System.currentTimeMillis()).stream()
+    node.admissions().invitations().open(System.currentTimeMillis()).stream()
         .map(Invitation::node)
         .flatMap(Optional::stream)
         .map(NodeId::text)

@@ -77,15 +77,15 @@ public final class BrokerHost implements AutoCloseable {
       Settings settings,
       NodeDriver driver,
       Supplier<Bytes> accountKey,
-      Admissions fleet,
+      Admissions admissions,
       Optional<BrokerCertificate> certificate,
       BrokerFactory factory,
       LinkModule links,
       Optional<HomeAssistant> home) {
     this.driver = driver;
     this.accountKey = accountKey;
-    this.invitations = fleet.invitations();
-    this.tools = fleet.tools();
+    this.invitations = admissions.invitations();
+    this.tools = admissions.tools();
     this.ownTools = home.map(HomeAssistant::account).stream().toList();
     this.certificate = certificate;
     this.admitted = access();
@@ -133,7 +133,7 @@ public final class BrokerHost implements AutoCloseable {
       LinkModule links,
       NodeDriver driver,
       Supplier<Bytes> accountKey,
-      Admissions fleet,
+      Admissions admissions,
       Optional<BrokerFactory> brokers,
       Optional<HomeAssistant> home)
       throws AgentException {
@@ -148,7 +148,7 @@ public final class BrokerHost implements AutoCloseable {
     }
     BrokerHost host =
         new BrokerHost(
-            settings, driver, accountKey, fleet, certificate, brokers.get(), links, home);
+            settings, driver, accountKey, admissions, certificate, brokers.get(), links, home);
     host.runner.start();
     ScheduledFuture<?> unused =
         host.watch.scheduleWithFixedDelay(host::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);

@@ -48,7 +48,7 @@ public final class JoinResponder implements EnrolmentDispatcher.Joins, AutoClose
           10,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(WAITING_MAX),
-          Daemons.named("doorman"),
+          Daemons.named("join-responder"),
           new ThreadPoolExecutor.DiscardPolicy());
 
   /**

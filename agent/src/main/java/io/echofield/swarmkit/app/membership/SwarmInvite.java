@@ -70,7 +70,8 @@ public final class SwarmInvite {
     if (name.equals(Optional.of(node.settings().nodeId()))) {
       throw new IllegalArgumentException(name.get() + " is this machine; name the other one");
     }
-    Invitation invitation = node.fleet().invitations().make(name, uses, System.currentTimeMillis());
+    Invitation invitation =
+        node.admissions().invitations().make(name, uses, System.currentTimeMillis());
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     InviteCode code = code(node, swarm, invitation);
     Map<String, Object> document = Documents.of(verb);
@@ -127,7 +128,7 @@ public final class SwarmInvite {
     Ed25519Signer unusedKey = node.authority().signer();
     long now = System.currentTimeMillis();
     Optional<String> which = arguments.optionalText("which");
-    Invitations all = node.fleet().invitations();
+    Invitations all = node.admissions().invitations();
     Predicate<Invitation> unwanted = which.map(SwarmInvite::isMeant).orElse(each -> true);
     List<Invitation> gone = all.withdraw(unwanted, now);
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);

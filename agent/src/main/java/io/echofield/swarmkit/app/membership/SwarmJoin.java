@@ -74,7 +74,7 @@ public final class SwarmJoin {
         new Invitation(code.secret(), Optional.empty(), 1, Long.MAX_VALUE, List.of());
     List<String> typed = arguments.list("links");
     AgentNode before = agent.node();
-    if (before.fleet().invitations().named(invitation.id()).isPresent()) {
+    if (before.admissions().invitations().named(invitation.id()).isPresent()) {
       throw new IllegalArgumentException(
           "this machine issued the code itself; type the command on the machine that should join");
     }

@@ -46,7 +46,7 @@ public final class SwarmMembership {
     document.put("members", node.driver().query(n -> members(n, agent.isLive())).join());
     document.put(
         "invitations",
-        SwarmInvite.rows(node.fleet().invitations().open(System.currentTimeMillis())));
+        SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())));
     document.put(
         "removed",
         node.driver()
@@ -129,7 +129,7 @@ public final class SwarmMembership {
     }
     long version = node.authority().remove(member.author());
     List<Invitation> withdrawn =
-        node.fleet()
+        node.admissions()
             .invitations()
             .withdraw(
                 each ->
@@ -149,7 +149,7 @@ public final class SwarmMembership {
     if (node.authority().takenBy(name, old.author()).isPresent()) {
       throw new IllegalArgumentException(name + " is a member already; choose another name");
     }
-    node.fleet().invitations().requireRoom(System.currentTimeMillis());
+    node.admissions().invitations().requireRoom(System.currentTimeMillis());
     Removal removal = remove(node, old);
     List<TaskView> tasks = node.driver().query(n -> OpenTasks.of(n, old)).join();
     Map<TaskId, TaskId> moved = OpenTasks.add(node.driver(), tasks, Optional.of(name));
