@@ -10,7 +10,6 @@ import io.echofield.swarmkit.remedy.ActionHelp;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Parameter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,42 +47,40 @@ final class ActionDocuments {
           "type on " + name + ": echofield task actions");
     }
     ActionCatalog catalog = self ? own.catalog() : ActionCards.catalog(card.orElseThrow());
-    Map<String, Object> document = Documents.of("task.actions");
-    document.put("node", name);
-    card.map(Card::remediation)
-        .filter(mode -> !mode.isEmpty())
-        .ifPresent(mode -> document.put("remediation", mode));
-    document.put("complete", self ? own.complete() : !card.orElseThrow().partial());
-    document.put(
-        "actions",
+    List<Map<String, Object>> actions =
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .map(action -> row(action, catalog.isOrder(action.name()), self ? "" : " --on " + name))
-            .toList());
-    return new ApiAnswer(Exit.OK, document);
+            .toList();
+    return Documents.of("task.actions")
+        .with("node", name)
+        .withSaid("remediation", card.map(Card::remediation).orElse(""))
+        .with("complete", self ? own.complete() : !card.orElseThrow().partial())
+        .with("actions", actions)
+        .ok();
   }
 
   private static Map<String, Object> row(Action action, boolean order, String on) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("action", action.name().text());
-    row.put("help", ActionHelp.of(action));
-    row.put("operators", action.risk().needsOperator());
-    row.put("order", order);
+
     List<Object> parameters = new ArrayList<>();
     StringBuilder example = new StringBuilder("echofield task add " + action.name() + on);
     for (Parameter parameter : action.variable()) {
-      Map<String, Object> one = new LinkedHashMap<>();
-      one.put("name", parameter.name());
-      one.put("allowed", parameter.kind().allowed());
-      one.put("needed", parameter.defaultValue().isEmpty());
-      parameter.defaultValue().ifPresent(value -> one.put("default", value));
-      one.put("help", ActionHelp.of(parameter));
-      parameters.add(one);
+      parameters.add(
+          new Row()
+              .with("name", parameter.name())
+              .with("allowed", parameter.kind().allowed())
+              .with("needed", parameter.defaultValue().isEmpty())
+              .with("default", parameter.defaultValue())
+              .with("help", ActionHelp.of(parameter)));
       example.append(" --param ").append(parameter.name()).append('=').append(sample(parameter));
     }
-    row.put("parameters", parameters);
-    row.put("example", example.toString());
-    return row;
+    return new Row()
+        .with("action", action.name().text())
+        .with("help", ActionHelp.of(action))
+        .with("operators", action.risk().needsOperator())
+        .with("order", order)
+        .with("parameters", parameters)
+        .with("example", example.toString());
   }
 
   /** Returns an example value that needs no quotes. */

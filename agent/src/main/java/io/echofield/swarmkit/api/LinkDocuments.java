@@ -11,7 +11,6 @@ import io.echofield.swarmkit.link.SetAside;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,15 +54,14 @@ final class LinkDocuments {
   }
 
   private static Map<String, Object> airtime(Airtime used) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("rate_bps", used.bitsPerSecond());
-    row.put("budget_pct", rounded(used.budgetPercent()));
-    row.put("hour_bytes", used.lastHourBytes());
-    row.put("hour_seconds", rounded(used.seconds(used.lastHourBytes())));
-    row.put("hour_budget_pct", rounded(used.usedPercent()));
-    row.put("all_bytes", used.allBytes());
-    row.put("all_seconds", rounded(used.seconds(used.allBytes())));
-    return row;
+    return new Row()
+        .with("rate_bps", used.bitsPerSecond())
+        .with("budget_pct", rounded(used.budgetPercent()))
+        .with("hour_bytes", used.lastHourBytes())
+        .with("hour_seconds", rounded(used.seconds(used.lastHourBytes())))
+        .with("hour_budget_pct", rounded(used.usedPercent()))
+        .with("all_bytes", used.allBytes())
+        .with("all_seconds", rounded(used.seconds(used.allBytes())));
   }
 
   private static BigDecimal rounded(double value) {
@@ -111,13 +109,13 @@ final class LinkDocuments {
   private static List<Object> setAside(Link link) {
     List<Object> rows = new ArrayList<>();
     for (SetAside aside : link.setAside()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("what", aside.what());
-      row.put("frames", aside.frames());
-      row.put("bytes", aside.bytes());
-      row.put("reason", aside.reason());
-      row.put("next", aside.next());
-      rows.add(row);
+      rows.add(
+          new Row()
+              .with("what", aside.what())
+              .with("frames", aside.frames())
+              .with("bytes", aside.bytes())
+              .with("reason", aside.reason())
+              .with("next", aside.next()));
     }
     return rows;
   }

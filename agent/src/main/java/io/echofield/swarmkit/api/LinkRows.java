@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,8 +36,7 @@ final class LinkRows {
 
     List<Object> rows = new ArrayList<>();
     for (LinkView view : links()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("name", view.name().text());
+      Row row = new Row().with("name", view.name().text());
       // The core reports a link as up only once frames arrive on it. A mounted stick is up before.
       row.put("up", status(view).map(s -> s.state() == LinkStatus.State.UP).orElse(view.up()));
       row.put("owed", view.pending());
@@ -93,8 +91,7 @@ final class LinkRows {
   }
 
   private Map<String, Object> row(LinkView view) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("name", view.name().text());
+    Row row = new Row().with("name", view.name().text());
     status(view).ifPresentOrElse(status -> putStatus(row, status), () -> putDown(row, view));
     row.put("owed", view.pending());
     row.put("resync", view.resync());
@@ -127,9 +124,7 @@ final class LinkRows {
 
   /** What the link moved on the wire, in bytes. */
   private static Map<String, Object> traffic(DataUse use) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("today", use.todayBytes());
-    row.put("month", use.monthBytes());
+    Row row = new Row().with("today", use.todayBytes()).with("month", use.monthBytes());
     use.paceMonthBytes().ifPresent(bytes -> row.put("month_at_this_pace", bytes));
     row.put("metered", use.tariff().isPresent());
     use.leftBytes()

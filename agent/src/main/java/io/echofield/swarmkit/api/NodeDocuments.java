@@ -14,7 +14,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +73,7 @@ final class NodeDocuments {
   }
 
   ApiAnswer nodes() {
-    Map<String, Object> document = Documents.of("node.list");
-    document.put("nodes", nodeRows());
+    Row document = Documents.of("node.list").with("nodes", nodeRows());
     List<Problem> clashes = Problems.sameNames(sight);
     if (!clashes.isEmpty()) {
       document.put("problems", withCommands(clashes));
@@ -187,9 +185,7 @@ final class NodeDocuments {
   }
 
   private Map<String, Object> swarm() {
-    Map<String, Object> swarm = new LinkedHashMap<>();
-    swarm.put("name", info.swarm());
-    swarm.put("open", node.roster().open());
+    Row swarm = new Row().with("name", info.swarm()).with("open", node.roster().open());
     swarm.put("roster_version", node.roster().version());
     if (node.roster().open()) {
       swarm.put(

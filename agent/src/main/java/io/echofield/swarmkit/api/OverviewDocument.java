@@ -56,14 +56,13 @@ final class OverviewDocument {
 
   private static Map<String, Object> headline(long needs, Reason summary) {
     Reason needed = Phrase.NEEDS_YOU.reason().with("count", needs);
-    String brief = Words.of(summary, "short");
-    Map<String, Object> headline = new LinkedHashMap<>();
-    headline.put("code", summary.code().word());
-    headline.put("needs", needs == 0 ? "" : Words.of(needed));
-    headline.put("text", Words.of(summary));
-    headline.put("short_needs", needs == 0 ? "" : Words.of(needed, "short"));
-    headline.put("short_text", brief.isEmpty() ? Words.of(summary) : brief);
-    return headline;
+
+    return new Row()
+        .with("code", summary.code().word())
+        .with("needs", needs == 0 ? "" : Words.of(needed))
+        .with("text", Words.of(summary))
+        .with("short_needs", needs == 0 ? "" : Words.of(needed, "short"))
+        .with("short_text", ReasonParts.brief(summary));
   }
 
   private static Reason summary(List<Problem> problems, long ok, long total) {

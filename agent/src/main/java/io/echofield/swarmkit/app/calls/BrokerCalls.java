@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerSetting;
@@ -21,7 +22,6 @@ import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,26 +50,23 @@ final class BrokerCalls {
     List<String> write = arguments.list("write");
     String password = node.admissions().tools().add(name, read, write);
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    Map<String, Object> document = Documents.of("broker.account.add");
-    document.put("name", name);
-    document.put("password", password);
-    document.put("read", read);
-    document.put("write", write);
-    return document;
+    return Documents.of("broker.account.add")
+        .with("name", name)
+        .with("password", password)
+        .with("read", read)
+        .with("write", write);
   }
 
   Map<String, Object> accounts(Arguments unused) {
     List<Object> rows = new ArrayList<>();
     for (ToolAccount account : agent.node().admissions().tools().all()) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("name", account.name());
-      row.put("read", account.read());
-      row.put("write", account.write());
-      rows.add(row);
+      rows.add(
+          new Row()
+              .with("name", account.name())
+              .with("read", account.read())
+              .with("write", account.write()));
     }
-    Map<String, Object> document = Documents.of("broker.account.list");
-    document.put("accounts", rows);
-    return document;
+    return Documents.of("broker.account.list").with("accounts", rows);
   }
 
   Map<String, Object> removeAccount(Arguments arguments) throws IOException {
@@ -79,9 +76,7 @@ final class BrokerCalls {
           "there is no account \"%s\"; see: echofield broker account list".formatted(name));
     }
     agent.node().broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    Map<String, Object> document = Documents.of("broker.account.remove");
-    document.put("name", name);
-    return document;
+    return Documents.of("broker.account.remove").with("name", name);
   }
 
   Map<String, Object> certificate(Arguments unused) throws AgentException, KeyException {
@@ -102,13 +97,13 @@ final class BrokerCalls {
     }
     BrokerCertificate certificate =
         BrokerCertificate.loadOrCreate(new NodeFolders(node.settings().dataDir()).keys());
-    Map<String, Object> document = Documents.of("broker.certificate");
-    document.put("pem", certificate.authorityPem());
-    document.put("addresses", OwnAddresses.all());
-    document.put("port", port.get());
-    document.put(
-        "key", Base64.getUrlEncoder().withoutPadding().encodeToString(certificate.pin().toArray()));
-    return document;
+    return Documents.of("broker.certificate")
+        .with("pem", certificate.authorityPem())
+        .with("addresses", OwnAddresses.all())
+        .with("port", port.get())
+        .with(
+            "key",
+            Base64.getUrlEncoder().withoutPadding().encodeToString(certificate.pin().toArray()));
   }
 
   /** Tests any broker as this node reaches it. */

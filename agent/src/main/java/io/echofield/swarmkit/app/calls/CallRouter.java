@@ -150,10 +150,9 @@ public final class CallRouter implements AgentCalls {
   private Map<String, Object> log(Arguments arguments) {
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
     int limit = (int) arguments.number("limit", EVENTS_MAX, 1, EVENTS_MAX);
-    Map<String, Object> document = Documents.of("log.list");
-    document.put(
-        "events", agent.node().events().map(book -> book.rows(after, limit)).orElse(List.of()));
-    return document;
+    return Documents.of("log.list")
+        .with(
+            "events", agent.node().events().map(book -> book.rows(after, limit)).orElse(List.of()));
   }
 
   /** Returns the settings of this process, even if its file has changed since. */
@@ -181,9 +180,7 @@ public final class CallRouter implements AgentCalls {
           rest.write(folders);
           return null;
         });
-    Map<String, Object> document = Documents.of("link.remove");
-    document.put("name", name);
-    return document;
+    return Documents.of("link.remove").with("name", name);
   }
 
   /** Adds what the node knows as a member of its swarm to its status. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.calls;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.Fault;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.app.settings.shared.SharedText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -35,28 +35,26 @@ public final class ConfigDocument {
             (key, chosen) -> {
               Origin.Kind kind = chosen.origin().kind();
               if (effective || (kind != Origin.Kind.DEFAULT && kind != Origin.Kind.HOST_NAME)) {
-                Map<String, Object> one = new LinkedHashMap<>();
-                one.put("setting", key);
-                one.put("value", chosen.value());
-                one.put("from", chosen.origin().text());
-                settings.add(one);
+                settings.add(
+                    new Row()
+                        .with("setting", key)
+                        .with("value", chosen.value())
+                        .with("from", chosen.origin().text()));
               }
             });
-    Map<String, Object> document = Documents.of("config.show");
-    document.put("file", loaded.file().map(Path::toString).orElse(""));
-    document.put("settings", settings);
-    document.put("shared", shared.stream().map(SharedText::document).toList());
-    return document;
+    return Documents.of("config.show")
+        .with("file", loaded.file().map(Path::toString).orElse(""))
+        .with("settings", settings)
+        .with("shared", shared.stream().map(SharedText::document).toList());
   }
 
   /** Returns a mistake in a file as a document. */
   public static Map<String, Object> of(Fault fault) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("source", fault.at().source());
-    document.put("line", fault.at().line());
-    document.put("column", fault.at().column());
-    document.put("message", fault.message());
-    return document;
+    return new Row()
+        .with("source", fault.at().source())
+        .with("line", fault.at().line())
+        .with("column", fault.at().column())
+        .with("message", fault.message());
   }
 
   private static Map<String, EffectiveSetting> inForce(SettingsResult.Loaded loaded)

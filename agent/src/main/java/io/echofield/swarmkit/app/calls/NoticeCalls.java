@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -16,7 +17,6 @@ import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.notice.host.HostWays;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -41,14 +41,13 @@ final class NoticeCalls {
       }
     }
     List<String> speakers = speakers(node.api().call("overview", Map.of()));
-    Map<String, Object> document = Documents.of("notices.list");
-    document.put("node", node.settings().nodeId().text());
-    document.put("running", node.notices().isPresent());
-    document.put("destinations", rows);
-    document.put("waiting", NoticeReport.waiting(rows));
-    document.put("speakers", speakers);
-    document.put("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
-    return document;
+    return Documents.of("notices.list")
+        .with("node", node.settings().nodeId().text())
+        .with("running", node.notices().isPresent())
+        .with("destinations", rows)
+        .with("waiting", NoticeReport.waiting(rows))
+        .with("speakers", speakers)
+        .with("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
   }
 
   /** Answers {@code notices.test}: sends a message to each destination. */
@@ -64,25 +63,23 @@ final class NoticeCalls {
     }
     List<Map<String, Object>> rows =
         node.notices().get().test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
-    Map<String, Object> document = Documents.of("notices.test");
-    document.put("node", name);
-    document.put("accepted", rows.stream().allMatch(row -> row.get("accepted").equals(true)));
-    document.put("destinations", rows);
-    return document;
+    return Documents.of("notices.test")
+        .with("node", name)
+        .with("accepted", rows.stream().allMatch(row -> row.get("accepted").equals(true)))
+        .with("destinations", rows);
   }
 
   /** Adds where notices go to a {@code status} or {@code overview}. */
   static void put(AgentNode node, ApiAnswer answer, Map<String, Object> document) {
     List<Map<String, Object>> rows = office(node).rows();
-    Map<String, Object> notices = new LinkedHashMap<>();
+
     List<String> speakers = speakers(answer);
-    notices.put("text", NoticeReport.text(rows, speakers));
+    Row notices = new Row().with("text", NoticeReport.text(rows, speakers));
     if (rows.isEmpty() && speakers.isEmpty()) {
       notices.put("next", "echofield notices");
     }
     notices.put("to", rows.stream().map(row -> row.get("to")).toList());
-    notices.put("waiting", NoticeReport.waiting(rows));
-    document.put("notices", notices);
+    document.put("notices", notices.with("waiting", NoticeReport.waiting(rows)));
   }
 
   private static List<String> speakers(ApiAnswer answer) {

@@ -34,10 +34,9 @@ final class PageCalls {
       doors.renewPage();
     }
     String key = "/#" + doors.page().key().text();
-    Map<String, Object> document = Documents.of("page.link");
-    document.put("node", agent.name().text());
+
     HostPort here = new HostPort(agent.configured().http().host(), doors.port());
-    document.put("link", "http://" + here.text() + key);
+
     Optional<Integer> port = doors.page().remotePort();
     List<Object> others = new ArrayList<>();
     if (port.isPresent() && agent.configured().tools().pageTls()) {
@@ -45,7 +44,9 @@ final class PageCalls {
         others.add("https://" + new HostPort(address, port.get()).text() + key);
       }
     }
-    document.put("elsewhere", others);
-    return document;
+    return Documents.of("page.link")
+        .with("node", agent.name().text())
+        .with("link", "http://" + here.text() + key)
+        .with("elsewhere", others);
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeHost;
@@ -60,9 +61,7 @@ final class PauseCalls {
     if (paused) {
       announce(node, Announcement.State.PAUSED_SWARM, pause);
     }
-    Map<String, Object> document = Documents.of(verb);
-    document.put("paused", paused);
-    document.put("changed", before != paused);
+    Row document = Documents.of(verb).with("paused", paused).with("changed", before != paused);
     put(document, pause);
     return document;
   }
@@ -71,11 +70,8 @@ final class PauseCalls {
     return new Pauses(node.settings().dataDir());
   }
 
-  private static void put(Map<String, Object> document, Pause pause) {
-    pause.until().ifPresent(until -> document.put("until", until.toString()));
-    if (!pause.reason().isEmpty()) {
-      document.put("reason", pause.reason());
-    }
+  private static void put(Row document, Pause pause) {
+    document.with("until", pause.until().map(Instant::toString)).withSaid("reason", pause.reason());
   }
 
   private static Pause pause(Arguments arguments, Pauses pauses) {
@@ -108,9 +104,8 @@ final class PauseCalls {
     AgentNode node = agent.node();
     Pauses pauses = pauses(node);
     Optional<String> service = arguments.optionalText("service");
-    Map<String, Object> document = Documents.of(verb);
-    document.put("node", node.settings().nodeId().text());
-    document.put("paused", paused);
+    Row document =
+        Documents.of(verb).with("node", node.settings().nodeId().text()).with("paused", paused);
     if (service.isPresent()) {
       String check = check(node, service.get());
       document.put("service", check);
@@ -135,8 +130,7 @@ final class PauseCalls {
     }
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
     // Otherwise a resumed node would do nothing, and nobody would know why.
-    document.put("swarm_paused", isPaused(node));
-    return document;
+    return document.with("swarm_paused", isPaused(node));
   }
 
   /** Returns the check with this name or of this service. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -73,12 +73,11 @@ final class SyncCalls {
         node.inboxes().add(name, place);
       }
     }
-    Map<String, Object> document = Documents.of("sync.inbox");
-    document.put("name", name.text());
-    document.put("folder", place.toString());
-    document.put("new", isNew);
-    document.put("running", agent.isLive());
-    return document;
+    return Documents.of("sync.inbox")
+        .with("name", name.text())
+        .with("folder", place.toString())
+        .with("new", isNew)
+        .with("running", agent.isLive());
   }
 
   private Path knownPath(Path asked) throws AgentException {
@@ -112,13 +111,14 @@ final class SyncCalls {
     if (links.isError()) {
       throw new AgentException(links.exit(), links.text("error"), "");
     }
-    Map<String, Object> document = Documents.of("sync.inboxes");
-    document.put(
-        "links",
-        agent.isLive()
-            ? links.rows("links").stream().filter(link -> "inbox".equals(link.get("kind"))).toList()
-            : stopped(agent.node().settings(), links.rows("links")));
-    return document;
+    return Documents.of("sync.inboxes")
+        .with(
+            "links",
+            agent.isLive()
+                ? links.rows("links").stream()
+                    .filter(link -> "inbox".equals(link.get("kind")))
+                    .toList()
+                : stopped(agent.node().settings(), links.rows("links")));
   }
 
   /** {@code links}: as the store knows them, without the values of a running link. */
@@ -129,9 +129,7 @@ final class SyncCalls {
         .inboxes(settings)
         .forEach(
             (name, place) -> {
-              Map<String, Object> row = new LinkedHashMap<>();
-              row.put("name", name.text());
-              row.put("kind", "inbox");
+              Row row = new Row().with("name", name.text()).with("kind", "inbox");
               row.put("address", place.toString());
               Documents.putStopped(row);
               links.stream()
@@ -149,8 +147,6 @@ final class SyncCalls {
           Exit.UNAVAILABLE, "no agent runs here, so no link is up", "echofield agent run");
     }
     agent.node().syncNow();
-    Map<String, Object> document = Documents.of("sync.now");
-    document.put("links", agent.node().driver().links().size());
-    return document;
+    return Documents.of("sync.now").with("links", agent.node().driver().links().size());
   }
 }

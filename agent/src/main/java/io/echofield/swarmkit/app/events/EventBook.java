@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.events;
 import io.echofield.swarmkit.api.AgentApi;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.FleetMemory;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,16 +160,16 @@ public final class EventBook implements AutoCloseable {
   /** Returns how many repairs started on all machines in the last day, and their outcomes. */
   public synchronized Map<String, Object> repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
-    Map<String, Object> counts = new LinkedHashMap<>();
+
     long begun = repairs(from, "running") - repairs(from, Repairs.SPARED);
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
     // Those that somebody approved have no event of their own at their start.
-    counts.put("begun", Math.max(begun, helped + failed));
-    counts.put("helped", helped);
-    counts.put("failed", failed);
-    counts.put("rehearsed", repairs(from, Repairs.REHEARSED));
-    return counts;
+    return new Row()
+        .with("begun", Math.max(begun, helped + failed))
+        .with("helped", helped)
+        .with("failed", failed)
+        .with("rehearsed", repairs(from, Repairs.REHEARSED));
   }
 
   private long repairs(long fromMillis, String state) {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.events;
 
+import io.echofield.swarmkit.api.Row;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,17 +45,14 @@ record Happening(
   }
 
   Map<String, Object> document() {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("id", id);
-    document.put("time", Instant.ofEpochMilli(wallMillis).toString());
-    document.put("state", state);
-    document.put("nodes", nodes);
-    document.put("text", text);
-    if (!rule.isEmpty()) {
-      document.put("rule", rule);
-    }
-    document.put("over", over);
-    return document;
+    return new Row()
+        .with("id", id)
+        .with("time", Instant.ofEpochMilli(wallMillis).toString())
+        .with("state", state)
+        .with("nodes", nodes)
+        .with("text", text)
+        .withSaid("rule", rule)
+        .with("over", over);
   }
 
   /** Reads the result of {@link #document}; returns empty for anything else. */

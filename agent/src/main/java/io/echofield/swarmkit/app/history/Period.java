@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.history;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A period in which one reading was not ok, or no cycle ended. Grows while it lasts. */
@@ -52,7 +52,7 @@ final class Period {
   }
 
   Map<String, Object> document() {
-    Map<String, Object> document = new LinkedHashMap<>();
+    Row document = new Row();
     putTime(document, "from", from);
     if (!lasting) {
       putTime(document, "to", to);
@@ -68,10 +68,7 @@ final class Period {
       document.put("state", state.word());
       document.put("value", new BigDecimal(Reading.decimal(milli)));
     }
-    if (!why.isEmpty()) {
-      document.put("why", why);
-    }
-    return document;
+    return document.withSaid("why", why);
   }
 
   static void putTime(Map<String, Object> document, String name, long millis) {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.home;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -55,18 +57,17 @@ final class DeviceText {
       long expireSeconds) {}
 
   static Bytes of(Device device) {
-    Map<String, Object> about = new LinkedHashMap<>();
-    about.put("identifiers", List.of(device.id()));
-    about.put("name", device.node());
-    about.put("manufacturer", "EchoField");
-    about.put("model", "SwarmKit node");
-    about.put(SERIAL_NUMBER, device.member().key());
-    if (isAddress(device.member().page())) {
-      about.put("configuration_url", device.member().page());
-    }
-    if (!device.version().isEmpty()) {
-      about.put("sw_version", device.version());
-    }
+    Row about =
+        new Row()
+            .with("identifiers", List.of(device.id()))
+            .with("name", device.node())
+            .with("manufacturer", "EchoField")
+            .with("model", "SwarmKit node")
+            .with(SERIAL_NUMBER, device.member().key())
+            .with(
+                "configuration_url",
+                Optional.of(device.member().page()).filter(DeviceText::isAddress))
+            .withSaid("sw_version", device.version());
     return of(about, device.healthTopic(), components(device));
   }
 
@@ -105,16 +106,11 @@ final class DeviceText {
     Map<String, Object> problem = binary("Problem", "problem");
     problem.put(VALUE, "{{ 'ON' if value_json.state in ['degraded', 'critical'] else 'OFF' }}");
     add(components, PROBLEM, expiring(problem, device), device);
-    Map<String, Object> state = new LinkedHashMap<>();
-    state.put(PLATFORM, "sensor");
-    state.put("name", "State");
-    state.put(DEVICE_CLASS, "enum");
+    Row state = new Row().with(PLATFORM, "sensor").with("name", "State").with(DEVICE_CLASS, "enum");
     state.put("options", List.of("ok", "degraded", "critical", "offline"));
     state.put(VALUE, "{{ value_json.state }}");
     add(components, STATE, expiring(state, device), device);
-    Map<String, Object> score = new LinkedHashMap<>();
-    score.put(PLATFORM, "sensor");
-    score.put("name", "Score");
+    Row score = new Row().with(PLATFORM, "sensor").with("name", "Score");
     score.put("state_class", "measurement");
     score.put(VALUE, "{{ value_json.score }}");
     add(components, SCORE, expiring(score, device), device);
@@ -137,11 +133,10 @@ final class DeviceText {
   }
 
   private static Map<String, Object> binary(String name, String deviceClass) {
-    Map<String, Object> sensor = new LinkedHashMap<>();
-    sensor.put(PLATFORM, "binary_sensor");
-    sensor.put("name", name);
-    sensor.put(DEVICE_CLASS, deviceClass);
-    return sensor;
+    return new Row()
+        .with(PLATFORM, "binary_sensor")
+        .with("name", name)
+        .with(DEVICE_CLASS, deviceClass);
   }
 
   private static Map<String, Object> expiring(Map<String, Object> sensor, Device device) {

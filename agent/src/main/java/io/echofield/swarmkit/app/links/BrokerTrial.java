@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.links;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
@@ -20,7 +21,6 @@ import io.echofield.swarmkit.link.mqtt.BrokerProbe.Verdict;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,23 +54,23 @@ public final class BrokerTrial {
     }
     NodeId guest = new NodeId("test-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
     List<Finding> findings = BrokerProbe.run(LinkModule.stranger(setting, settings), guest);
-    Map<String, Object> document = Documents.of("broker.test");
-    document.put("broker", setting.address());
-    boolean configured = settings.links().contains(setting);
-    document.put("link", configured ? "" : address(typed));
+
     boolean usable = findings.stream().noneMatch(finding -> finding.verdict() == Verdict.BAD);
-    document.put("usable", usable);
+
     List<Object> rows = new ArrayList<>();
     for (Finding finding : findings) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("what", finding.subject());
-      row.put("found", finding.found());
-      row.put("verdict", finding.verdict().name().toLowerCase(Locale.ROOT));
-      row.put("next", finding.next());
-      rows.add(row);
+      rows.add(
+          new Row()
+              .with("what", finding.subject())
+              .with("found", finding.found())
+              .with("verdict", finding.verdict().name().toLowerCase(Locale.ROOT))
+              .with("next", finding.next()));
     }
-    document.put("findings", rows);
-    return document;
+    return Documents.of("broker.test")
+        .with("broker", setting.address())
+        .with("link", settings.links().contains(setting) ? "" : address(typed))
+        .with("usable", usable)
+        .with("findings", rows);
   }
 
   /**

@@ -1,9 +1,10 @@
 package io.echofield.swarmkit.app.membership;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.broker.BrokerException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -23,10 +24,10 @@ final class BrokerAnswer {
     }
     try {
       node.broker().get().firstStart().get(BROKER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-      Map<String, Object> broker = new LinkedHashMap<>();
-      broker.put("address", OwnAddresses.all().stream().findFirst().orElse("127.0.0.1"));
-      node.settings().broker().tls().ifPresent(tls -> broker.put("port", tls.port()));
-      document.put("broker", broker);
+      Row broker =
+          new Row().with("address", OwnAddresses.all().stream().findFirst().orElse("127.0.0.1"));
+      document.put(
+          "broker", broker.with("port", node.settings().broker().tls().map(HostPort::port)));
     } catch (ExecutionException | CompletionException e) {
       document.put("broker_problem", reason(e.getCause()));
     } catch (TimeoutException e) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.settings.KeptSettings;
 import io.echofield.swarmkit.app.settings.links.KeptLink;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -10,7 +11,6 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,13 +104,9 @@ record LinkRetention(
   List<Object> report(List<String> links) {
     List<Object> rows = new ArrayList<>();
     for (String link : links) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("link", link);
-      row.put("reached", isUp(link));
-      if (!isUp(link)) {
-        row.put("reason", state(link).map(LinkStatus::reason).orElse("not tried yet"));
-      }
-      rows.add(row);
+      Row row = new Row().with("link", link).with("reached", isUp(link));
+      String reason = state(link).map(LinkStatus::reason).orElse("not tried yet");
+      rows.add(isUp(link) ? row : row.with("reason", reason));
     }
     return rows;
   }

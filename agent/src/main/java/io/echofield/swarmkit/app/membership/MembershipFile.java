@@ -55,11 +55,10 @@ final class MembershipFile {
             swarm.withKey(node.identity().keys()),
             node.settings().cell(),
             node.driver().query(MembershipFile::roster).join());
-    Map<String, Object> document = Documents.of("swarm.invite");
-    document.put("node", name.text());
-    document.put("title", swarm.title());
-    document.put("membership", text.text());
-    return document;
+    return Documents.of("swarm.invite")
+        .with("node", name.text())
+        .with("title", swarm.title())
+        .with("membership", text.text());
   }
 
   private static List<Entry> roster(SwarmNode node) {

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.membership;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,9 +29,6 @@ public final class OwnerAdvice {
   }
 
   private static Map<String, Object> step(String what, String type) {
-    Map<String, Object> step = new LinkedHashMap<>();
-    step.put("what", what);
-    step.put("type", type);
-    return step;
+    return new Row().with("what", what).with("type", type);
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerSetting;
@@ -26,7 +27,6 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,10 +115,7 @@ public final class SwarmCreation {
     List<Object> rows = new ArrayList<>();
     for (PeerView view : node.board().views(System.currentTimeMillis())) {
       if (view.peer().isPresent()) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("node", view.label());
-        row.put("next", "echofield join CODE");
-        rows.add(row);
+        rows.add(new Row().with("node", view.label()).with("next", "echofield join CODE"));
       }
     }
     return rows;

@@ -136,9 +136,7 @@ public final class SwarmInvite {
       throw new AgentException(
           Exit.USAGE, "there is no open invitation " + which.get(), "see: echofield swarm members");
     }
-    Map<String, Object> document = Documents.of("swarm.withdraw");
-    document.put("invitations", rows(gone));
-    return document;
+    return Documents.of("swarm.withdraw").with("invitations", rows(gone));
   }
 
   private static Predicate<Invitation> isMeant(String typed) {

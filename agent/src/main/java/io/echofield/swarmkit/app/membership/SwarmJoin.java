@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -22,7 +23,6 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,15 +52,13 @@ public final class SwarmJoin {
   public Map<String, Object> progress(Arguments unused) {
     List<Object> links = new ArrayList<>();
     for (LinkStatus status : asking.map(JoinClient::tried).orElse(List.of())) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("address", status.address());
-      row.put("state", status.state().name().toLowerCase(Locale.ROOT));
-      row.put("reason", status.reason());
-      links.add(row);
+      links.add(
+          new Row()
+              .with("address", status.address())
+              .with("state", status.state().name().toLowerCase(Locale.ROOT))
+              .with("reason", status.reason()));
     }
-    Map<String, Object> document = Documents.of("join.progress");
-    document.put("links", links);
-    return document;
+    return Documents.of("join.progress").with("links", links);
   }
 
   public Map<String, Object> join(Arguments arguments) throws AgentException, KeyException {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -16,7 +17,6 @@ import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.security.KeyException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,8 +85,7 @@ public final class SwarmLeave {
     if (node.closed().isEmpty()) {
       return Optional.empty();
     }
-    Map<String, Object> left = new LinkedHashMap<>();
-    left.put("title", node.closed().get().title());
+    Row left = new Row().with("title", node.closed().get().title());
     List<Member> others = node.authority().hasLeft() ? List.of() : others(node);
     List<Member> operators =
         others.stream().filter(member -> member.may(Capability.OPERATOR)).toList();
@@ -102,8 +101,7 @@ public final class SwarmLeave {
       left.put("at", names(operators));
       left.put("command", "echofield swarm remove " + node.settings().nodeId());
     }
-    left.put("dissolved", others.isEmpty() && !node.authority().hasLeft());
-    return Optional.of(left);
+    return Optional.of(left.with("dissolved", others.isEmpty() && !node.authority().hasLeft()));
   }
 
   private static List<Member> others(AgentNode node) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeHost;
@@ -24,7 +25,6 @@ import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,22 +41,15 @@ public final class SwarmMembership {
   public Map<String, Object> members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Required.closed(node);
-    Map<String, Object> document = Documents.of("swarm.members");
-    document.put("title", swarm.title());
-    document.put("members", node.driver().query(n -> members(n, agent.isLive())).join());
-    document.put(
-        "invitations",
-        SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())));
-    document.put(
-        "removed",
-        node.driver()
-            .query(
-                n ->
-                    n.roster().revoked().keySet().stream()
-                        .map(key -> (Object) Map.of("key", key.toString()))
-                        .toList())
-            .join());
-    return document;
+    List<Author> removed =
+        node.driver().query(n -> List.copyOf(n.roster().revoked().keySet())).join();
+    return Documents.of("swarm.members")
+        .with("title", swarm.title())
+        .with("members", node.driver().query(n -> members(n, agent.isLive())).join())
+        .with(
+            "invitations",
+            SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())))
+        .with("removed", removed.stream().map(key -> Map.of("key", key.toString())).toList());
   }
 
   private static List<Object> members(SwarmNode node, boolean live) {
@@ -65,11 +58,11 @@ public final class SwarmMembership {
     List<Member> members = new ArrayList<>(node.roster().members());
     members.sort(Comparator.comparing(member -> member.name().text()));
     for (Member member : members) {
-      Map<String, Object> row = new LinkedHashMap<>();
+
       boolean self = member.author().equals(node.self());
       Optional<PeerView> view = node.board().view(member.author(), now);
-      row.put("node", member.name().text());
-      row.put("key", member.author().toString());
+      Row row =
+          new Row().with("node", member.name().text()).with("key", member.author().toString());
       row.put("role", member.may(Capability.OPERATOR) ? "operator" : "member");
       row.put(
           "state",
@@ -78,11 +71,7 @@ public final class SwarmMembership {
           .ifPresent(peer -> row.put("heard_ms", Math.max(0, now - peer.heardWallMillis())));
       String version =
           self ? node.version() : view.flatMap(PeerView::peer).map(Peer::version).orElse("");
-      if (!version.isEmpty()) {
-        row.put("version", version);
-      }
-      row.put("self", self);
-      rows.add(row);
+      rows.add(row.withSaid("version", version).with("self", self));
     }
     return rows;
   }
@@ -96,13 +85,12 @@ public final class SwarmMembership {
     AgentNode node = agent.node();
     Required.closed(node);
     Member member = member(node, arguments.text("node"));
-    Map<String, Object> document = Documents.of("swarm.remove");
-    document.put("node", member.name().text());
-    document.put("key", member.author().toString());
     Removal removal = remove(node, member);
-    document.put("roster_version", removal.rosterVersion());
-    document.put("withdrawn", removal.withdrawn());
-    return document;
+    return Documents.of("swarm.remove")
+        .with("node", member.name().text())
+        .with("key", member.author().toString())
+        .with("roster_version", removal.rosterVersion())
+        .with("withdrawn", removal.withdrawn());
   }
 
   /**
@@ -169,9 +157,7 @@ public final class SwarmMembership {
     Required.closed(node);
     long version = node.authority().rotate();
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    Map<String, Object> document = Documents.of("swarm.rotate");
-    document.put("roster_version", version);
-    return document;
+    return Documents.of("swarm.rotate").with("roster_version", version);
   }
 
   /** Finds a member by its name or the beginning of its key. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerSetting;
@@ -38,8 +39,7 @@ public final class SwarmRecovery {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Required.closed(node);
     Ed25519Signer authority = node.authority().signer();
-    Map<String, Object> document = Documents.of("swarm.backup");
-    document.put("title", swarm.title());
+    Row document = Documents.of("swarm.backup").with("title", swarm.title());
     if (arguments.flag("written")) {
       RecoveryMark.set(keys(node));
     } else {

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.notices;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,19 +18,18 @@ import java.util.TreeMap;
  */
 record Letter(Destination to, Notice notice, String action) {
   Map<String, Object> document() {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("kind", to.kind().name().toLowerCase(Locale.ROOT));
-    document.put("address", to.address());
-    document.put("method", to.method());
-    document.put("headers", to.headers());
-    document.put("template", to.template());
-    document.put("node", notice.node());
-    document.put("text", notice.text());
-    document.put("incident", notice.incident());
-    document.put("time", notice.time().toString());
-    document.put("urgent", notice.urgent());
-    document.put("action", action);
-    return document;
+    return new Row()
+        .with("kind", to.kind().name().toLowerCase(Locale.ROOT))
+        .with("address", to.address())
+        .with("method", to.method())
+        .with("headers", to.headers())
+        .with("template", to.template())
+        .with("node", notice.node())
+        .with("text", notice.text())
+        .with("incident", notice.incident())
+        .with("time", notice.time().toString())
+        .with("urgent", notice.urgent())
+        .with("action", action);
   }
 
   /** Reads a document; empty if it is none. */

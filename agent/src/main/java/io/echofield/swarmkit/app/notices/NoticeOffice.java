@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.notices;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeDesk;
@@ -266,17 +267,12 @@ public final class NoticeOffice implements NoticeDesk {
   }
 
   private static Map<String, Object> tested(Outlet outlet, Notice notice) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("to", outlet.name());
+    Row row = new Row().with("to", outlet.name());
     try {
-      String answer = outlet.send(notice, deadline());
-      row.put("accepted", true);
-      row.put("answer", answer);
+      return row.with("accepted", true).with("answer", outlet.send(notice, deadline()));
     } catch (WayException e) {
-      row.put("accepted", false);
-      row.put("answer", e.getMessage());
+      return row.with("accepted", false).with("answer", e.getMessage());
     }
-    return row;
   }
 
   /**
@@ -290,13 +286,13 @@ public final class NoticeOffice implements NoticeDesk {
     List<Map<String, Object>> rows = new ArrayList<>();
     for (Destination to : everybody) {
       Outlet outlet = outlet(to);
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("to", outlet.name());
-      row.put("waiting", waiting(to) + incidents);
-      outlet.fault().ifPresent(fault -> row.put("fault", fault));
-      row.put("refuses", outlet.refuses());
-      row.put("needs_you", outlet.needsSomebody());
-      rows.add(row);
+      rows.add(
+          new Row()
+              .with("to", outlet.name())
+              .with("waiting", waiting(to) + incidents)
+              .with("fault", outlet.fault())
+              .with("refuses", outlet.refuses())
+              .with("needs_you", outlet.needsSomebody()));
     }
     return rows;
   }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeHost;
@@ -65,10 +66,8 @@ public final class ShareCalls {
     String label = label(arguments);
     SharedBook book = SharedBook.read(driver);
     List<Share> earlier = book.byLabel().getOrDefault(label, List.of());
-    Map<String, Object> document = Documents.of("config.share");
-    document.put("label", label);
     Draft draft = draft(arguments, earlier, driver);
-    document.put("file", draft.file());
+    Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
     draft.again().ifPresent(share -> document.put("again", share.number()));
     List<SortedMap<String, String>> parts = List.of();
     if (draft.yaml().isPresent()) {
@@ -90,8 +89,8 @@ public final class ShareCalls {
       SortedMap<String, String> head = Share.parameters(book.nextNumber(), label, name, keys);
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
-    document.put("nodes", SharedBook.ask(driver, swarm -> SharedReport.names(swarm, label)));
-    return document;
+    return document.with(
+        "nodes", SharedBook.ask(driver, swarm -> SharedReport.names(swarm, label)));
   }
 
   /**

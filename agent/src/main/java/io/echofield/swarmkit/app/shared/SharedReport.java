@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.shared;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
 import io.echofield.swarmkit.core.health.Card;
@@ -16,7 +17,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,10 +65,7 @@ final class SharedReport {
           "rules",
           SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults()).rules().size());
     }
-    Map<String, Object> document = Documents.of("config.shared");
-    document.put("settings", settings);
-    document.put("ignored", ignored);
-    return document;
+    return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
   }
 
   /** Returns the members that are known to have a label. */
@@ -88,21 +85,18 @@ final class SharedReport {
     return Share.isFor(label, member.name().text(), labels);
   }
 
-  private Map<String, Object> ignored(Share share, String why) {
-    Map<String, Object> row = row(share);
-    row.put("why", why);
-    return row;
+  private Row ignored(Share share, String why) {
+    return row(share).with("why", why);
   }
 
-  private Map<String, Object> row(Share share) {
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("id", share.key().toString());
-    row.put("number", share.number());
-    row.put("label", share.label());
-    row.put("file", share.file());
-    row.put("by", node.nameOf(share.author()));
-    row.put("time", Instant.ofEpochMilli(share.time().wallMillis()).toString());
-    return row;
+  private Row row(Share share) {
+    return new Row()
+        .with("id", share.key().toString())
+        .with("number", share.number())
+        .with("label", share.label())
+        .with("file", share.file())
+        .with("by", node.nameOf(share.author()))
+        .with("time", Instant.ofEpochMilli(share.time().wallMillis()).toString());
   }
 
   private Map<String, Object> settings(Share share) {
@@ -127,16 +121,16 @@ final class SharedReport {
   }
 
   private Map<String, Object> machine(Member member, Share share, Optional<Answer> answer) {
-    Map<String, Object> row = new LinkedHashMap<>();
+
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
-    row.put("node", member.name().text());
-    row.put(
-        "state",
-        answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share)));
-    row.put("detail", answer.map(Answer::detail).orElse(""));
-    row.put("mode", node.card(member.author()).map(Card::remediation).orElse(""));
-    view.flatMap(PeerView::peer).ifPresent(peer -> row.put("version", peer.version()));
-    return row;
+    String state =
+        answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
+    return new Row()
+        .with("node", member.name().text())
+        .with("state", state)
+        .with("detail", answer.map(Answer::detail).orElse(""))
+        .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
+        .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 
   /** Returns why a machine has not answered. */

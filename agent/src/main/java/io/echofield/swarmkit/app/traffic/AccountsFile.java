@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.traffic;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.traffic.Accounts.Kept;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -114,10 +115,9 @@ final class AccountsFile {
     kept.days()
         .forEach(
             (day, amount) -> days.put(day.toString(), List.of(amount.bytes(), amount.usual())));
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put(BEGUN, Instant.ofEpochMilli(kept.begunWallMillis()).toString());
-    document.put(SLOWER, kept.slower());
-    document.put(DAYS, days);
-    return document;
+    return new Row()
+        .with(BEGUN, Instant.ofEpochMilli(kept.begunWallMillis()).toString())
+        .with(SLOWER, kept.slower())
+        .with(DAYS, days);
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.explain;
 
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.Plugins;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.heal.Allowance;
@@ -69,12 +70,11 @@ public final class RuleSentences {
 
     /** As a JSON document. */
     public Map<String, Object> document() {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("rule", rule);
-      document.put("condition", condition);
-      document.put("text", text());
-      document.put("warnings", Stream.concat(warnings.stream(), dangers.stream()).toList());
-      return document;
+      return new Row()
+          .with("rule", rule)
+          .with("condition", condition)
+          .with("text", text())
+          .with("warnings", Stream.concat(warnings.stream(), dangers.stream()).toList());
     }
   }
 
