@@ -100,37 +100,26 @@ public final class LinkListReader {
 
   private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
     Optional<String> user = link.given("username", ValueReader::someText);
-    MqttDraft.Options beside = MqttDraft.Options.read(link::given, name, user, base, home);
-    uri.ifPresent(
-        address ->
-            add(
-                link,
-                "mqtt",
-                address.origin(),
-                MqttDraft.of(address.value(), base, home)
-                    .fold(draft -> draft.with(beside), Decoded.Rejected<MqttDraft>::new)
-                    .fold(
-                        draft -> draft.draft(link.at(), link.name() + ": "),
-                        Decoded.Rejected<LinkDraft>::new)));
+    LinkOptions beside = LinkOptions.read(link::given, name, user, base, home);
+    if (uri.isPresent()) {
+      Decoded<LinkDraft> read =
+          MqttDraft.of(uri.get().value(), base, home)
+              .fold(
+                  draft -> draft.draft(beside, link.at(), link.name() + ": "),
+                  Decoded.Rejected::new);
+      add(link, "mqtt", uri.get().origin(), read);
+    }
   }
 
   private void http(Section link, Optional<LinkName> name) {
     Optional<SourcedValue<HttpUri>> uri =
         link.value("http", text -> HttpUri.parse(text, base, home));
     Optional<String> user = link.given("username", ValueReader::someText);
-    HttpUri.Options beside = HttpUri.Options.read(link::given, name, user, base, home);
-    uri.ifPresent(
-        address ->
-            add(
-                link,
-                "http",
-                address.origin(),
-                address
-                    .value()
-                    .with(beside)
-                    .fold(
-                        whole -> whole.draft(link.at(), link.name() + ": "),
-                        Decoded.Rejected<LinkDraft>::new)));
+    LinkOptions beside = HttpUri.beside(link::given, name, user, base, home);
+    if (uri.isPresent()) {
+      Decoded<LinkDraft> read = uri.get().value().draft(beside, link.at(), link.name() + ": ");
+      add(link, "http", uri.get().origin(), read);
+    }
   }
 
   private void add(Section link, String key, Origin at, Decoded<LinkDraft> read) {
