@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.security.PrivateFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,9 @@ final class KeyText {
   /** Largest key file in bytes; a longer one is refused unread. */
   static final int FILE_BYTES_MAX = 4_096;
 
+  /** All kinds of files are still in their first version. */
+  private static final String VERSION = "1";
+
   private final Path file;
   private final Map<String, String> values;
 
@@ -29,37 +33,46 @@ final class KeyText {
     this.values = values;
   }
 
-  /** Formats a file with these values in this order: name, value, name, value ... */
-  static Bytes write(String kind, int version, String... namesAndValues) {
-    StringBuilder text = new StringBuilder(kind).append(": ").append(version).append('\n');
-    for (int i = 0; i < namesAndValues.length; i += 2) {
-      text.append(namesAndValues[i]).append(": ").append(namesAndValues[i + 1]).append('\n');
-    }
-    return Bytes.copyOf(text.toString().getBytes(StandardCharsets.UTF_8));
+  /** Formats a file: its first line, then the given lines, each made by {@link #line}. */
+  static String format(String kind, String... lines) {
+    return line(kind, VERSION) + String.join("", lines);
+  }
+
+  static String line(String name, String value) {
+    return name + ": " + value + "\n";
+  }
+
+  /** Writes a file that only this user can read, and replaces any earlier one. */
+  static void write(Path file, String text) throws KeyException {
+    PrivateFiles.write(file, Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
-   * Parses a file.
+   * Reads and parses a file, if it exists.
+   *
+   * @throws KeyException also if the file is open to others or unreadable
+   */
+  static Optional<KeyText> read(Path file, String kind, List<String> names, String... optional)
+      throws KeyException {
+    Optional<String> text =
+        PrivateFiles.read(file, FILE_BYTES_MAX)
+            .map(content -> new String(content.toArray(), StandardCharsets.UTF_8));
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(parse(file, text.get(), kind, names, optional));
+  }
+
+  /**
+   * Parses the text of a file.
    *
    * @param names the lines expected after the first one
-   * @throws KeyException naming file and line if the text has another form
-   */
-  static KeyText read(Path file, Bytes content, String kind, int version, List<String> names)
-      throws KeyException {
-    return read(file, content, kind, version, names, List.of());
-  }
-
-  /**
-   * Parses a file.
-   *
    * @param optional names of lines that may be missing
    * @throws KeyException naming file and line if the text has another form
    */
-  static KeyText read(
-      Path file, Bytes content, String kind, int version, List<String> names, List<String> optional)
+  static KeyText parse(Path file, String text, String kind, List<String> names, String... optional)
       throws KeyException {
-    String[] lines = new String(content.toArray(), StandardCharsets.UTF_8).split("\n", -1);
-    String first = kind + ": " + version;
+    String[] lines = text.split("\n", -1);
+    String first = kind + ": " + VERSION;
     if (!lines[0].strip().equals(first)) {
       throw new KeyException(
           file + ":1: damaged or of another version: the first line must be \"" + first + "\"");
@@ -72,7 +85,7 @@ final class KeyText {
       }
       int colon = line.indexOf(':');
       String name = colon < 0 ? "" : line.substring(0, colon).strip();
-      if (!names.contains(name) && !optional.contains(name)) {
+      if (!names.contains(name) && !List.of(optional).contains(name)) {
         throw new KeyException(
             file + ":" + (i + 1) + ": damaged: expected \"name: value\" with one of " + names);
       }

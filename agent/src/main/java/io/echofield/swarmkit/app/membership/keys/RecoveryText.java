@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.app.membership.keys;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,24 +13,18 @@ import java.util.List;
  */
 public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authority) {
   private static final String KIND = "echofield-recovery";
-  private static final int VERSION = 1;
+
   private static final String TITLE = "title";
   private static final String SWARM_ID = "swarm-id";
   private static final String SEED = "authority-seed";
 
   /** Formats the file. */
   public String text() {
-    Bytes fields =
-        KeyText.write(
+    return KeyText.format(
             KIND,
-            VERSION,
-            TITLE,
-            title,
-            SWARM_ID,
-            swarmId.bytes().hex(),
-            SEED,
-            authority.seed().hex());
-    return new String(fields.toArray(), StandardCharsets.UTF_8)
+            KeyText.line(TITLE, title),
+            KeyText.line(SWARM_ID, swarmId.bytes().hex()),
+            KeyText.line(SEED, authority.seed().hex()))
         + "# Whoever has this file decides who is a member of the swarm. Keep it in a safe place.\n"
         + "# If the node that made it is lost, type on another member:\n"
         + "#   echofield swarm recover FILE\n";
@@ -44,9 +36,9 @@ public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authorit
    * @throws KeyException if the text has another form
    */
   public static RecoveryText parse(String text) throws KeyException {
-    Bytes content = Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8));
+
     Path name = Path.of("recovery file");
-    KeyText fields = KeyText.read(name, content, KIND, VERSION, List.of(TITLE, SWARM_ID, SEED));
+    KeyText fields = KeyText.parse(name, text, KIND, List.of(TITLE, SWARM_ID, SEED));
     return new RecoveryText(
         fields.text(TITLE),
         new SwarmId(fields.hex(SWARM_ID, SwarmId.BYTES)),

@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.app.membership.keys;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.security.Ed25519Keys;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.security.PrivateFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,18 +14,18 @@ import java.util.Optional;
  * for the other.
  */
 final class SignerFile {
-  private static final int VERSION = 1;
+
   private static final String SEED = "seed";
   private static final String PUBLIC = "public-key";
 
   private SignerFile() {}
 
   static Optional<Ed25519Signer> read(Path file, String kind) throws KeyException {
-    Optional<Bytes> content = PrivateFiles.read(file, KeyText.FILE_BYTES_MAX);
+    Optional<KeyText> content = KeyText.read(file, kind, List.of(SEED, PUBLIC));
     if (content.isEmpty()) {
       return Optional.empty();
     }
-    KeyText text = KeyText.read(file, content.get(), kind, VERSION, List.of(SEED, PUBLIC));
+    KeyText text = content.get();
     Ed25519Signer signer = Ed25519Signer.ofSeed(text.hex(SEED, Ed25519Signer.SEED_BYTES));
     if (!signer.publicKey().equals(text.hex(PUBLIC, Ed25519Keys.PUBLIC_KEY_BYTES))) {
       throw new KeyException(
@@ -37,8 +35,7 @@ final class SignerFile {
   }
 
   static void write(Path file, String kind, Ed25519Signer signer) throws KeyException {
-    Bytes text =
-        KeyText.write(kind, VERSION, SEED, signer.seed().hex(), PUBLIC, signer.publicKey().hex());
-    PrivateFiles.write(file, text);
+    String seed = KeyText.line(SEED, signer.seed().hex());
+    KeyText.write(file, KeyText.format(kind, seed, KeyText.line(PUBLIC, signer.publicKey().hex())));
   }
 }

@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.app.membership.keys;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.security.Ed25519Keys;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.security.PrivateFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +14,17 @@ import java.util.Optional;
 public final class SwarmKeyFile {
   public static final String NAME = "swarm.key";
   private static final String KIND = "echofield-swarm-key";
-  private static final int VERSION = 1;
+
   private static final String SWARM_NAME = "swarm-name";
   private static final String SWARM_ID = "swarm-id";
   private static final String SWARM_KEY = "swarm-key";
   private static final String AUTHORITY = "authority-public-key";
   private static final String TITLE = "title";
   private static final String KEY_VERSION = "key-version";
+
+  /** The names of the lines that {@link #lines} formats. */
+  static final List<String> NAMES =
+      List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY, TITLE, KEY_VERSION);
 
   private SwarmKeyFile() {}
 
@@ -42,18 +44,12 @@ public final class SwarmKeyFile {
    */
   public static Optional<ClosedSwarm> read(Path keysFolder) throws KeyException {
     Path file = keysFolder.resolve(NAME);
-    Optional<Bytes> content = PrivateFiles.read(file, KeyText.FILE_BYTES_MAX);
+    List<String> needed = List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY);
+    Optional<KeyText> content = KeyText.read(file, KIND, needed, TITLE, KEY_VERSION);
     if (content.isEmpty()) {
       return Optional.empty();
     }
-    KeyText text =
-        KeyText.read(
-            file,
-            content.get(),
-            KIND,
-            VERSION,
-            List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY),
-            List.of(TITLE, KEY_VERSION));
+    KeyText text = content.get();
     String name = text.text(SWARM_NAME);
     if (!SwarmCredentials.isLegalName(name)) {
       throw new KeyException(
@@ -63,14 +59,26 @@ public final class SwarmKeyFile {
     if (!ClosedSwarm.isTitle(title)) {
       throw new KeyException(file + ": damaged: " + TITLE + " must be a name");
     }
-    return Optional.of(
-        ClosedSwarm.of(
-            name,
-            new SwarmId(text.hex(SWARM_ID, SwarmId.BYTES)),
-            text.hex(SWARM_KEY, SwarmCredentials.KEY_BYTES),
-            text.hex(AUTHORITY, Ed25519Keys.PUBLIC_KEY_BYTES),
-            title,
-            keyVersion(file, text)));
+    return Optional.of(swarm(text, title, keyVersion(file, text)));
+  }
+
+  /**
+   * Returns the swarm of a text that has all {@link #NAMES}.
+   *
+   * @throws IllegalArgumentException if a name or the key's version is not legal
+   */
+  static ClosedSwarm swarm(KeyText text) throws KeyException {
+    return swarm(text, text.text(TITLE), Integer.parseInt(text.text(KEY_VERSION)));
+  }
+
+  private static ClosedSwarm swarm(KeyText text, String title, int keyVersion) throws KeyException {
+    return ClosedSwarm.of(
+        text.text(SWARM_NAME),
+        new SwarmId(text.hex(SWARM_ID, SwarmId.BYTES)),
+        text.hex(SWARM_KEY, SwarmCredentials.KEY_BYTES),
+        text.hex(AUTHORITY, Ed25519Keys.PUBLIC_KEY_BYTES),
+        title,
+        keyVersion);
   }
 
   private static int keyVersion(Path file, KeyText text) throws KeyException {
@@ -87,23 +95,17 @@ public final class SwarmKeyFile {
    * @throws KeyException if it cannot be written
    */
   public static void write(Path keysFolder, ClosedSwarm swarm) throws KeyException {
+    KeyText.write(keysFolder.resolve(NAME), KeyText.format(KIND, lines(swarm)));
+  }
+
+  /** Formats the lines that describe a swarm; a membership has them too. */
+  static String lines(ClosedSwarm swarm) {
     SwarmCredentials closed = swarm.credentials();
-    Bytes text =
-        KeyText.write(
-            KIND,
-            VERSION,
-            SWARM_NAME,
-            closed.name(),
-            SWARM_ID,
-            closed.swarmId().bytes().hex(),
-            SWARM_KEY,
-            closed.accountKey().hex(),
-            AUTHORITY,
-            closed.authorityPublicKey().orElseThrow().hex(),
-            TITLE,
-            swarm.title(),
-            KEY_VERSION,
-            Integer.toString(swarm.keyVersion()));
-    PrivateFiles.write(keysFolder.resolve(NAME), text);
+    return KeyText.line(SWARM_NAME, closed.name())
+        + KeyText.line(SWARM_ID, closed.swarmId().bytes().hex())
+        + KeyText.line(SWARM_KEY, closed.accountKey().hex())
+        + KeyText.line(AUTHORITY, closed.authorityPublicKey().orElseThrow().hex())
+        + KeyText.line(TITLE, swarm.title())
+        + KeyText.line(KEY_VERSION, Integer.toString(swarm.keyVersion()));
   }
 }
