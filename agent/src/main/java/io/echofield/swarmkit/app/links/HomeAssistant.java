@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.home.HomeDevices;
 import io.echofield.swarmkit.app.home.HomeDevices.Member;
 import io.echofield.swarmkit.app.home.ProblemSensor;
 import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Peer;
@@ -23,7 +24,6 @@ import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,9 +77,7 @@ public final class HomeAssistant implements AutoCloseable {
     this.prefix = prefix;
     this.driver = driver;
     this.clientId = settings.nodeId() + PURPOSE + "-" + identity.signer().author();
-    byte[] secret = new byte[SECRET_BYTES];
-    random.nextBytes(secret);
-    this.password = HexFormat.of().formatHex(secret);
+    this.password = Secrets.random(random, SECRET_BYTES).hex();
     for (LinkSetting link : settings.links()) {
       if (link instanceof MqttLinkSetting mqtt
           && !mqtt.swarm()

@@ -1,14 +1,12 @@
 package io.echofield.swarmkit.app.membership;
 
+import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.check.host.Proof;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.http.Passport;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.function.Supplier;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Proves to a hub that this node knows the swarm's key or an invitation, and owns its own key. */
 public final class HttpPassport implements Passport {
@@ -52,12 +50,6 @@ public final class HttpPassport implements Passport {
   }
 
   public static Bytes mac(Bytes secret, Bytes covered) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret.toArray(), "HmacSHA256"));
-      return Bytes.copyOf(mac.doFinal(covered.toArray()));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
+    return Secrets.hmac(secret, covered.toArray());
   }
 }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -79,7 +78,8 @@ public record Invitation(
   /** Creates an invitation. */
   public static Invitation make(
       SecureRandom random, Optional<NodeId> node, int uses, long expiresWallMillis) {
-    return new Invitation(random(random, SECRET_BYTES), node, uses, expiresWallMillis, List.of());
+    return new Invitation(
+        Secrets.random(random, SECRET_BYTES), node, uses, expiresWallMillis, List.of());
   }
 
   /** The ID that names it in messages; reveals nothing about the secret. */
@@ -118,7 +118,7 @@ public record Invitation(
 
   /** Returns a random nonce for one message. */
   public static Bytes nonce(SecureRandom random) {
-    return random(random, NONCE_BYTES);
+    return Secrets.random(random, NONCE_BYTES);
   }
 
   /** Encrypts a message; decryption needs the same nonce and the same bound data. */
@@ -154,20 +154,8 @@ public record Invitation(
   }
 
   private Bytes derive(String purpose) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret.toArray(), "HmacSHA256"));
-      String text = "echofield invitation v1 " + purpose;
-      return Bytes.copyOf(mac.doFinal(text.getBytes(StandardCharsets.US_ASCII)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
-  }
-
-  private static Bytes random(SecureRandom random, int count) {
-    byte[] bytes = new byte[count];
-    random.nextBytes(bytes);
-    return Bytes.copyOf(bytes);
+    String text = "echofield invitation v1 " + purpose;
+    return Secrets.hmac(secret, text.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Leaves out the secret: this text may end in a log. */

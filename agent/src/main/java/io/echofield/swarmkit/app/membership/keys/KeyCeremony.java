@@ -55,8 +55,8 @@ public final class KeyCeremony {
               + "\"");
     }
     refuseDoubles(members);
-    SwarmId swarmId = new SwarmId(randomBytes(SwarmId.BYTES));
-    Bytes swarmKey = randomBytes(SwarmCredentials.KEY_BYTES);
+    SwarmId swarmId = new SwarmId(Secrets.random(random, SwarmId.BYTES));
+    Bytes swarmKey = Secrets.random(random, SwarmCredentials.KEY_BYTES);
     Ed25519Signer authority = Ed25519Signer.generate(random);
     SwarmCredentials credentials =
         SwarmCredentials.closed(swarmName, swarmId, swarmKey, authority.publicKey());
@@ -95,11 +95,5 @@ public final class KeyCeremony {
     if (members.stream().map(Member::publicKey).distinct().count() < members.size()) {
       throw new KeyException("two members of the roster have the same key");
     }
-  }
-
-  private Bytes randomBytes(int count) {
-    byte[] bytes = new byte[count];
-    random.nextBytes(bytes);
-    return Bytes.copyOf(bytes);
   }
 }

@@ -26,16 +26,11 @@ public final class KeyRequests {
 
   /** Creates this node's request, which names the version and size of its roster. */
   public KeyRequest make(int rosterVersion, int rosterItems, RandomGenerator random) {
-    byte[] nonce = new byte[KeyRequest.NONCE_BYTES];
-    random.nextBytes(nonce);
+    Bytes nonce = Secrets.random(random, KeyRequest.NONCE_BYTES);
     KeyRequest unsigned =
-        new KeyRequest(self.author(), rosterVersion, rosterItems, Bytes.copyOf(nonce), Bytes.EMPTY);
+        new KeyRequest(self.author(), rosterVersion, rosterItems, nonce, Bytes.EMPTY);
     return new KeyRequest(
-        self.author(),
-        rosterVersion,
-        rosterItems,
-        unsigned.nonce(),
-        self.sign(signInput(unsigned)));
+        self.author(), rosterVersion, rosterItems, nonce, self.sign(signInput(unsigned)));
   }
 
   /** Whether the owner of this public key signed the request for this swarm. */

@@ -12,7 +12,6 @@ import java.security.InvalidKeyException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -29,7 +28,7 @@ public final class KeyWrap {
   public static final int BYTES = X25519Keys.KEY_BYTES + SwarmCredentials.KEY_BYTES + 16;
 
   private static final String DOMAIN = "echofield key wrap v1";
-  private static final String HMAC = "HmacSHA256";
+
   private static final int TAG_BITS = 128;
   private static final int NONCE_BYTES = 12;
 
@@ -49,9 +48,7 @@ public final class KeyWrap {
       throw new IllegalArgumentException(
           "a swarm key has " + SwarmCredentials.KEY_BYTES + " bytes");
     }
-    byte[] once = new byte[X25519Keys.KEY_BYTES];
-    random.nextBytes(once);
-    Bytes secret = Bytes.copyOf(once);
+    Bytes secret = Secrets.random(random, X25519Keys.KEY_BYTES);
     Bytes sender = X25519Keys.publicOf(secret);
     try {
       Bytes shared = X25519Keys.agree(secret, X25519Keys.ofEd25519(member));
@@ -89,9 +86,8 @@ public final class KeyWrap {
 
   /** HKDF with the swarm id as salt and one block of output. */
   private static SecretKeySpec derive(
-      Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member)
-      throws GeneralSecurityException {
-    byte[] extracted = hmac(swarm.bytes().toArray(), shared.toArray());
+      Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member) {
+    Bytes extracted = Secrets.hmac(swarm.bytes(), shared.toArray());
     byte[] domain = DOMAIN.getBytes(StandardCharsets.US_ASCII);
     ByteBuffer info =
         ByteBuffer.allocate(domain.length + 1 + Integer.BYTES + 2 * X25519Keys.KEY_BYTES + 1)
@@ -101,12 +97,6 @@ public final class KeyWrap {
             .put(sender.toArray())
             .put(member.toArray())
             .put((byte) 1);
-    return new SecretKeySpec(hmac(extracted, info.array()), "AES");
-  }
-
-  private static byte[] hmac(byte[] key, byte[] message) throws GeneralSecurityException {
-    Mac mac = Mac.getInstance(HMAC);
-    mac.init(new SecretKeySpec(key, HMAC));
-    return mac.doFinal(message);
+    return new SecretKeySpec(Secrets.hmac(extracted, info.array()).toArray(), "AES");
   }
 }

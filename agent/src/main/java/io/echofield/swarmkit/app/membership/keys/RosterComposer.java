@@ -102,7 +102,7 @@ public final class RosterComposer {
     items.addAll(change.added());
     change.pause().ifPresent(items::add);
     if (change.newKey()) {
-      Bytes swarmKey = newKey();
+      Bytes swarmKey = Secrets.random(random, SwarmCredentials.KEY_BYTES);
       for (Recipient member : members.values()) {
         items.add(wrap(member, base.keyVersion() + 1, swarmKey));
       }
@@ -167,11 +167,5 @@ public final class RosterComposer {
     } catch (IllegalArgumentException e) {
       throw new KeyException("cannot change the roster: " + e.getMessage(), e);
     }
-  }
-
-  private Bytes newKey() {
-    byte[] key = new byte[SwarmCredentials.KEY_BYTES];
-    random.nextBytes(key);
-    return Bytes.copyOf(key);
   }
 }

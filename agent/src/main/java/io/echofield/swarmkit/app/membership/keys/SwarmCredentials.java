@@ -4,11 +4,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The data that a node needs to take part in a swarm.
@@ -69,23 +66,14 @@ public record SwarmCredentials(
 
   static SwarmCredentials closed(
       String swarmName, SwarmId id, Bytes swarmKey, Bytes authorityPublicKey) {
+    Bytes frameKey = Secrets.hmac(swarmKey, "frame".getBytes(StandardCharsets.UTF_8));
     return new SwarmCredentials(
-        swarmName, id, hmac(swarmKey, "frame"), swarmKey, Optional.of(authorityPublicKey), false);
+        swarmName, id, frameKey, swarmKey, Optional.of(authorityPublicKey), false);
   }
 
   private static Bytes derive(String domain, String name) {
     String input = domain + "\0" + name;
     return Bytes.copyOf(SwarmHash.sha256().digest(input.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static Bytes hmac(Bytes key, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key.toArray(), "HmacSHA256"));
-      return Bytes.copyOf(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
   }
 
   /** Leaves out the keys: this text may end in a log. */
