@@ -403,7 +403,7 @@ public final class AgentNode implements AutoCloseable {
               driver::post,
               () -> broker.ifPresent(BrokerHost::accessMayHaveChanged));
       joinResponder = Optional.of(made);
-      dispatcher.handleJoins(made);
+      dispatcher.handleJoins(made::requested);
     }
   }
 

@@ -221,7 +221,7 @@ public final class CoreModule extends AbstractModule {
                         verifier.author(authority),
                         entries,
                         new SecureRandom()));
-    courier.ifPresent(enrolment::handleKeys);
+    courier.ifPresent(made -> enrolment.handleKeys(made::received));
     return courier;
   }
 

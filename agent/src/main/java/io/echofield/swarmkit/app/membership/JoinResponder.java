@@ -4,7 +4,6 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
-import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Answers machines that ask to join with an invitation of this node. They repeat the request until
  * an answer arrives, so a lost message does no harm.
  */
-public final class JoinResponder implements EnrolmentDispatcher.Joins, AutoCloseable {
+public final class JoinResponder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JoinResponder.class);
   private static final int WAITING_MAX = 64;
 
@@ -77,16 +76,11 @@ public final class JoinResponder implements EnrolmentDispatcher.Joins, AutoClose
     thread.allowCoreThreadTimeOut(true);
   }
 
-  @Override
+  /** Answers a request, on a thread of its own, if it names an invitation of this node. */
   public void requested(LinkName link, EnrolMessage.JoinRequest request) {
     if (invitations.named(request.invitation()).isPresent()) {
       thread.execute(() -> answer(link, request));
     }
-  }
-
-  @Override
-  public void answered(LinkName link, EnrolMessage.JoinAnswer answer) {
-    // For the machine that joins; this node is a member.
   }
 
   private void answer(LinkName link, EnrolMessage.JoinRequest request) {

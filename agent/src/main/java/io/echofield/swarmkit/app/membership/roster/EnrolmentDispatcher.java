@@ -6,36 +6,24 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.driver.Enrolment;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.function.BiConsumer;
 
 /**
  * Parses each enrolment message once and passes it to the handler of its kind. Messages without a
- * handler are dropped. Any thread.
+ * handler are dropped, such as answers to machines that join. Any thread; a handler never blocks
+ * for long.
  */
 public final class EnrolmentDispatcher implements Enrolment {
-  /** Handles the messages of machines that join. Any thread; never blocks for long. */
-  public interface Joins {
-    void requested(LinkName link, EnrolMessage.JoinRequest request);
-
-    void answered(LinkName link, EnrolMessage.JoinAnswer answer);
-  }
-
-  /** Handles the messages of members that missed a change of the key. As {@link Joins}. */
-  public interface Keys {
-    void requested(LinkName link, EnrolMessage.KeyRequest request);
-
-    void answered(LinkName link, EnrolMessage.KeyAnswer answer);
-  }
-
-  private volatile Joins joins = new NoJoins();
-  private volatile Keys keys = new NoKeys();
+  private volatile BiConsumer<LinkName, EnrolMessage.JoinRequest> joins = (link, request) -> {};
+  private volatile BiConsumer<LinkName, EnrolMessage> keys = (link, message) -> {};
 
   /** Sets the handler for machines that join. */
-  public void handleJoins(Joins handler) {
+  public void handleJoins(BiConsumer<LinkName, EnrolMessage.JoinRequest> handler) {
     joins = handler;
   }
 
   /** Sets the handler for members that missed a change of the key. */
-  public void handleKeys(Keys handler) {
+  public void handleKeys(BiConsumer<LinkName, EnrolMessage> handler) {
     keys = handler;
   }
 
@@ -46,29 +34,10 @@ public final class EnrolmentDispatcher implements Enrolment {
     }
     EnrolMessage known = accepted.value();
     if (known instanceof EnrolMessage.JoinRequest request) {
-      joins.requested(link, request);
-    } else if (known instanceof EnrolMessage.JoinAnswer answer) {
-      joins.answered(link, answer);
-    } else if (known instanceof EnrolMessage.KeyRequest request) {
-      keys.requested(link, request);
-    } else if (known instanceof EnrolMessage.KeyAnswer answer) {
-      keys.answered(link, answer);
+      joins.accept(link, request);
+    } else if (known instanceof EnrolMessage.KeyRequest
+        || known instanceof EnrolMessage.KeyAnswer) {
+      keys.accept(link, known);
     }
-  }
-
-  private static final class NoJoins implements Joins {
-    @Override
-    public void requested(LinkName link, EnrolMessage.JoinRequest request) {}
-
-    @Override
-    public void answered(LinkName link, EnrolMessage.JoinAnswer answer) {}
-  }
-
-  private static final class NoKeys implements Keys {
-    @Override
-    public void requested(LinkName link, EnrolMessage.KeyRequest request) {}
-
-    @Override
-    public void answered(LinkName link, EnrolMessage.KeyAnswer answer) {}
   }
 }

@@ -44,9 +44,9 @@ import org.slf4j.LoggerFactory;
  * signed by the authority. Anyone can send such messages, so the number of waiting messages,
  * checked signatures and answers for each link is limited.
  *
- * <p>{@link #requested}, {@link #answered} and {@link #removed}: any thread; the rest: the node's.
+ * <p>{@link #received} and {@link #removed}: any thread; the rest: the node's.
  */
-public final class KeyCourier implements EnrolmentDispatcher.Keys {
+public final class KeyCourier {
   /** Most messages that wait for the node's thread; further ones are dropped and sent again. */
   static final int MESSAGES_MAX = 32;
 
@@ -130,14 +130,9 @@ public final class KeyCourier implements EnrolmentDispatcher.Keys {
     this.random = random;
   }
 
-  @Override
-  public void requested(LinkName link, EnrolMessage.KeyRequest request) {
-    boolean unused = inbox.offer(new Received(link, request));
-  }
-
-  @Override
-  public void answered(LinkName link, EnrolMessage.KeyAnswer answer) {
-    boolean unused = inbox.offer(new Received(link, answer));
+  /** Queues a request or an answer; a full inbox drops it. Any thread. */
+  public void received(LinkName link, EnrolMessage message) {
+    boolean unused = inbox.offer(new Received(link, message));
   }
 
   /** Whether the current roster removed this node from the swarm. */
