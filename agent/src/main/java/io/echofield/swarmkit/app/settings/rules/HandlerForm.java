@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +41,14 @@ record HandlerForm(
   private static final Form TRUTH = new Plain(new Parameter.Truth());
 
   private static final Form USER = new User();
+  private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s/@]+(/\\S*)?");
+
+  /** The absolute path of a program, with arguments. */
+  private static final Form PROGRAM =
+      new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
+
+  /** An MQTT topic outside the swarm's own; {@link SettingsChoice} knows those. */
+  private static final Form TOPIC = new Listed(value -> NoticeTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
       of(
@@ -55,7 +64,7 @@ record HandlerForm(
               CommandHandler.AS,
               USER,
               CleanableFolder.SURE,
-              new Fixed(),
+              new Fixed(new Parameter.Truth()),
               "until",
               new Ranged(new Parameter.WholeNumber(1, 99)),
               "max_files",
@@ -67,31 +76,30 @@ record HandlerForm(
           RiskClass.R0,
           "text",
           Map.of(
-              "text", new Plain(new Parameter.Text(ActionCatalog.NOTIFY_BYTES_MAX)),
-              "webhook", new Address(),
-              "topic", new Topic(),
-              "mail", new Program()),
+              "text",
+              new Plain(new Parameter.Text(ActionCatalog.NOTIFY_BYTES_MAX)),
+              "webhook",
+              new Listed(HandlerForm::addressFault),
+              "topic",
+              TOPIC,
+              "mail",
+              PROGRAM),
           "text");
   private static final HandlerForm COLLECT_DIAGNOSTICS =
       new HandlerForm(RiskClass.R0, Optional.empty(), new TreeMap<>(), List.of());
   private static final HandlerForm RESTART =
-      of(RiskClass.R2, "service", Map.of("service", new ServiceName()), "service");
+      of(
+          RiskClass.R2,
+          "service",
+          Map.of("service", new Listed(HandlerForm::serviceFault)),
+          "service");
   private static final HandlerForm COMMAND =
       of(
           RiskClass.R2,
           "command",
-          Map.of(
-              "command",
-              new Program(),
-              "daemon",
-              TRUTH,
-              "disruptive",
-              TRUTH,
-              CommandHandler.AS,
-              USER),
+          Map.of("command", PROGRAM, "daemon", TRUTH, "disruptive", TRUTH, CommandHandler.AS, USER),
           "command");
-  private static final HandlerForm POWER =
-      of(RiskClass.R2, "program", Map.of("program", new Program()));
+  private static final HandlerForm POWER = of(RiskClass.R2, "program", Map.of("program", PROGRAM));
 
   /** By the names of handlers. */
   static final Map<String, HandlerForm> ALL =
@@ -116,7 +124,9 @@ record HandlerForm(
     Optional<String> fault(String value);
 
     /** An allowed value as handlers read it. */
-    String canonical(String value);
+    default String canonical(String value) {
+      return value;
+    }
 
     /**
      * The kind of a parameter that tasks may set, within a range that the configuration gives.
@@ -131,18 +141,23 @@ record HandlerForm(
     }
   }
 
+  /** A form that allows what a kind of parameter allows. */
+  sealed interface OfKind extends Form {
+    Parameter.Kind kind();
+
+    @Override
+    default Optional<String> fault(String value) {
+      return kind().fault(value);
+    }
+
+    @Override
+    default String canonical(String value) {
+      return kind().canonical(value);
+    }
+  }
+
   /** A truth value that only the configuration may give. */
-  record Fixed() implements Form {
-    @Override
-    public Optional<String> fault(String value) {
-      return TRUTH.fault(value);
-    }
-
-    @Override
-    public String canonical(String value) {
-      return TRUTH.canonical(value);
-    }
-
+  record Fixed(Parameter.Truth kind) implements OfKind {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>("must be fixed, no task may choose it; write true or false");
@@ -155,17 +170,7 @@ record HandlerForm(
   }
 
   /** A value without an order: a range makes no sense. */
-  record Plain(Parameter.Kind kind) implements Form {
-    @Override
-    public Optional<String> fault(String value) {
-      return kind.fault(value);
-    }
-
-    @Override
-    public String canonical(String value) {
-      return kind.canonical(value);
-    }
-
+  record Plain(Parameter.Kind kind) implements OfKind {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return min.isEmpty() && max.isEmpty()
@@ -177,31 +182,21 @@ record HandlerForm(
   /**
    * A number or a time span.
    *
-   * @param widest a {@link Parameter.Span} or {@link Parameter.WholeNumber}
+   * @param kind the widest range: a {@link Parameter.Span} or {@link Parameter.WholeNumber}
    */
-  record Ranged(Parameter.Kind widest) implements Form {
-    @Override
-    public Optional<String> fault(String value) {
-      return widest.fault(value);
-    }
-
-    @Override
-    public String canonical(String value) {
-      return widest.canonical(value);
-    }
-
+  record Ranged(Parameter.Kind kind) implements OfKind {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      Optional<String> fault = min.flatMap(widest::fault).or(() -> max.flatMap(widest::fault));
+      Optional<String> fault = min.flatMap(kind::fault).or(() -> max.flatMap(kind::fault));
       if (fault.isPresent()) {
         return new Decoded.Rejected<>("min and max: each " + fault.get() + "; correct them");
       }
-      if (widest instanceof Parameter.Span span) {
+      if (kind instanceof Parameter.Span span) {
         long from = min.map(Ranged::millis).orElse(span.minMillis());
         long to = max.map(Ranged::millis).orElse(span.maxMillis());
         return from > to ? crossed() : new Decoded.Accepted<>(new Parameter.Span(from, to));
       }
-      Parameter.WholeNumber number = (Parameter.WholeNumber) widest;
+      Parameter.WholeNumber number = (Parameter.WholeNumber) kind;
       long from = min.map(Long::parseLong).orElse(number.min());
       long to = max.map(Long::parseLong).orElse(number.max());
       return from > to ? crossed() : new Decoded.Accepted<>(new Parameter.WholeNumber(from, to));
@@ -228,11 +223,6 @@ record HandlerForm(
     }
 
     @Override
-    public String canonical(String value) {
-      return value;
-    }
-
-    @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>("must be fixed; write as: " + CommandHandler.ROOT);
     }
@@ -256,11 +246,6 @@ record HandlerForm(
     }
 
     @Override
-    public String canonical(String value) {
-      return value;
-    }
-
-    @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>(
           "must be fixed, or a task could name any folder; write one path");
@@ -268,54 +253,35 @@ record HandlerForm(
   }
 
   /** A value that no task may choose freely, only from a list. */
-  sealed interface Listed extends Form {
+  record Listed(Function<String, Optional<String>> check) implements Form {
     @Override
-    default String canonical(String value) {
+    public Optional<String> fault(String value) {
+      return check.apply(value);
+    }
+
+    @Override
+    public String canonical(String value) {
       return value.strip();
     }
 
     @Override
-    default Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
+    public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>("tasks may only choose from a list; write {one_of: [a, b]}");
     }
   }
 
-  /** A service or a network interface. */
-  record ServiceName() implements Listed {
-    @Override
-    public Optional<String> fault(String value) {
-      return Services.isLegalName(value.strip())
-          ? Optional.empty()
-          : Optional.of("must be the name of a service, like web or wg-quick@wg0");
-    }
+  /** Checks the name of a service or a network interface. */
+  private static Optional<String> serviceFault(String value) {
+    return Services.isLegalName(value.strip())
+        ? Optional.empty()
+        : Optional.of("must be the name of a service, like web or wg-quick@wg0");
   }
 
-  /** The absolute path of a program, with arguments. */
-  record Program() implements Listed {
-    @Override
-    public Optional<String> fault(String value) {
-      return CommandLine.read(value).fold(good -> Optional.empty(), Optional::of);
-    }
-  }
-
-  /** An address that takes messages over HTTP. */
-  record Address() implements Listed {
-    private static final Pattern LEGAL = Pattern.compile("https?://[^\\s/@]+(/\\S*)?");
-
-    @Override
-    public Optional<String> fault(String value) {
-      return LEGAL.matcher(value.strip()).matches() && value.length() <= 500
-          ? Optional.empty()
-          : Optional.of("must be an address like https://hooks.example.net/node");
-    }
-  }
-
-  /** An MQTT topic outside the swarm's own; {@link SettingsChoice} knows those. */
-  record Topic() implements Listed {
-    @Override
-    public Optional<String> fault(String value) {
-      return NoticeTopic.fault(value.strip());
-    }
+  /** Checks an address that takes messages over HTTP. */
+  private static Optional<String> addressFault(String value) {
+    return ADDRESS.matcher(value.strip()).matches() && value.length() <= 500
+        ? Optional.empty()
+        : Optional.of("must be an address like https://hooks.example.net/node");
   }
 
   /**
@@ -331,11 +297,6 @@ record HandlerForm(
     @Override
     public Optional<String> fault(String value) {
       return ANY.fault(value);
-    }
-
-    @Override
-    public String canonical(String value) {
-      return value;
     }
 
     @Override
