@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.settings.explain;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.CommandLine;
-import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -77,11 +76,8 @@ final class NoticeObstacles {
   private static void program(Destination to, List<String> lines) {
     String program =
         CommandLine.read(to.address()).fold(line -> line.words().get(0), reason -> to.address());
-    try {
-      Program.check(program);
-    } catch (IOException e) {
-      lines.add("no notice goes to the " + to.name() + ": " + e.getMessage());
-    }
+    ProgramObstacles.fault(program)
+        .ifPresent(why -> lines.add("no notice goes to the " + to.name() + ": " + why));
   }
 
   private static void file(Path file, boolean hasAddresses, List<String> lines) {

@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,57 +75,53 @@ public final class Obstacles {
   public List<String> lines(
       Settings settings, Map<String, EffectiveSetting> chosen, Optional<Path> file) {
     List<String> lines = new ArrayList<>();
-    Path folder = settings.dataDir();
-    if (!settings.unprotectedData() && isUnprotected.test(NodeFolders.nearest(folder))) {
-      lines.add(
-          at(chosen, SettingKey.DATA_DIR.name())
-              + "agent run refuses "
-              + folder
-              + " on this machine, because its file system has no Unix rights; choose another "
-              + "folder, or see unprotected_data");
-    }
-    Path nearest = NodeFolders.nearest(folder);
-    if (!Files.isWritable(nearest)) {
-      lines.add(
-          at(chosen, SettingKey.DATA_DIR.name())
-              + "agent run will fail: "
-              + ThisUser.name()
-              + " may not write in "
-              + nearest
-              + ", for the data folder "
-              + folder);
-    }
+    BiConsumer<String, String> add =
+        (key, line) -> lines.add(chosen.get(key).origin().text() + ": " + line);
+    dataFolder(settings).forEach(line -> add.accept(SettingKey.DATA_DIR.name(), line));
     for (LinkSetting link : settings.links()) {
       link(link)
-          .ifPresent(
-              why ->
-                  lines.add(
-                      at(chosen, "links." + link.name())
-                          + why
-                          + "; the link "
-                          + link.name()
-                          + " stays down without that"));
+          .map(why -> why + "; the link " + link.name() + " stays down without that")
+          .ifPresent(line -> add.accept("links." + link.name(), line));
     }
     settings
         .proxy()
         .passwordFile()
         .flatMap(Obstacles::unreadable)
-        .ifPresent(
-            why ->
-                lines.add(
-                    at(chosen, SettingKey.PROXY_PASSWORD.name())
-                        + why
-                        + "; nothing goes through the proxy without that"));
-    sensors(settings)
-        .ifPresent(line -> lines.add(at(chosen, SettingKey.CHECK_SENSORS_IGNORED.name()) + line));
-    services.lines(settings).forEach((key, line) -> lines.add(at(chosen, key) + line));
-    ProgramObstacles.lines(settings).forEach((key, line) -> lines.add(at(chosen, key) + line));
-    lines.addAll(folders(settings, chosen));
+        .map(why -> why + "; nothing goes through the proxy without that")
+        .ifPresent(line -> add.accept(SettingKey.PROXY_PASSWORD.name(), line));
+    sensors(settings).ifPresent(line -> add.accept(SettingKey.CHECK_SENSORS_IGNORED.name(), line));
+    services.lines(settings).forEach(add);
+    ProgramObstacles.lines(settings).forEach(add);
+    for (Action action : settings.remediation().actions()) {
+      String key = "remediation.actions." + action.name();
+      if (!chosen.get(key).origin().equals(Origin.DEFAULT)) {
+        cleaning(action, settings.dataDir()).ifPresent(why -> add.accept(key, action.name() + why));
+      }
+    }
     lines.addAll(OrderSentences.obstacles(settings));
     NoticeObstacles.ofDestinations(settings.notices(), file)
-        .forEach(line -> lines.add(at(chosen, SettingKey.NOTICES_TO.name()) + line));
+        .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
     NoticeObstacles.ofAlive(settings.notices())
-        .forEach(line -> lines.add(at(chosen, SettingKey.ALIVE.name()) + line));
+        .forEach(line -> add.accept(SettingKey.ALIVE.name(), line));
+    return lines;
+  }
+
+  private List<String> dataFolder(Settings settings) {
+    List<String> lines = new ArrayList<>();
+    Path folder = settings.dataDir();
+    Path nearest = NodeFolders.nearest(folder);
+    if (!settings.unprotectedData() && isUnprotected.test(nearest)) {
+      lines.add(
+          "agent run refuses "
+              + folder
+              + " on this machine, because its file system has no Unix rights; choose another "
+              + "folder, or see unprotected_data");
+    }
+    if (!Files.isWritable(nearest)) {
+      lines.add(
+          "agent run will fail: %s may not write in %s, for the data folder %s"
+              .formatted(ThisUser.name(), nearest, folder));
+    }
     return lines;
   }
 
@@ -144,48 +141,28 @@ public final class Obstacles {
         "there is no sensor " + String.join(" or ", missing) + " on this machine; " + names);
   }
 
-  /** Folders to clean that are missing here or lead elsewhere. */
-  private static List<String> folders(Settings settings, Map<String, EffectiveSetting> chosen) {
-    List<String> lines = new ArrayList<>();
-    Path data = settings.dataDir();
-    Path home = Path.of(System.getProperty("user.home"));
-    for (Action action : settings.remediation().actions()) {
-      String key = "remediation.actions." + action.name();
-      boolean isOwn = chosen.get(key).origin().equals(Origin.DEFAULT);
-      // What only root sees is there for an action as root.
-      boolean looks = !isOwn && !CommandHandler.isAsRoot(action.fixed());
-      if (action.handler().equals(CleanDirectoryHandler.NAME) && looks) {
-        Path named = Path.of(action.fixed().get("path"));
-        if (ThisUser.isBlindTo(named)) {
-          lines.add(
-              at(chosen, key)
-                  + action.name()
-                  + " will fail: "
-                  + ThisUser.name()
-                  + " may not look into "
-                  + named
-                  + "; write as: root");
-          continue;
-        }
-        try {
-          Path folder = CleanableFolder.check(action.fixed().get("path"), data, home);
-          if (!Files.isWritable(folder)) {
-            lines.add(
-                at(chosen, key)
-                    + action.name()
-                    + " will fail: "
-                    + ThisUser.name()
-                    + " may not delete in "
-                    + folder
-                    + "; write as: root");
-          }
-        } catch (RemedyException e) {
-          lines.add(
-              at(chosen, key) + action.name() + " will fail on this machine: " + e.getMessage());
-        }
-      }
+  /**
+   * Why the folder of a cleaning is missing here or leads elsewhere, to follow the action's name.
+   */
+  private static Optional<String> cleaning(Action action, Path data) {
+    // What only root sees is there for an action as root.
+    if (!action.handler().equals(CleanDirectoryHandler.NAME)
+        || CommandHandler.isAsRoot(action.fixed())) {
+      return Optional.empty();
     }
-    return lines;
+    String path = action.fixed().get("path");
+    String mayNot = " will fail: " + ThisUser.name() + " may not ";
+    if (ThisUser.isBlindTo(Path.of(path))) {
+      return Optional.of(mayNot + "look into " + Path.of(path) + "; write as: root");
+    }
+    try {
+      Path folder = CleanableFolder.check(path, data, Path.of(System.getProperty("user.home")));
+      return Files.isWritable(folder)
+          ? Optional.empty()
+          : Optional.of(mayNot + "delete in " + folder + "; write as: root");
+    } catch (RemedyException e) {
+      return Optional.of(" will fail on this machine: " + e.getMessage());
+    }
   }
 
   /** Why a link cannot work for this user, with what to do. */
@@ -231,9 +208,5 @@ public final class Obstacles {
   private static Optional<Path> password(LinkSetting link) {
     return link.fold(
         MqttLinkSetting::passwordFile, drop -> Optional.empty(), HttpLinkSetting::passwordFile);
-  }
-
-  private static String at(Map<String, EffectiveSetting> chosen, String key) {
-    return chosen.get(key).origin().text() + ": ";
   }
 }

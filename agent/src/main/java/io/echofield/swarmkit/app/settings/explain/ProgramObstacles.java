@@ -98,7 +98,7 @@ final class ProgramObstacles {
     }
   }
 
-  private static Optional<String> fault(String program) {
+  static Optional<String> fault(String program) {
     try {
       Program.check(program);
       return Optional.empty();

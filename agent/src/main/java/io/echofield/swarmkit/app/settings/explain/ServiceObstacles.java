@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Proof;
@@ -10,7 +11,6 @@ import io.echofield.swarmkit.machine.Interfaces;
 import io.echofield.swarmkit.machine.Service;
 import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -54,16 +53,21 @@ final class ServiceObstacles {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
     Map<String, Use> absent = new LinkedHashMap<>();
     Map<String, Use> unseen = new LinkedHashMap<>();
-    uses(settings)
-        .forEach(
-            (name, use) -> {
-              switch (sight(name, deadline)) {
-                case ABSENT -> absent.put(name, use);
-                case UNSEEN -> unseen.put(name, use);
-                case OTHER -> {}
-              }
-            });
-    Collection<String> known = absent.isEmpty() ? List.of() : known(deadline);
+    for (Map.Entry<String, Use> use : uses(settings).entrySet()) {
+      Optional<Optional<Service>> seen =
+          System.nanoTime() - deadline < 0
+              ? answer(() -> services.look(use.getKey(), deadline))
+              : Optional.empty();
+      if (seen.isPresent() && seen.get().isEmpty()) {
+        absent.put(use.getKey(), use.getValue());
+      } else if (seen.isPresent() && seen.get().get().life() == Service.Life.UNSEEN) {
+        unseen.put(use.getKey(), use.getValue());
+      }
+    }
+    Collection<String> known = new ArrayList<>();
+    if (!absent.isEmpty()) {
+      answer(() -> services.names(deadline)).ifPresent(known::addAll);
+    }
     Map<String, String> lines = new LinkedHashMap<>();
     absent.forEach(
         (name, use) ->
@@ -125,11 +129,9 @@ final class ServiceObstacles {
       }
     }
     for (Action action : settings.remediation().actions()) {
-      if (action.handler().equals(RestartHandler.NAME)) {
-        for (String name : restarted(action)) {
-          if (!interfaces.has(name)) {
-            add(uses, name, "remediation.actions." + action.name(), action.name() + " will fail");
-          }
+      for (String name : OwnServices.names(List.of(), List.of(action))) {
+        if (!interfaces.has(name)) {
+          add(uses, name, "remediation.actions." + action.name(), action.name() + " will fail");
         }
       }
     }
@@ -140,63 +142,25 @@ final class ServiceObstacles {
     uses.computeIfAbsent(name, first -> new Use(key, new ArrayList<>())).lacks().add(lack);
   }
 
-  /** One service, or those that tasks may choose from. */
-  private static Collection<String> restarted(Action action) {
-    Collection<String> names = new TreeSet<>();
-    Optional.ofNullable(action.fixed().get("service")).ifPresent(names::add);
-    for (Parameter parameter : action.variable()) {
-      if (parameter.kind() instanceof Parameter.OneOf choice) {
-        names.addAll(choice.words());
-      }
-    }
-    return names;
+  private interface Question<T> {
+    T ask() throws IOException, InterruptedException;
   }
 
-  /** What a look at a service showed. */
-  private enum Sight {
-    ABSENT,
-    /** Nobody can tell whether it runs. */
-    UNSEEN,
-    OTHER
-  }
-
-  private Sight sight(String name, long deadlineNanos) {
+  /** Returns empty if the manager of the services gives no answer, so that nobody knows. */
+  private static <T> Optional<T> answer(Question<T> question) {
     try {
-      if (System.nanoTime() - deadlineNanos >= 0) {
-        return Sight.OTHER;
-      }
-      return services
-          .look(name, deadlineNanos)
-          .map(found -> found.life() == Service.Life.UNSEEN ? Sight.UNSEEN : Sight.OTHER)
-          .orElse(Sight.ABSENT);
+      return Optional.of(question.ask());
     } catch (IOException e) {
-      return Sight.OTHER; // its manager gives no answer, so nobody knows
+      return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Sight.OTHER;
+      return Optional.empty();
     }
   }
 
   private boolean hidesStops(String name, long deadlineNanos) {
-    try {
-      return System.nanoTime() - deadlineNanos < 0 && services.hidesStops(name, deadlineNanos);
-    } catch (IOException e) {
-      return false; // its manager gives no answer, so nobody knows
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  private Collection<String> known(long deadlineNanos) {
-    try {
-      return services.names(deadlineNanos);
-    } catch (IOException e) {
-      return List.of(); // they only help to find a slip
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return List.of();
-    }
+    return System.nanoTime() - deadlineNanos < 0
+        && answer(() -> services.hidesStops(name, deadlineNanos)).orElse(false);
   }
 
   private static String nearest(String name, Collection<String> known) {
