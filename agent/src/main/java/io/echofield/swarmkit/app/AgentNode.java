@@ -22,7 +22,6 @@ import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HomeAssistant;
 import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
-import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.TaskNotices;
 import io.echofield.swarmkit.app.membership.Admissions;
 import io.echofield.swarmkit.app.membership.Authority;
@@ -46,10 +45,8 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
-import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.store.StoreException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -75,15 +72,13 @@ public final class AgentNode implements AutoCloseable {
   private final CarryCalls carry;
   private final Inboxes inboxes;
 
-  private Optional<JoinResponder> joinResponder = Optional.empty();
+  /** Closes the parts that nobody asks for and that are independent of each other. */
+  private final List<Runnable> closers = new ArrayList<>();
+
   private Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
   private Optional<EventBook> events = Optional.empty();
-  private Optional<HomeAssistant> home = Optional.empty();
-  private Optional<TaskNotices> tasks = Optional.empty();
-  private Optional<AlarmDuty> alarms = Optional.empty();
-  private Optional<SwarmPauseEnd> pauseEnd = Optional.empty();
   private Optional<NoticeOffice> notices = Optional.empty();
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private volatile Optional<TrafficCounter> traffic = Optional.empty();
@@ -179,23 +174,23 @@ public final class AgentNode implements AutoCloseable {
                   folder.events(), settings.nodeId().text(), node.api, node.driver, causes));
       node.welcome(injector.getInstance(EnrolmentDispatcher.class));
       KeptSettings.read(folder).inboxes(settings).forEach(node.inboxes::add);
-      node.home =
+      Optional<HomeAssistant> home =
           settings
               .tools()
               .homeAssistant()
               .map(prefix -> new HomeAssistant(settings, prefix, identity, node.driver, node.api));
+      home.ifPresent(devices -> node.closers.add(devices::close));
       node.notices = Optional.of(parts.notices());
-      node.alarms =
-          Optional.of(
-              AlarmDuty.start(
-                  settings, folder.notices(), node.driver, parts.notices(), earlier.lastLinks()));
+      AlarmDuty alarms =
+          AlarmDuty.start(
+              settings, folder.notices(), node.driver, parts.notices(), earlier.lastLinks());
+      node.closers.add(alarms::close);
       if (identity.closed().isPresent()) {
-        node.pauseEnd =
-            Optional.of(
-                SwarmPauseEnd.start(new Pauses(settings.dataDir()), node.authority, node.driver));
+        Pauses pauses = new Pauses(settings.dataDir());
+        node.closers.add(SwarmPauseEnd.start(pauses, node.authority, node.driver)::close);
       }
       if (settings.tools().taskEvents()) {
-        node.tasks = Optional.of(TaskNotices.start(node.driver, parts.links().notices()::tellTask));
+        node.closers.add(TaskNotices.start(node.driver, parts.links().notices()::tellTask)::close);
       }
       if (settings.broker().enabled()) {
         refuseStrangers(settings, identity);
@@ -208,7 +203,7 @@ public final class AgentNode implements AutoCloseable {
                     identity.keys()::currentSwarmKey,
                     admissions,
                     injector.getInstance(BROKERS),
-                    node.home));
+                    home));
       }
       if (settings.mdns()) {
         node.nearby =
@@ -370,12 +365,9 @@ public final class AgentNode implements AutoCloseable {
   public void close() {
     shared.ifPresent(SharedDuty::close);
     events.ifPresent(EventBook::close);
-    alarms.ifPresent(AlarmDuty::close);
-    pauseEnd.ifPresent(SwarmPauseEnd::close);
-    home.ifPresent(HomeAssistant::close);
-    tasks.ifPresent(TaskNotices::close);
+    closers.forEach(Runnable::run);
     nearby.ifPresent(NearbyBrokers::close);
-    joinResponder.ifPresent(JoinResponder::close);
+
     foldedTasks.ifPresent(FoldedTasksFile::close);
     histories.close();
     hub.ifPresent(HubHost::close);
@@ -402,29 +394,17 @@ public final class AgentNode implements AutoCloseable {
               this::ownLinks,
               driver::post,
               () -> broker.ifPresent(BrokerHost::accessMayHaveChanged));
-      joinResponder = Optional.of(made);
+      closers.add(made::close);
       dispatcher.handleJoins(made::requested);
     }
   }
 
   /** For new members: each address at which others can reach this node, with its full key. */
   private List<String> ownLinks() {
-    List<String> links = new ArrayList<>(brokerLinks());
+    List<String> links = new ArrayList<>();
+    broker.ifPresent(here -> links.addAll(here.links()));
     hub.ifPresent(here -> links.addAll(here.links()));
     return links;
-  }
-
-  private List<String> brokerLinks() {
-    Optional<BrokerCertificate> certificate = broker.flatMap(BrokerHost::certificate);
-    if (certificate.isEmpty()) {
-      return List.of();
-    }
-    String pin =
-        Base64.getUrlEncoder().withoutPadding().encodeToString(certificate.get().pin().toArray());
-    int port = settings.broker().tls().orElseThrow().port();
-    return OwnAddresses.all().stream()
-        .map(each -> "mqtts://" + new HostPort(each, port).text() + "?pin=" + pin)
-        .toList();
   }
 
   private void open(boolean live) throws AgentException {

@@ -21,7 +21,6 @@ import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,9 +100,7 @@ final class BrokerCalls {
         .with("pem", certificate.authorityPem())
         .with("addresses", OwnAddresses.all())
         .with("port", port.get())
-        .with(
-            "key",
-            Base64.getUrlEncoder().withoutPadding().encodeToString(certificate.pin().toArray()));
+        .with("key", OwnAddresses.pinText(certificate.pin()));
   }
 
   /** Tests any broker as this node reaches it. */

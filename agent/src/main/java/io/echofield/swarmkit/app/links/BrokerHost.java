@@ -180,6 +180,13 @@ public final class BrokerHost implements AutoCloseable {
     return certificate;
   }
 
+  /** Returns the links by which members reach this broker; none if it is not for other machines. */
+  public List<String> links() {
+    return certificate
+        .map(key -> OwnAddresses.links("mqtts", network.orElseThrow(), key.pin()))
+        .orElse(List.of());
+  }
+
   /** Returns the endpoints, or a {@code BrokerException} if the first attempt failed. */
   public CompletableFuture<BrokerEndpoints> firstStart() {
     return runner.firstStart();

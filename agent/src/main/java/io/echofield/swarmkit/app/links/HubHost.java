@@ -16,7 +16,6 @@ import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -111,14 +110,7 @@ public final class HubHost implements AutoCloseable {
    */
   public List<String> links() {
     return certificate
-        .map(
-            key -> {
-              String pin =
-                  Base64.getUrlEncoder().withoutPadding().encodeToString(key.pin().toArray());
-              return OwnAddresses.all().stream()
-                  .map(each -> "https://" + new HostPort(each, hub.port()).text() + "?pin=" + pin)
-                  .toList();
-            })
+        .map(key -> OwnAddresses.links("https", hub.port(), key.pin()))
         .orElse(List.of());
   }
 

@@ -28,7 +28,6 @@ import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -255,7 +254,7 @@ public final class NearbyBrokers implements AutoCloseable {
               "mqtt://%s?swarm=true",
               places));
     }
-    String pin = Base64.getUrlEncoder().withoutPadding().encodeToString(claim.pin().toArray());
+    String pin = OwnAddresses.pinText(claim.pin());
     return Optional.of(
         new Candidate(
             claim.pin().hex(), claim.node(), false, claim.pin(), "mqtts://%s?pin=" + pin, places));

@@ -1,11 +1,13 @@
 package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.OwnNetworks;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -47,6 +49,18 @@ public final class OwnAddresses {
     } catch (UnknownHostException | SocketException e) {
       return false;
     }
+  }
+
+  /** Returns a link to a server of this node for each of {@link #all}, with the server's key. */
+  static List<String> links(String scheme, int port, Bytes pin) {
+    return all().stream()
+        .map(each -> scheme + "://" + new HostPort(each, port).text() + "?pin=" + pinText(pin))
+        .toList();
+  }
+
+  /** Returns the hash of a key as links have it. */
+  public static String pinText(Bytes pin) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(pin.toArray());
   }
 
   private static String literal(InetAddress address) {
