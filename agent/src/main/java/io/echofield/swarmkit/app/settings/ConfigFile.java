@@ -54,26 +54,18 @@ public record ConfigFile(String label, Path path) {
 
   private static Optional<ConfigFile> named(
       String text, Origin at, Surroundings surroundings, Faults faults) {
-    return surroundings
-        .path(text)
-        .fold(
-            path -> {
-              if (Files.isRegularFile(path)) {
-                return Optional.of(new ConfigFile(text, path));
-              }
-              faults.add(
-                  at,
-                  Files.exists(path)
-                      ? Wording.shown(text) + " is no file; name a file"
-                      : "there is no file "
-                          + Wording.shown(text)
-                          + "; correct the path, or make one with: echofield config init");
-              return Optional.empty();
-            },
-            reason -> {
-              faults.add(at, reason);
-              return Optional.empty();
-            });
+    Optional<Path> path = faults.accept(at, surroundings.path(text));
+    if (path.isPresent() && !Files.isRegularFile(path.get())) {
+      faults.add(
+          at,
+          Files.exists(path.get())
+              ? Wording.shown(text) + " is no file; name a file"
+              : "there is no file "
+                  + Wording.shown(text)
+                  + "; correct the path, or make one with: echofield config init");
+      return Optional.empty();
+    }
+    return path.map(file -> new ConfigFile(text, file));
   }
 
   /** Reads the settings; empty, with a fault, if the file cannot be used as a whole. */

@@ -2,9 +2,11 @@ package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.core.id.Decoded;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Collects the faults of a configuration, so that all are reported together. One thread. */
 public final class Faults {
@@ -27,5 +29,13 @@ public final class Faults {
 
   public List<Fault> inOrder() {
     return faults.stream().sorted(ORDER).toList();
+  }
+
+  /** Returns what was read, or adds the reason why it was rejected. */
+  public <T> Optional<T> accept(Origin at, Decoded<T> read) {
+    if (read instanceof Decoded.Rejected<T> rejected) {
+      add(at, rejected.reason());
+    }
+    return read.fold(Optional::of, reason -> Optional.empty());
   }
 }

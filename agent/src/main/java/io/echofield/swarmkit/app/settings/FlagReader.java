@@ -123,13 +123,7 @@ public final class FlagReader {
   }
 
   private <T> Optional<T> read(Flag flag, String text, Function<String, Decoded<T>> read) {
-    return read.apply(text)
-        .fold(
-            Optional::of,
-            reason -> {
-              faults.add(at(flag), reason);
-              return Optional.empty();
-            });
+    return faults.accept(at(flag), read.apply(text));
   }
 
   private static Origin at(Flag flag) {

@@ -97,20 +97,11 @@ final class NodeAndFolder {
   }
 
   private Optional<SourcedValue<Path>> folderOfEnvironment() {
+    Origin at = Origin.environment(FOLDER_VARIABLE);
     return surroundings
         .variable(FOLDER_VARIABLE)
-        .flatMap(
-            text -> {
-              Origin at = Origin.environment(FOLDER_VARIABLE);
-              return surroundings
-                  .path(text)
-                  .fold(
-                      path -> Optional.of(new SourcedValue<>(path, at)),
-                      reason -> {
-                        faults.add(at, reason);
-                        return Optional.empty();
-                      });
-            });
+        .flatMap(text -> faults.accept(at, surroundings.path(text)))
+        .map(path -> new SourcedValue<>(path, at));
   }
 
   /**

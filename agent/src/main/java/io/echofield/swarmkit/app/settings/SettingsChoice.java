@@ -157,14 +157,24 @@ public final class SettingsChoice {
   }
 
   private BrokerSetting broker() {
-    BrokerSetting broker = chosenBroker();
-    if (broker.enabled() && broker.insecure() && !HostPort.isLoopback(broker.bind())) {
+    boolean enabled = choose(SettingKey.BROKER_ENABLED);
+    String bind = choose(SettingKey.BROKER_BIND);
+    int port = choose(SettingKey.BROKER_PORT);
+    Anonymous anonymous = choose(SettingKey.BROKER_ANONYMOUS);
+    if (choose(SettingKey.BROKER_IN_PROCESS)) {
+      notices.add(
+          "broker.in_process has no effect: the broker always runs in a process of its own;"
+              + " delete the line");
+    }
+    boolean insecure = choose(SettingKey.BROKER_INSECURE);
+
+    if (enabled && insecure && !HostPort.isLoopback(bind)) {
       notices.add(
           "the broker listens on "
-              + broker.bind()
+              + bind
               + " without TLS: everybody on that network can read passwords and messages");
     }
-    return broker;
+    return new BrokerSetting(enabled, bind, port, anonymous, insecure, Optional.empty());
   }
 
   private HubSetting hub() {
@@ -278,20 +288,6 @@ public final class SettingsChoice {
             });
   }
 
-  private BrokerSetting chosenBroker() {
-    boolean enabled = choose(SettingKey.BROKER_ENABLED);
-    String bind = choose(SettingKey.BROKER_BIND);
-    int port = choose(SettingKey.BROKER_PORT);
-    Anonymous anonymous = choose(SettingKey.BROKER_ANONYMOUS);
-    if (choose(SettingKey.BROKER_IN_PROCESS)) {
-      notices.add(
-          "broker.in_process has no effect: the broker always runs in a process of its own;"
-              + " delete the line");
-    }
-    boolean insecure = choose(SettingKey.BROKER_INSECURE);
-    return new BrokerSetting(enabled, bind, port, anonymous, insecure, Optional.empty());
-  }
-
   private List<LinkSetting> links() {
     Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> typed = flags.get(SettingKey.LINKS);
     Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> written = file.get(SettingKey.LINKS);
@@ -354,8 +350,7 @@ public final class SettingsChoice {
         choose(
             SettingKey.CHECK_SENSORS_IGNORED, List.<String>of(), names -> String.join(", ", names));
     List<NamedCheck> named = new ArrayList<>();
-    for (SourcedValue<NamedCheck> check :
-        file.get(SettingKey.CHECKS_NAMED).map(SourcedValue::value).orElse(List.of())) {
+    for (SourcedValue<NamedCheck> check : listed(SettingKey.CHECKS_NAMED)) {
       named.add(check.value());
       note(
           "health.checks." + check.value().subject().kind() + "." + check.value().name(),
@@ -417,12 +412,8 @@ public final class SettingsChoice {
     SortedMap<ActionName, SourcedValue<Action>> actions = new TreeMap<>();
     ActionCatalog.builtIn(Settings.ownTemp(dataDir).toString())
         .forEach(action -> actions.put(action.name(), new SourcedValue<>(action, Origin.DEFAULT)));
-    file.get(SettingKey.ACTIONS)
-        .ifPresent(
-            own -> own.value().forEach(action -> actions.put(action.value().name(), action)));
-    file.get(SettingKey.RULE_ACTIONS)
-        .ifPresent(
-            own -> own.value().forEach(action -> actions.put(action.value().name(), action)));
+    Stream.concat(listed(SettingKey.ACTIONS).stream(), listed(SettingKey.RULE_ACTIONS).stream())
+        .forEach(action -> actions.put(action.value().name(), action));
     actions.forEach(
         (name, action) ->
             note("remediation.actions." + name, text(action.value()), action.origin()));
@@ -536,5 +527,9 @@ public final class SettingsChoice {
 
   private void note(String key, String value, Origin origin) {
     chosen.put(key, new EffectiveSetting(value, origin));
+  }
+
+  private <T> List<T> listed(SettingKey<List<T>> setting) {
+    return file.get(setting).map(SourcedValue::value).orElse(List.of());
   }
 }

@@ -104,23 +104,13 @@ final class ServiceForms {
   }
 
   private static Decoded<Proof> answer(String text) {
-    return Target.parse(text)
-        .fold(target -> hasPort(target) ? Optional.of(target) : none(), reason -> none())
-        .<Decoded<Proof>>map(target -> new Decoded.Accepted<>(new Proof.Answer(target)))
-        .orElseGet(
-            () ->
-                new Decoded.Rejected<>(
-                    "must be a proof of life, not "
-                        + Wording.shown(text)
-                        + "; write running, http://HOST:PORT/PATH, tcp://HOST:PORT"
-                        + " or FILE within 10m"));
-  }
-
-  private static Optional<Target> none() {
-    return Optional.empty();
-  }
-
-  private static boolean hasPort(Target target) {
-    return target.port() > 0;
+    if (Target.parse(text) instanceof Decoded.Accepted<Target> target
+        && target.value().port() > 0) {
+      return new Decoded.Accepted<>(new Proof.Answer(target.value()));
+    }
+    return new Decoded.Rejected<>(
+        "must be a proof of life, not "
+            + Wording.shown(text)
+            + "; write running, http://HOST:PORT/PATH, tcp://HOST:PORT or FILE within 10m");
   }
 }

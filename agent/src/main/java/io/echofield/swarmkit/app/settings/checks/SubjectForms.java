@@ -85,11 +85,7 @@ final class SubjectForms {
           section
               .value(name, entry.value(), paths)
               .map(path -> new FurtherDisk(path.value(), Optional.empty(), diskFree));
-      case PLUGIN ->
-          section
-              .value(name, entry.value(), Plugin::parse)
-              .map(SourcedValue::value)
-              .map(kept -> kept);
+      case PLUGIN -> section.value(name, entry.value(), Plugin::parse).map(SourcedValue::value);
       case SERVICE -> services.brief(section, entry);
     };
   }

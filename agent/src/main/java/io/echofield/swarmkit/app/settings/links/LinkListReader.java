@@ -89,13 +89,8 @@ public final class LinkListReader {
         .filter(uris -> !uris.value().isEmpty())
         .flatMap(
             uris ->
-                MqttUri.together(uris.value())
-                    .fold(
-                        uri -> Optional.of(new SourcedValue<>(uri, uris.origin())),
-                        reason -> {
-                          link.fault(uris.origin(), link.name("mqtt") + ": " + reason);
-                          return Optional.empty();
-                        }));
+                accept(link, "mqtt", uris.origin(), MqttUri.together(uris.value()))
+                    .map(uri -> new SourcedValue<>(uri, uris.origin())));
   }
 
   private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
@@ -107,7 +102,7 @@ public final class LinkListReader {
               .fold(
                   draft -> draft.draft(beside, link.at(), link.name() + ": "),
                   Decoded.Rejected::new);
-      add(link, "mqtt", uri.get().origin(), read);
+      accept(link, "mqtt", uri.get().origin(), read).ifPresent(drafts::add);
     }
   }
 
@@ -118,17 +113,16 @@ public final class LinkListReader {
     LinkOptions beside = HttpUri.beside(link::given, name, user, base, home);
     if (uri.isPresent()) {
       Decoded<LinkDraft> read = uri.get().value().draft(beside, link.at(), link.name() + ": ");
-      add(link, "http", uri.get().origin(), read);
+      accept(link, "http", uri.get().origin(), read).ifPresent(drafts::add);
     }
   }
 
-  private void add(Section link, String key, Origin at, Decoded<LinkDraft> read) {
-    read.fold(
-        drafts::add,
-        reason -> {
-          link.fault(at, link.name(key) + ": " + reason);
-          return false;
-        });
+  /** Returns what was read, or reports the reason as a fault of a key. */
+  private static <T> Optional<T> accept(Section link, String key, Origin at, Decoded<T> read) {
+    if (read instanceof Decoded.Rejected<T> rejected) {
+      link.fault(at, link.name(key) + ": " + rejected.reason());
+    }
+    return read.fold(Optional::of, reason -> Optional.empty());
   }
 
   private static boolean isThere(Section link, String key) {
