@@ -8,9 +8,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Declares machines away, and here again. Any thread but the node's own. */
@@ -25,15 +22,7 @@ final class AbsenceCalls {
     this.book = book;
   }
 
-  /** Returns the calls by name. */
-  SortedMap<String, Function<Arguments, ApiAnswer>> verbs() {
-    SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
-    verbs.put("node.away", this::away);
-    verbs.put("node.back", this::back);
-    return verbs;
-  }
-
-  private ApiAnswer away(Arguments arguments) {
+  ApiAnswer away(Arguments arguments) {
     Instant until = arguments.time("until");
     if (!until.isAfter(Instant.now())) {
       return ApiAnswer.error(Exit.USAGE, until + " has passed", "give a later time");
@@ -43,7 +32,7 @@ final class AbsenceCalls {
     return declare(arguments.text("node"), State.AWAY, seconds * 1_000);
   }
 
-  private ApiAnswer back(Arguments arguments) {
+  ApiAnswer back(Arguments arguments) {
     return declare(arguments.text("node"), State.HERE, 0);
   }
 

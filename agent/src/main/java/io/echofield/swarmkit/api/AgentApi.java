@@ -65,7 +65,9 @@ public final class AgentApi implements AgentCalls {
     verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     verbs.put("ledger.compact", a -> ledgerCompact());
     verbs.putAll(new TaskCalls(asking, info, actions).verbs());
-    verbs.putAll(new AbsenceCalls(asking, info, memory.book()).verbs());
+    AbsenceCalls absences = new AbsenceCalls(asking, info, memory.book());
+    verbs.put("node.away", absences::away);
+    verbs.put("node.back", absences::back);
     verbs.put("ack", known::ack);
     verbs.put("why.health", a -> whyHealth());
     verbs.put("stop", a -> stopping());

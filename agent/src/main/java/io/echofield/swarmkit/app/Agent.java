@@ -108,7 +108,7 @@ public final class Agent implements NodeHost, AutoCloseable {
    */
   public static Agent start(Settings settings, RunningAgents known, Optional<BrokerFactory> brokers)
       throws AgentException {
-    return start(new Agent(settings, brokers, true), known);
+    return start(new Agent(settings, brokers, true), Optional.of(known));
   }
 
   /**
@@ -123,14 +123,16 @@ public final class Agent implements NodeHost, AutoCloseable {
     LateDisk.await(loaded);
     Agent agent = new Agent(loaded.settings(), brokers, true);
     agent.loaded = Optional.of(loaded);
-    return start(agent, known);
+    return start(agent, Optional.of(known));
   }
 
-  private static Agent start(Agent agent, RunningAgents known) throws AgentException {
+  private static Agent start(Agent agent, Optional<RunningAgents> known) throws AgentException {
     try {
       agent.hold();
       agent.open();
-      agent.serve(known);
+      if (known.isPresent()) {
+        agent.serve(known.get());
+      }
       return agent;
     } catch (AgentException | RuntimeException e) {
       agent.close();
@@ -145,15 +147,7 @@ public final class Agent implements NodeHost, AutoCloseable {
    * @throws AgentException if an agent holds it, or it cannot be opened
    */
   public static Agent offline(Settings settings) throws AgentException {
-    Agent agent = new Agent(settings, Optional.empty(), false);
-    try {
-      agent.hold();
-      agent.open();
-      return agent;
-    } catch (AgentException | RuntimeException e) {
-      agent.close();
-      throw e;
-    }
+    return start(new Agent(settings, Optional.empty(), false), Optional.empty());
   }
 
   /**

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.app.membership.roster.RosterWatch;
 import io.echofield.swarmkit.check.host.Reach;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.ExecutionGate;
@@ -207,29 +208,18 @@ public final class CoreModule extends AbstractModule {
   /** Empty in an open swarm, whose key never changes. */
   @Provides
   @Singleton
-  Optional<KeyCourier> keyCourier(
+  Optional<RosterWatch> rosterWatch(
       Identity identity, EntryCodec entries, EnrolmentDispatcher enrolment) {
+    Optional<Bytes> authority = identity.swarm().authorityPublicKey();
+    if (authority.isEmpty()) {
+      return Optional.empty();
+    }
     Ed25519Verifier verifier = new Ed25519Verifier();
-    Optional<KeyCourier> courier =
-        identity
-            .swarm()
-            .authorityPublicKey()
-            .map(
-                authority ->
-                    new KeyCourier(
-                        new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier),
-                        verifier.author(authority),
-                        entries,
-                        new SecureRandom()));
-    courier.ifPresent(made -> enrolment.handleKeys(made::received));
-    return courier;
-  }
-
-  /** Empty in an open swarm, which has no roster. */
-  @Provides
-  @Singleton
-  Optional<RosterWatch> rosterWatch(SwarmKeys keys, Optional<KeyCourier> courier) {
-    return courier.map(c -> new RosterWatch(keys, c));
+    KeyRequests requests = new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier);
+    KeyCourier courier =
+        new KeyCourier(requests, verifier.author(authority.get()), entries, new SecureRandom());
+    enrolment.handleKeys(courier::received);
+    return Optional.of(new RosterWatch(identity.keys(), courier));
   }
 
   @Provides

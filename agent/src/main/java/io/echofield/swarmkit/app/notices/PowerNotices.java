@@ -11,7 +11,6 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,61 +38,48 @@ public final class PowerNotices {
   /** Returns the handler of an action, with the announcement if it is about power. */
   public RemediationHandler with(Action action, RemediationHandler handler) {
     boolean restarts = action.handler().equals(PowerHandler.REBOOT);
-    return restarts || action.handler().equals(PowerHandler.POWEROFF)
-        ? new Announced(action.name(), restarts, handler)
-        : handler;
-  }
-
-  private final class Announced implements RemediationHandler {
-    private final ActionName action;
-    private final boolean restarts;
-    private final RemediationHandler handler;
-
-    Announced(ActionName action, boolean restarts, RemediationHandler handler) {
-      this.action = action;
-      this.restarts = restarts;
-      this.handler = handler;
+    if (!restarts && !action.handler().equals(PowerHandler.POWEROFF)) {
+      return handler;
     }
-
-    @Override
-    public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
-        throws RemedyException {
+    return (parameters, dryRun, deadlineNanos) -> {
       if (dryRun) {
         return handler.run(parameters, true, deadlineNanos);
       }
-      announce(restarts ? Announcement.State.RESTART : Announcement.State.OFF);
+      announce(
+          restarts ? Announcement.State.RESTART : Announcement.State.OFF, action.name(), restarts);
       try {
         return handler.run(parameters, false, deadlineNanos);
       } catch (RemedyException e) {
-        announce(Announcement.State.STAYS);
+        announce(Announcement.State.STAYS, action.name(), restarts);
         throw e;
       }
-    }
+    };
+  }
 
-    private void announce(Announcement.State state) {
-      try {
-        Optional<Long> session =
-            driver.query(this::session).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-        if (session.isPresent()) {
+  private void announce(Announcement.State state, ActionName action, boolean restarts) {
+    try {
+      Optional<Long> session =
           driver
-              .command(
-                  AlarmTasks.presence(
-                      driver.query(SwarmNode::self).join(), state, 0, session.get()))
+              .query(node -> session(node, action, restarts))
               .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-        }
-      } catch (ExecutionException | TimeoutException | RuntimeException e) {
-        LOG.info("power=not-announced reason=\"{}\"", e.toString());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (session.isPresent()) {
+        driver
+            .command(
+                AlarmTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get()))
+            .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
       }
+    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+      LOG.info("power=not-announced reason=\"{}\"", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+  }
 
-    /** Returns the session if others should know; empty if a person switches this machine off. */
-    private Optional<Long> session(SwarmNode node) {
-      boolean byRule =
-          node.healer().episodes().stream()
-              .anyMatch(each -> each.phase() == Phase.ACTS && each.action().equals(action));
-      return restarts || byRule ? Optional.of(node.session()) : Optional.empty();
-    }
+  /** Returns the session if others should know; empty if a person switches this machine off. */
+  private static Optional<Long> session(SwarmNode node, ActionName action, boolean restarts) {
+    boolean byRule =
+        node.healer().episodes().stream()
+            .anyMatch(each -> each.phase() == Phase.ACTS && each.action().equals(action));
+    return restarts || byRule ? Optional.of(node.session()) : Optional.empty();
   }
 }

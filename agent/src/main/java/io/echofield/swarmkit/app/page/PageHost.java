@@ -9,6 +9,7 @@ import io.echofield.swarmkit.web.HttpPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /** Serves the page and the metrics, on the agent's own port and with TLS to other machines. */
@@ -66,15 +67,11 @@ public final class PageHost implements AutoCloseable {
     return remote.map(HttpPort::port);
   }
 
-  private interface Guard {
-    boolean admits(HttpExchange exchange);
-  }
-
-  private HttpHandler metrics(Guard guard) {
+  private HttpHandler metrics(Predicate<HttpExchange> guard) {
     return exchange -> {
       if (!exchange.getRequestURI().getPath().equals(METRICS)) {
         PageRoom.refuse(exchange, 404, "there is nothing at this address", "");
-      } else if (!guard.admits(exchange)) {
+      } else if (!guard.test(exchange)) {
         PageRoom.refuse(exchange, 401, "the reader's key is missing", "echofield open --print");
       } else {
         room.metrics(exchange);
