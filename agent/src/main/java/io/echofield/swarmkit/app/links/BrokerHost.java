@@ -19,7 +19,6 @@ import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
@@ -305,20 +304,11 @@ public final class BrokerHost implements AutoCloseable {
               .flatMap(Optional::stream)
               .map(former -> new BrokerAccess.Removed(former.name(), former.publicKey()))
               .toList();
+      SortedMap<NodeId, Bytes> members = new TreeMap<>();
+      roster.members().forEach(member -> members.put(member.name(), member.publicKey()));
       return new RosterNow(
-          BrokerHost.members(node),
-          roster.open(),
-          removed,
-          roster.revoked().containsKey(node.self()));
+          members, roster.open(), removed, roster.revoked().containsKey(node.self()));
     }
-  }
-
-  private static SortedMap<NodeId, Bytes> members(SwarmNode node) {
-    SortedMap<NodeId, Bytes> members = new TreeMap<>();
-    for (Member member : node.roster().members()) {
-      members.put(member.name(), member.publicKey());
-    }
-    return members;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.links;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
-import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkStatus;
@@ -25,22 +24,13 @@ final class ConfiguredLinks {
   ConfiguredLinks(Collection<LinkSetting> links) {
     this.places =
         links.stream()
-            .flatMap(
-                link ->
-                    link.fold(
-                        ConfiguredLinks::places, drop -> Stream.empty(), http -> Stream.empty()))
+            .flatMap(link -> link instanceof MqttLinkSetting mqtt ? places(mqtt) : Stream.empty())
             .toList();
   }
 
   private static Stream<Place> places(MqttLinkSetting mqtt) {
     return mqtt.brokers().stream()
-        .map(address -> new Place(mqtt.name(), address, pin(mqtt.security())));
-  }
-
-  private static Optional<Bytes> pin(Security security) {
-    return security instanceof Security.Pinned pinned
-        ? Optional.of(pinned.pin())
-        : Optional.empty();
+        .map(address -> new Place(mqtt.name(), address, LinkModule.pin(mqtt.security())));
   }
 
   /** Returns whether a configured link expects a broker with this key. */

@@ -92,7 +92,7 @@ public final class LinkModule extends AbstractModule {
   protected void configure() {
     Multibinder<Link> links = Multibinder.newSetBinder(binder(), Link.class);
     for (LinkSetting setting : settings.links()) {
-      links.addBinding().toInstance(setting.fold(this::mqtt, this::drop, this::http));
+      links.addBinding().toInstance(link(setting));
     }
   }
 
@@ -247,7 +247,7 @@ public final class LinkModule extends AbstractModule {
                 .orElse(any));
   }
 
-  private static Optional<Bytes> pin(Security security) {
+  static Optional<Bytes> pin(Security security) {
     return security instanceof Security.Pinned pinned
         ? Optional.of(pinned.pin())
         : Optional.empty();
@@ -307,18 +307,14 @@ public final class LinkModule extends AbstractModule {
 
   /** Removes the data that a machine left on a stopped link under a temporary name. */
   public void tidy(LinkSetting link, NodeId past) {
-    boolean unused =
-        link.fold(
-            mqtt -> true, // nothing is retained there
-            drop -> {
-              try {
-                DropLink.remove(folder(drop), past);
-              } catch (IOException e) {
-                LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, Reasons.of(e));
-              }
-              return true;
-            },
-            http -> true); // a stopped caller is soon forgotten there
+    // A broker retains nothing of a guest, and a hub soon forgets a stopped caller.
+    if (link instanceof DropLinkSetting drop) {
+      try {
+        DropLink.remove(folder(drop), past);
+      } catch (IOException e) {
+        LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, Reasons.of(e));
+      }
+    }
   }
 
   /** Reads the password at each connection, so that a changed file takes effect. */

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
@@ -107,10 +108,9 @@ public final class SwarmInvite {
     node.hub().ifPresent(hub -> hub.links().stream().limit(HUB_ADDRESSES_MAX).forEach(others::add));
     for (LinkSetting link : node.settings().links()) {
       // Accounts belong to this node only, so a link with one is of no use to other machines.
-      link.fold(
-          mqtt -> !mqtt.swarm() && mqtt.userName().isEmpty() && others.add(mqtt.address()),
-          drop -> false,
-          http -> false);
+      if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty()) {
+        others.add(mqtt.address());
+      }
     }
     return new InviteCode(
         InviteCode.wordOf(swarm.title()),
