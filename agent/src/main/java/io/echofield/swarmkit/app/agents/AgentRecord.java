@@ -5,14 +5,13 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.ProcessMark;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -43,13 +42,8 @@ public final class AgentRecord {
   }
 
   private static String name(RunningAgent agent) {
-    try {
-      byte[] path = agent.dataDir().toString().getBytes(StandardCharsets.UTF_8);
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(path);
-      return agent.node() + "-" + HexFormat.of().formatHex(hash, 0, 8);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
+    byte[] path = agent.dataDir().toString().getBytes(StandardCharsets.UTF_8);
+    return agent.node() + "-" + HexFormat.of().formatHex(SwarmHash.sha256().digest(path), 0, 8);
   }
 
   /** Returns the text of a record. */

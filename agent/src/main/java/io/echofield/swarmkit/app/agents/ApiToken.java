@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app.agents;
 
+import io.echofield.swarmkit.app.membership.keys.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -38,9 +38,7 @@ public final class ApiToken {
    * @throws IOException if it cannot be written
    */
   public static ApiToken renew(Path dataDir, SecureRandom random) throws IOException {
-    byte[] bytes = new byte[BYTES];
-    random.nextBytes(bytes);
-    ApiToken token = new ApiToken(HexFormat.of().formatHex(bytes));
+    ApiToken token = new ApiToken(Secrets.random(random, BYTES).hex());
     PrivateText.write(file(dataDir), token.hex + "\n");
     return token;
   }

@@ -12,13 +12,11 @@ import io.echofield.swarmkit.app.history.HistoryReport;
 import io.echofield.swarmkit.app.history.Samples;
 import io.echofield.swarmkit.app.settings.Wording;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Answers calls about the past health of this node and of others. */
@@ -87,18 +85,17 @@ final class HistoryCalls {
 
   /** Adds to an answer of {@code why.health} since when each reading has been unwell. */
   Map<String, Object> withSince(ApiAnswer answer) {
-    Map<String, Object> since = new TreeMap<>();
+    Map<String, String> since;
     try {
-      since.putAll(report(agent.node().history()).lasting(TimeUnit.DAYS.toMillis(1)));
+      since = report(agent.node().history()).lasting(TimeUnit.DAYS.toMillis(1));
     } catch (IOException e) {
       return answer.document(); // the reasons are useful without a time
     }
     Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    List<Object> troubles = new ArrayList<>();
-    for (Map<String, Object> row : answer.rows("troubles")) {
+    List<Map<String, Object>> troubles = answer.rows("troubles");
+    for (Map<String, Object> row : troubles) {
       Optional.ofNullable(since.get(String.valueOf(row.get("name"))))
           .ifPresent(from -> row.put("since", from));
-      troubles.add(row);
     }
     document.put("troubles", troubles);
     return document;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.home;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.home.HomeDevices.Announcement;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.ArrayList;
@@ -90,20 +91,15 @@ public final class ProblemSensor {
     sensor.put("value_template", "{{ value_json.needs }}");
     sensor.put("json_attributes_topic", topic());
     sensor.put("expire_after", 3 * REPEAT_MILLIS / 1_000);
-    Map<String, Object> about = new LinkedHashMap<>();
-    about.put("identifiers", List.of(id));
-    about.put("name", "Swarm as " + node + " sees it");
+    Row about =
+        new Row().with("identifiers", List.of(id)).with("name", "Swarm as " + node + " sees it");
     return DeviceText.of(about, topic(), Map.of("needs", sensor));
   }
 
   private static Bytes state(ApiAnswer overview) {
-    List<Map<String, Object>> problems = new ArrayList<>();
-    for (Map<String, Object> row :
-        overview.rows("problems").stream().limit(PROBLEMS_MAX).toList()) {
-      Map<String, Object> kept = new LinkedHashMap<>(row);
-      kept.keySet().retainAll(FIELDS);
-      problems.add(kept);
-    }
+    List<Map<String, Object>> problems =
+        overview.rows("problems").stream().limit(PROBLEMS_MAX).toList();
+    problems.forEach(row -> row.keySet().retainAll(FIELDS));
     Map<String, Object> state = new LinkedHashMap<>();
     state.put("needs", overview.document().get("needs"));
     state.put("problems", problems);

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.home;
 
-import java.util.LinkedHashMap;
+import io.echofield.swarmkit.api.Row;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +49,7 @@ final class ReadingSensor {
 
   /** Returns the part for a reading, without the fields that all parts have. */
   static Map<String, Object> of(String reading) {
-    Map<String, Object> sensor = new LinkedHashMap<>();
+    Row sensor = new Row();
     if (reading.endsWith(UP) && !reading.equals(LINKS_UP)) {
       sensor.put("platform", "binary_sensor");
       sensor.put("name", words(reading.substring(0, reading.length() - UP.length())));
@@ -62,10 +62,7 @@ final class ReadingSensor {
       sensor.put("state_class", "measurement");
       for (Unit unit : UNITS) {
         if (reading.endsWith(unit.ending())) {
-          sensor.put(UNIT, unit.text());
-          if (!unit.deviceClass().isEmpty()) {
-            sensor.put(DEVICE_CLASS, unit.deviceClass());
-          }
+          sensor.with(UNIT, unit.text()).withSaid(DEVICE_CLASS, unit.deviceClass());
           break;
         }
       }

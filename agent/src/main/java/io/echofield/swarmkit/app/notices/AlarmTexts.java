@@ -238,12 +238,8 @@ final class AlarmTexts {
 
   private static String names(List<Machine> machines) {
     List<String> names = machines.stream().map(Machine::name).sorted().toList();
-    if (names.size() == 1) {
-      return names.get(0);
-    } else if (names.size() <= NAMED_MAX) {
-      return String.join(", ", names.subList(0, names.size() - 1))
-          + " and "
-          + names.get(names.size() - 1);
+    if (names.size() <= NAMED_MAX) {
+      return NoticeReport.joined(names);
     }
     List<String> first = names.subList(0, NAMED_MAX - 1);
     return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";

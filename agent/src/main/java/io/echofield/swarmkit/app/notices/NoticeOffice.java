@@ -271,7 +271,9 @@ public final class NoticeOffice implements NoticeDesk {
     try {
       return row.with("accepted", true).with("answer", outlet.send(notice, deadline()));
     } catch (WayException e) {
-      return row.with("accepted", false).with("answer", e.getMessage());
+      row.put("accepted", false);
+      row.put("answer", e.getMessage());
+      return row;
     }
   }
 

@@ -33,7 +33,8 @@ public final class NoticeReport {
     return rows.stream().mapToLong(row -> (Long) row.get("waiting")).max().orElse(0);
   }
 
-  private static String joined(List<String> names) {
+  /** Lists at least one name as in a sentence: a, b and c. */
+  public static String joined(List<String> names) {
     int last = names.size() - 1;
     return last == 0
         ? names.get(0)

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Destination;
 import java.util.List;
@@ -18,14 +19,7 @@ public final class NoticeSentences {
             : "When a machine is silent for "
                 + silent
                 + ", a message goes to "
-                + enumerated(notices.to().stream().map(Destination::name).toList())
+                + NoticeReport.joined(notices.to().stream().map(Destination::name).toList())
                 + ".");
-  }
-
-  private static String enumerated(List<String> names) {
-    int last = names.size() - 1;
-    return last == 0
-        ? names.get(0)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 }
