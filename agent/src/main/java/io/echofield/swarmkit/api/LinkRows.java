@@ -40,6 +40,7 @@ final class LinkRows {
       // The core reports a link as up only once frames arrive on it. A mounted stick is up before.
       row.put("up", status(view).map(s -> s.state() == LinkStatus.State.UP).orElse(view.up()));
       row.put("owed", view.pending());
+      row.put("pending", view.pending());
       row.put("cursor", view.cursor());
       row.put("resync", view.resync());
       if (view.pending() > 0) {
@@ -94,6 +95,7 @@ final class LinkRows {
     Row row = new Row().with("name", view.name().text());
     status(view).ifPresentOrElse(status -> putStatus(row, status), () -> putDown(row, view));
     row.put("owed", view.pending());
+    row.put("pending", view.pending());
     row.put("resync", view.resync());
     info.dataUse().apply(view.name()).ifPresent(use -> row.put("traffic", traffic(use)));
     row.put("listeners", view.peers().stream().filter(this::isThere).map(node::nameOf).toList());

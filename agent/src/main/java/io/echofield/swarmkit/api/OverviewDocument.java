@@ -50,6 +50,7 @@ final class OverviewDocument {
       document.put("tasks", TaskCounts.of(node, nowMillis));
     }
     document.put("owed", node.pendingEntries());
+    document.put("pending", node.pendingEntries());
     document.put("speakers", documents.speakers());
     return document;
   }

@@ -95,7 +95,9 @@ public final class SupportedCalls {
               "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it"),
           call("status", "`state`, `peers`, `links` and `problems` of this node"),
           call("node.list", "`nodes`, each with node, state and reason"),
-          call("link.list", "`links`, each with name, state and reason"),
+          call(
+              "link.list",
+              "`links`, each with name, state, reason and the number of pending entries"),
           call("ledger.hash", "`ledger`, equal on all nodes with the same `tasks`"));
 
   private SupportedCalls() {}

@@ -54,6 +54,7 @@ final class WhyOutboxVerb extends Subcommand {
     row.put("name", name);
     row.put("state", status.text("state"));
     row.put("owed", waiting.number("owed"));
+    row.put("pending", waiting.number("owed"));
     if (waiting.has("oldest_s")) {
       row.put("oldest_s", waiting.number("oldest_s"));
     }
