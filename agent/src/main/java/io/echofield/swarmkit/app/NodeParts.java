@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app;
 
-import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import com.google.inject.Module;
@@ -63,18 +62,15 @@ record NodeParts(
       Stage stage, Settings settings, Identity identity, List<Module> modules) {
     List<Module> all = new ArrayList<>(modules);
     all.add(new CoreModule());
+    HealthHistory history = new HealthHistory(new NodeFolders(settings.dataDir()).healthHistory());
     all.add(
-        new AbstractModule() {
-          @Override
-          protected void configure() {
-            binder().requireExplicitBindings();
-            binder().requireExactBindingAnnotations();
-            binder().disableCircularProxies();
-            bind(Settings.class).toInstance(settings);
-            bind(Identity.class).toInstance(identity);
-            bind(HealthHistory.class)
-                .toInstance(new HealthHistory(new NodeFolders(settings.dataDir()).healthHistory()));
-          }
+        binder -> {
+          binder.requireExplicitBindings();
+          binder.requireExactBindingAnnotations();
+          binder.disableCircularProxies();
+          binder.bind(Settings.class).toInstance(settings);
+          binder.bind(Identity.class).toInstance(identity);
+          binder.bind(HealthHistory.class).toInstance(history);
         });
     return Guice.createInjector(stage, all);
   }

@@ -37,13 +37,10 @@ record RootAnswer(End end, String text) {
       String start = end.name().toLowerCase(Locale.ROOT) + " ";
       if (line.startsWith(start)) {
         String text = line.substring(start.length()).replace('\t', '\n');
-        switch (end) {
-          case DONE -> {
-            return text;
-          }
-          case UNTRIED -> throw RemedyException.untried(text);
-          default -> throw new RemedyException(text);
+        if (end == End.DONE) {
+          return text;
         }
+        throw end == End.UNTRIED ? RemedyException.untried(text) : new RemedyException(text);
       }
     }
     throw new RemedyException(

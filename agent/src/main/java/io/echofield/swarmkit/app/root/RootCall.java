@@ -27,23 +27,17 @@ final class RootCall {
   private static final List<String> SUDO = List.of("/usr/bin/sudo", "-n");
   private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootSetup.COMMAND);
 
-  /** Sends a text and returns the answer's last line. */
-  private interface Way {
-    String ask(String text, long deadlineNanos) throws IOException, InterruptedException;
-  }
+  private final boolean hasSocket;
 
-  private final Way way;
-
-  private RootCall(Way way) {
-    this.way = way;
+  private RootCall(boolean hasSocket) {
+    this.hasSocket = hasSocket;
   }
 
   /** Returns the way that this process may use; empty if it has none. */
   static Optional<RootCall> find(long deadlineNanos) {
-    if (Files.isWritable(SOCKET)) {
-      return Optional.of(new RootCall((text, deadline) -> bySocket(text)));
-    }
-    return maySudo(deadlineNanos) ? Optional.of(new RootCall(RootCall::bySudo)) : Optional.empty();
+    boolean hasSocket = Files.isWritable(SOCKET);
+    boolean hasWay = hasSocket || maySudo(deadlineNanos);
+    return hasWay ? Optional.of(new RootCall(hasSocket)) : Optional.empty();
   }
 
   /**
@@ -53,7 +47,7 @@ final class RootCall {
    */
   String ask(RootRequest request, long deadlineNanos) throws RemedyException {
     try {
-      return way.ask(request.text(), deadlineNanos);
+      return hasSocket ? bySocket(request.text()) : bySudo(request.text(), deadlineNanos);
     } catch (ClosedByInterruptException e) {
       throw new RemedyException("interrupted while it ran as root, outcome unknown", e);
     } catch (IOException e) {

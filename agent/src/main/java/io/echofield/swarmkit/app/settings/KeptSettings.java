@@ -19,6 +19,7 @@ import io.echofield.swarmkit.app.settings.links.LinkTexts;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.io.IOException;
@@ -415,12 +416,10 @@ public record KeptSettings(
    * @throws AgentException if it is none
    */
   public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
-    var read = LinkTexts.uri(text, at, base, base);
-    Optional<LinkDraft> draft = read.fold(Optional::of, reason -> Optional.empty());
-    if (draft.isEmpty()) {
-      String reason = read.fold(good -> "", why -> why);
-      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, "");
+    Decoded<LinkDraft> read = LinkTexts.uri(text, at, base, base);
+    if (read instanceof Decoded.Rejected<LinkDraft> rejected) {
+      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + rejected.reason(), "");
     }
-    return draft.get();
+    return ((Decoded.Accepted<LinkDraft>) read).value();
   }
 }
