@@ -152,7 +152,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void coreHasNoClocksNoChanceNoThreadsNoFiles() {
+  void coreUsesNoClocksRandomnessThreadsOrFiles() {
     check(
         noClasses()
             .that()
@@ -162,7 +162,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void coreKeepsNothingInCollectionsWithoutOrder() {
+  void coreUsesNoUnorderedCollections() {
     check(noClasses().that().resideInAPackage(CORE).should().dependOnClassesThat(WITHOUT_ORDER));
   }
 
@@ -198,7 +198,7 @@ class ArchitectureTest {
     "java.util.Collection, parallelStream",
     "java.util.stream.BaseStream, parallel"
   })
-  void coreNeverUses(String owner, String member) {
+  void coreNeverUsesForbiddenMembers(String owner, String member) {
     check(
         noClasses()
             .that()
@@ -229,7 +229,7 @@ class ArchitectureTest {
     "app, jakarta.inject..",
     "app, org.snakeyaml.."
   })
-  void oneRoomSeesTheLibrary(String room, String library) {
+  void eachLibraryIsUsedByOnePackageOnly(String room, String library) {
     check(
         noClasses()
             .that()
@@ -273,7 +273,7 @@ class ArchitectureTest {
 
   /** Rooms below a port that are in no rule above would escape all of them. */
   @Test
-  void everyRoomHasItsPlace() {
+  void everyPackageBelongsToAKnownLayer() {
     List<String> known =
         Stream.of(
                 Stream.of(PORTS),
@@ -385,12 +385,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void whatIsCheckedIsThere() {
+  void theClassesToCheckWereImported() {
     assertThat(MAIN.size()).isGreaterThan(200);
   }
 
   @Test
-  void everythingPointsInwards() {
+  void allDependenciesPointInwards() {
     String[] adapters =
         ADAPTERS.stream().map(name -> ROOT + "." + name + "..").toArray(String[]::new);
     check(
@@ -433,7 +433,7 @@ class ArchitectureTest {
 
   /** Signatures in a laboratory are those of the agent; everything else outside is made up. */
   @Test
-  void ofAllAdaptersTheLaboratoryUsesTheSignaturesAlone() {
+  void theSimulatorUsesNoAdapterExceptSecurity() {
     check(
         noClasses()
             .that()

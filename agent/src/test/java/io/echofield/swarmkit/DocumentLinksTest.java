@@ -36,7 +36,7 @@ class DocumentLinksTest {
   private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
 
   @Test
-  void everyLinkLeadsSomewhere() throws IOException {
+  void everyLinkHasAnExistingTarget() throws IOException {
     List<Path> documents = documents(ROOT.toRealPath());
     assertThat(documents).hasSizeGreaterThan(10);
     assertThat(broken(documents)).isEmpty();

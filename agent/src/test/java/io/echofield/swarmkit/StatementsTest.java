@@ -34,21 +34,21 @@ class StatementsTest {
   private static final Pattern NAMED = Pattern.compile("\"([^\"]*)\"");
 
   @Test
-  void everyStatementOfNowIsNamedByATest() throws IOException {
+  void everyCurrentStatementIsNamedByATest() throws IOException {
     SortedSet<String> unnamed = now();
     unnamed.removeAll(named().keySet());
     assertThat(unnamed).as("marked now in PROTOCOL.md, and no test names them").isEmpty();
   }
 
   @Test
-  void testsNameStatementsOfNowOnly() throws IOException {
+  void testsNameOnlyCurrentStatements() throws IOException {
     SortedMap<String, SortedSet<String>> others = named();
     others.keySet().removeAll(now());
     assertThat(others).as("named by tests, and not marked now in PROTOCOL.md").isEmpty();
   }
 
   @Test
-  void whatIsComparedIsFound() throws IOException {
+  void statementsAndTheirTestsAreFound() throws IOException {
     assertThat(now()).hasSizeGreaterThan(100);
     assertThat(states().values()).contains(NOW, "schema", "later");
     assertThat(named().values().stream().flatMap(files -> files.stream()))

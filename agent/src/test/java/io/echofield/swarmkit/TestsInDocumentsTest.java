@@ -25,13 +25,7 @@ class TestsInDocumentsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "docs/SECURITY.md",
-        
-        "docs/testing.md",
-        "docs/contributing.md",
-        "tools/check"
-      })
+      strings = {"docs/SECURITY.md", "docs/testing.md", "docs/contributing.md", "tools/check"})
   void everyTestThatAPageNamesExists(String page) throws IOException {
     SortedSet<String> named = named(Files.readString(ROOT.resolve(page)));
     assertThat(named).isNotEmpty();
@@ -40,7 +34,7 @@ class TestsInDocumentsTest {
   }
 
   @Test
-  void patternsAreNoNames() {
+  void patternsAreNotTakenForTestNames() {
     assertThat(named("| `OneTest`, `TwoIT` | `*IT` | *FuzzTest | --test 'ThreeTest#holds'"))
         .containsExactly("OneTest", "ThreeTest", "TwoIT");
   }

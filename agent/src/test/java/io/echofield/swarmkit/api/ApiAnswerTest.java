@@ -36,7 +36,7 @@ class ApiAnswerTest {
   }
 
   @Test
-  void whoReadsAFieldOfAnErrorLearnsTheError() {
+  void readingAFieldOfAnErrorAnswerThrowsTheError() {
     ApiAnswer error = ApiAnswer.error(Exit.USAGE, "no such action", "");
     assertThatThrownBy(() -> error.text("id")).hasMessage("no such action");
     assertThatThrownBy(() -> error.rows("tasks")).hasMessage("no such action");

@@ -43,7 +43,7 @@ class ApiServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "::1", "localhost"})
-  void callsReachEachAddressOfThisMachineAlone(String host) throws IOException {
+  void callsReachTheServerOnEachLocalAddress(String host) throws IOException {
     AgentCalls agent =
         new AgentCalls() {
           @Override

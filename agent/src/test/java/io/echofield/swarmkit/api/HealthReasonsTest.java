@@ -93,7 +93,7 @@ class HealthReasonsTest {
   }
 
   @Test
-  void aNodeThatIsWellSaysSoAndCountsItsRepairs() {
+  void aHealthyNodeReportsItsStateAndCountsItsRepairs() {
     swarm.run(10 * MINUTE);
     assertThat(why())
         .containsEntry("troubles", List.of())
@@ -109,7 +109,7 @@ class HealthReasonsTest {
 
   @Test
   @Tag("words")
-  void aTroubleNamesItsRuleWhatWasTriedAndWhatHelpedElsewhere() {
+  void aProblemNamesItsRuleItsAttemptsAndRepairsThatHelpedElsewhere() {
     swarm.run(10 * MINUTE);
     there.up = false;
     swarm.run(10 * MINUTE);
@@ -127,7 +127,7 @@ class HealthReasonsTest {
   }
 
   @Test
-  void aTroubleThatMostNodesHaveIsToldOnceForAllRules() {
+  void aProblemOfMostNodesIsReportedOnceForAllRules() {
     Rule other =
         new Rule("again", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("reboot")));
     first.rules = List.of(first.rules.get(0), other);
@@ -150,7 +150,7 @@ class HealthReasonsTest {
   }
 
   @Test
-  void aTaskOfARuleTellsEachAttemptAndWhatComesNext() {
+  void aTaskOfARuleReportsEachAttemptAndTheNextStep() {
     swarm.run(10 * MINUTE);
     here.curable = false;
     here.up = false;

@@ -43,7 +43,7 @@ class MetricsTest {
   }
 
   @Test
-  void aNodeTellsItsHealthItsPeersAndItsTasks() {
+  void aNodeReportsItsHealthPeersAndTasks() {
     node.machine =
         new VirtualMachine() {
           @Override
@@ -81,7 +81,7 @@ class MetricsTest {
   }
 
   @Test
-  void aLinkTellsWhetherItIsUpAndWhatItCarried() {
+  void aLinkReportsItsStateAndTraffic() {
     LinkBoard mast = new LinkBoard(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
     mast.enter(LinkStatus.State.UP, "", "");
     mast.sent(100);
@@ -96,7 +96,7 @@ class MetricsTest {
   }
 
   @Test
-  void whatCannotBeReadIsLeftOut() {
+  void unreadableValuesAreOmitted() {
     assertThat(Metrics.withoutStore(info, List.of(), 1).lines())
         .contains("echofield_store_writable 0", "echofield_store_faults 1")
         .noneMatch(line -> line.startsWith("echofield_tasks"));

@@ -24,7 +24,7 @@ class NearestTest {
   }
 
   @Test
-  void onlyAWordThatIsNearIsNamed() {
+  void onlyASimilarWordIsSuggested() {
     assertThat(Nearest.of("statsu", List.of("task", "status", "node"))).contains("status");
     assertThat(Nearest.of("--nod-id", List.of("--node-id", "--no-color"))).contains("--node-id");
     assertThat(Nearest.of("--prio", List.of("--param", "--priority"))).contains("--priority");

@@ -205,7 +205,7 @@ class ProblemsTest {
   }
 
   @Test
-  void aCommandNeverHasTextThatSomebodyElseChose() {
+  void aSuggestedCommandNeverContainsUntrustedText() {
     Author other = van.author();
     NodeNames names = new NodeNames(base.author(), List.of(other), any -> "x; rm -rf ~");
     assertThat(names.typed(other)).isEqualTo(other.toString());
@@ -224,7 +224,7 @@ class ProblemsTest {
   }
 
   @Test
-  void whatARuleRepairsNeedsNobody() {
+  void aProblemThatARuleRepairsNeedsNoPerson() {
     repairsWeb(false);
     assertThat(brief()).containsExactly("service-down [van] nobody");
     assertThat(only()).containsEntry("by_itself", true).doesNotContainKeys("next", "command");
@@ -305,7 +305,7 @@ class ProblemsTest {
   }
 
   @Test
-  void neitherThisNodeNorAMachineWithFurtherTroubleIsJoined() {
+  void thisNodeAndMachinesWithFurtherProblemsAreNotGrouped() {
     huts.forEach(node -> reads(node, FULL));
     reads(base, FULL);
     reads(van, FULL, WEB_DOWN);
@@ -318,7 +318,7 @@ class ProblemsTest {
   }
 
   @Test
-  void anotherReadingIsAnotherProblemWithItsOwnBeginning() {
+  void anotherReadingIsAnotherProblemWithItsOwnStartTime() {
     reads(base, FULL);
     run(3);
     long before = base.wallMillis();
@@ -328,7 +328,7 @@ class ProblemsTest {
   }
 
   @Test
-  void aBeginningFromBeforeTheClockWasSetIsForgotten() {
+  void aStartTimeFromBeforeTheClockWasSetIsDiscarded() {
     van.crash();
     run(10);
     kept.spells().replaceAll((key, one) -> new FleetMemory.Spell(one.state(), 60_000, true));
@@ -337,7 +337,7 @@ class ProblemsTest {
   }
 
   @Test
-  void aReadingThatIsNotKnownComesBeforeAKnownOne() {
+  void anUnacknowledgedReadingComesBeforeAnAcknowledgedOne() {
     reads(van, FULL, HOT);
     know(van, "disk_free_pct", HealthState.CRITICAL, 600);
     run(1);
@@ -345,7 +345,7 @@ class ProblemsTest {
   }
 
   @Test
-  void aMachineThatIsSilentForLongerThanADayNeedsNobody() {
+  void aMachineSilentForMoreThanADayNeedsNoPerson() {
     van.crash();
     run(25 * 60);
     assertThat(rows()).isEmpty();
@@ -360,7 +360,7 @@ class ProblemsTest {
   }
 
   @Test
-  void theCauseAndItsBeginningSurviveARestart() {
+  void theCauseAndItsStartTimeSurviveARestart() {
     reads(base, FULL);
     reads(van, HOT);
     run(3);
@@ -382,7 +382,7 @@ class ProblemsTest {
   }
 
   @Test
-  void whatHappenedWhileTheNodeWasOffIsSaidToBeUnknown() {
+  void eventsWhileTheNodeWasOffAreReportedAsUnknown() {
     restartBase(
         () -> {
           van.crash();
@@ -407,7 +407,7 @@ class ProblemsTest {
   }
 
   @Test
-  void aKnownProblemNeedsNobodyUntilItsTimeOrUntilItIsTakenBack() {
+  void aKnownProblemNeedsNoPersonUntilTheAckExpiresOrIsWithdrawn() {
     reads(van, HOT);
     know(van, "temp_c", HealthState.DEGRADED, 30);
     assertThat(only())

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The codes of tasks and rules, and their words. */
 class ReasonWordsTest {
   @Test
-  void eachCodeHasWordsAndEachKeyHasACode() throws IOException {
+  void eachCodeHasATextAndEachKeyHasACode() throws IOException {
     Properties words = new Properties();
     try (InputStream in = Words.class.getResourceAsStream("reasons.properties")) {
       words.load(in);

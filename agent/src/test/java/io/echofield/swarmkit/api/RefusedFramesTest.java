@@ -59,7 +59,7 @@ class RefusedFramesTest {
   }
 
   @Test
-  void itIsForgottenWhenItsNextFrameIsAccepted() {
+  void aRefusedMemberIsForgottenWhenItsNextFrameIsAccepted() {
     read(frameOfMember());
     assertThat(reader.core().rejections().since(FrameCodec.WRONG_MAC, 0)).isTrue();
     swarm.run(600_000);
@@ -68,7 +68,7 @@ class RefusedFramesTest {
   }
 
   @Test
-  void strangersAreNot() {
+  void strangersAreNotNamed() {
     read(Bytes.copyOf(new byte[40]));
     assertThat(reader.core().rejections().counts()).containsOnlyKeys(FrameCodec.WRONG_MAC);
     assertThat(refused(0).code()).isEqualTo(ProblemCode.FRAMES_REFUSED);

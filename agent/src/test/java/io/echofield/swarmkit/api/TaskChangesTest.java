@@ -44,7 +44,7 @@ class TaskChangesTest {
   }
 
   @Test
-  void eachStepOfATaskIsToldOnceWithWhoDidIt() {
+  void eachStepOfATaskIsReportedOnceWithItsAuthor() {
     TaskId task = first.add(second, "noop").orElseThrow();
     swarm.run(MINUTE);
     List<Map<String, Object>> told = all();
@@ -74,7 +74,7 @@ class TaskChangesTest {
   }
 
   @Test
-  void afterAPartitionTheLastWordIsThePresentStatus() {
+  void afterAPartitionTheLastReportedChangeIsTheCurrentStatus() {
     TaskId task = first.add(second, "wait").orElseThrow();
     swarm.run(MINUTE);
     second.cut(swarm.cell(0));

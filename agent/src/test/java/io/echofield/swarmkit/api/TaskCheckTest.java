@@ -74,7 +74,7 @@ class TaskCheckTest {
         "clean-own-temp | older_than | 5m | older_than must be 1h to 366d, but this is \"5m\" | "
             + "see echofield task actions van",
       })
-  void whatItsNodeCannotDoIsRefusedWithTheNearest(
+  void aTaskThatItsNodeCannotRunIsRefusedWithASuggestion(
       String action, String name, String value, String fault, String next) {
     begin();
     TaskCheck.Found found =
@@ -83,7 +83,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void whatCanBeDoneIsNot() {
+  void aTaskThatItsNodeCanRunIsAccepted() {
     begin();
     assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
         .isEqualTo(TaskCheck.Found.GOOD);
@@ -95,7 +95,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void aNodeThatToldNothingMayKnowAnything() {
+  void aTaskForANodeThatReportedNoActionsIsNotChecked() {
     begin();
     assertThat(check(base, "frobnicate", Map.of(), old.author()))
         .isEqualTo(
@@ -105,7 +105,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void aTaskForAnyNodeNeedsOneThatCan() {
+  void anAnyNodeTaskNeedsACapableNode() {
     old.card = card("east", BUILT_IN);
     begin();
     assertThat(check(base, "reset-modem", Map.of(), List.of()).bad()).isFalse();
@@ -116,7 +116,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void aLabelThatNobodyHasYetIsNoFault() {
+  void aLabelThatNoNodeHasYetIsNotAnError() {
     old.card = card("east", BUILT_IN);
     begin();
     assertThat(check(base, "frobnicate", Map.of(), List.of("site=west")))
@@ -130,7 +130,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void whatItsNodeTakesFromOperatorsOnlyIsRefusedToOthers() {
+  void anOperatorOnlyActionIsRefusedToOtherMembers() {
     begin();
     TaskCheck.Found found = check(old, "reset-modem", Map.of(), van.author());
     assertThat(found.exit()).isEqualTo(Exit.DENIED);
@@ -171,7 +171,7 @@ class TaskCheckTest {
   }
 
   @Test
-  void aLabelThatNobodyToldOfIsNoticedBesideASilentNode() {
+  void anUnknownLabelGivesANoticeEvenIfANodeIsSilent() {
     begin();
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("site=west")))
         .isEqualTo(
@@ -188,7 +188,7 @@ class TaskCheckTest {
         "off | remediation is off on van: the task waits until remediation.mode is set",
         "auto | ''",
       })
-  void aNodeThatWouldNotActIsNoticedAtOnce(String mode, String notice) {
+  void aTargetThatWouldNotActGivesANoticeImmediately(String mode, String notice) {
     remediation = mode;
     begin();
     assertThat(check(base, "clean-own-temp", Map.of(), van.author()))

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TaskDocumentsTest {
   @Test
-  void aRowHasParametersInTheirOrderWithinABound() {
+  void aRowListsParametersInOrderWithinASizeLimit() {
     Map<String, String> few = new TreeMap<>(Map.of("text", "check the pump", "level", "high"));
     assertThat(TaskDocuments.shortened(few)).isEqualTo(few);
     assertThat(TaskDocuments.shortened(few).keySet()).containsExactly("level", "text");

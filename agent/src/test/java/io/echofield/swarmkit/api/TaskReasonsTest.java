@@ -119,7 +119,7 @@ class TaskReasonsTest {
   }
 
   @Test
-  void aTaskWhoseTimeIsOverSaysSo() {
+  void anExpiredTaskSaysSo() {
     swarm.run(5_000);
     second.leave();
     TaskId task = addFor(second, 60);
@@ -132,7 +132,7 @@ class TaskReasonsTest {
   }
 
   @Test
-  void whatWaitsForATaskThatWillNotBeDoneNamesThatOne() {
+  void aBlockedTaskNamesTheDependencyThatWillNotFinish() {
     TaskId cause = add("wait", List.of(), Optional.empty(), false);
     TaskId next = add("noop", List.of(), Optional.of(cause), false);
     TaskId last = add("noop", List.of(), Optional.of(next), false);
@@ -184,7 +184,7 @@ class TaskReasonsTest {
   }
 
   @Test
-  void aRunningTaskSaysWhoHoldsItUntilWhenAndWhatThen() {
+  void aRunningTaskShowsItsHolderLeaseEndAndNextStep() {
     swarm.run(MINUTE);
     swarm.nodes().forEach(node -> node.remedyMillis = 10 * MINUTE);
     TaskId task = add("noop", List.of(), Optional.empty(), false);
@@ -214,7 +214,7 @@ class TaskReasonsTest {
   }
 
   @Test
-  void anExclusiveTaskSaysThatNobodyTakesOver() {
+  void anExclusiveTaskSaysThatNoNodeTakesOver() {
     swarm.run(MINUTE);
     swarm.nodes().forEach(node -> node.remedyMillis = 10 * MINUTE);
     TaskId task = add("noop", List.of(), Optional.empty(), true);

@@ -83,7 +83,7 @@ class TaskSentencesTest {
 
   @Test
   @Tag("words")
-  void whoAskedAndWhoDidItHaveNames() {
+  void creatorAndExecutorAreShownByName() {
     swarm.startAll();
     swarm.run(MINUTE);
     TaskId task = add(Optional.of(van), 1);
@@ -98,7 +98,7 @@ class TaskSentencesTest {
   }
 
   @Test
-  void twoNodesOfOneNameHaveTheBeginningsOfTheirKeys() {
+  void twoNodesWithTheSameNameAreShownWithKeyPrefixes() {
     VirtualSwarm open = VirtualSwarm.open(1);
     VirtualCell lan = open.cell("lan");
     VirtualNode desk = open.node("desk", lan);
@@ -119,7 +119,7 @@ class TaskSentencesTest {
 
   @Test
   @Tag("words")
-  void whatWaitsSaysForWhom() {
+  void aWaitingTaskNamesTheNodeThatItWaitsFor() {
     swarm.startAll();
     swarm.run(MINUTE);
     van.goodbye();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class WordsTest {
   @Test
-  void eachCodeHasWordsAndAllWordsHaveACode() throws IOException {
+  void eachCodeHasATextAndEachTextHasACode() throws IOException {
     List<String> codes =
         Stream.<Reason.Code>concat(Stream.of(ProblemCode.values()), Stream.of(Phrase.values()))
             .map(Reason.Code::word)
@@ -36,7 +36,7 @@ class WordsTest {
 
   @Test
   @Tag("words")
-  void aValueStaysTextAndAMissingOneTakesItsWordsAlong() {
+  void valuesAreInsertedLiterallyAndAMissingOneDropsItsPhrase() {
     Reason down = ProblemCode.LINK_DOWN.reason().with("link", "ridge");
     assertThat(Words.of(down)).isEqualTo("The link ridge is down.");
     assertThat(Words.of(down.with("cause", "$1 \\ {link} [x]")))

@@ -45,7 +45,7 @@ class AgentIT {
   }
 
   @Test
-  void whatWasAddedWithEveryLinkDownArrivesOnceWhenTheBrokerComesUp() throws Exception {
+  void tasksAddedWithAllLinksDownArriveOnceWhenTheBrokerStarts() throws Exception {
     Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true");
     String link = "mqtt://127.0.0.1:" + broker.port();
     broker.kill();
@@ -63,7 +63,7 @@ class AgentIT {
 
   /** Else each of two that begin a node at the same time would make a key for it. */
   @Test
-  void aFolderThatAnotherProcessBeginsIsLeftAlone() throws Exception {
+  void aDataFolderLockedByAnotherProcessIsLeftAlone() throws Exception {
     Path data = Files.createDirectories(folder.resolve("base"));
     try (FolderLock other = FolderLock.take(data, "base")) {
       assertThatThrownBy(() -> TestAgents.start(folder, "base", "file:" + folder.resolve("shared")))
@@ -84,7 +84,7 @@ class AgentIT {
   }
 
   @Test
-  void aRuleThatHoldsMakesOneTaskThatOnlySaysWhatItWouldDo() throws Exception {
+  void aMatchingRuleCreatesOneDryRunTask() throws Exception {
     Path config = folder.resolve("rules.yaml");
     Files.writeString(
         config,

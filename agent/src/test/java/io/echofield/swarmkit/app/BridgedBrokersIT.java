@@ -28,7 +28,7 @@ class BridgedBrokersIT {
 
   @Test
   @Shows("X-1")
-  void inARingOfBrokersAndBridgesNothingGoesRoundForEver() throws Exception {
+  void noMessageLoopsForEverInARingOfBridgedBrokers() throws Exception {
     try (Mosquitto one = broker("one");
         Mosquitto two = broker("two", bridgeTo(one));
         Mosquitto three = broker("three", bridgeTo(two));

@@ -32,7 +32,7 @@ class CarriedByHandIT {
   /** The folder stands for a stick: whoever looks at it finds the other's files. */
   @Test
   @Shows({"B-7", "B-9", "X-44"})
-  void aMemberByFileAloneDoesATaskThatAStickBringsAndTheStickTellsIt() throws Exception {
+  void anOfflineMemberRunsATaskFromAStickAndTheStickReturnsTheResult() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = start("base");
         Agent van = start("raspberrypi")) {
@@ -116,7 +116,7 @@ class CarriedByHandIT {
   }
 
   @Test
-  void aStickThatMayBePulledOutHasAllThatTheNodeHolds() throws Exception {
+  void aStickReportedSafeToRemoveHasAllEntriesOfTheNode() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield"));
     Path other = Files.createSymbolicLink(folder.resolve("other"), stick.getParent());
     try (Agent base = start("base")) {

@@ -58,7 +58,7 @@ class ClosedSwarmIT {
   }
 
   @Test
-  void aCodeServesOnceAndSaysWhoHasToAct() throws Exception {
+  void aCodeWorksOnceAndItsRefusalSaysWhoMustAct() throws Exception {
     try (Agent base = start("base");
         Agent first = start("van-1");
         Agent second = start("van-2")) {
@@ -150,7 +150,7 @@ class ClosedSwarmIT {
   }
 
   @Test
-  void whoDecidesAloneCannotLeaveTheOthers() throws Exception {
+  void theOnlyAuthorityCannotLeaveWhileOtherMembersRemain() throws Exception {
     try (Agent base = start("base");
         Agent van = start("van-1");
         Agent west = start("west")) {

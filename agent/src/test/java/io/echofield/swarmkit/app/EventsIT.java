@@ -35,7 +35,7 @@ class EventsIT {
   private final List<Map<String, Object>> events = new CopyOnWriteArrayList<>();
 
   @Test
-  void aListenerHearsOfTasksMachinesAndProblems() throws Exception {
+  void aListenerReceivesEventsOfTasksMachinesAndProblems() throws Exception {
     String link = "file:" + folder.resolve("shared");
     try (Agent base = TestAgents.start(folder, "base", link)) {
       base.listen(
@@ -73,7 +73,7 @@ class EventsIT {
   }
 
   @Test
-  void callsWaitWhileTheSwarmIsClosedAndEventsGoOn() throws Exception {
+  void callsWaitWhileTheSwarmIsBeingClosedAndEventsContinue() throws Exception {
     try (Agent base = TestAgents.start(folder, "base")) {
       base.listen(events::add);
       Map<String, Object> waiting =
@@ -100,7 +100,7 @@ class EventsIT {
   }
 
   @Test
-  void scriptsThatLeftGiveTheirPlacesBack() throws Exception {
+  void disconnectedScriptsFreeTheirSlots() throws Exception {
     try (Agent base = TestAgents.start(folder, "base")) {
       String token = ApiToken.read(ApiToken.file(folder.resolve("base"))).hex();
       List<Socket> streams = new ArrayList<>();

@@ -39,7 +39,7 @@ class EveryLanguageIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("digits")
-  void eachStartFindsTheTasksOfTheOnesBefore(Locale language) throws Exception {
+  void eachStartFindsTheTasksOfEarlierStarts(Locale language) throws Exception {
     Locale.setDefault(language);
     for (int start = 1; start <= 3; start++) {
       try (Agent node = Agent.offline(settings())) {

@@ -41,7 +41,7 @@ class FoldedTasksFileIT {
   }
 
   @Test
-  void aNodeTellsItsTasksWhateverIsInTheFile() throws Exception {
+  void aNodeReportsCorrectTaskStatesWhateverTheFileContains() throws Exception {
     Path file = folder.resolve("base/folded-tasks");
     Path store = folder.resolve("base/store");
     Path backup = folder.resolve("backup");

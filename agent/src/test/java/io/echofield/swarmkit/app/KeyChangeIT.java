@@ -71,20 +71,20 @@ class KeyChangeIT {
 
   @Test
   @Shows({"K-5", "K-13"})
-  void overAFolderALateMemberFindsTheNewKeyAndARemovedOneIsNotHeard() throws Exception {
+  void overAFolderALateMemberGetsTheNewKeyAndARemovedOneIsIgnored() throws Exception {
     check("file:" + folder.resolve("drop"));
   }
 
   @Test
   @Shows({"K-5", "K-13"})
-  void overABrokerALateMemberFindsTheNewKeyAndARemovedOneIsNotHeard() throws Exception {
+  void overABrokerALateMemberGetsTheNewKeyAndARemovedOneIsIgnored() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true")) {
       check("mqtt://127.0.0.1:" + broker.port());
     }
   }
 
   @Test
-  void twoThatChangedTheKeyApartFindTogether() throws Exception {
+  void twoNodesThatChangedTheKeyDuringAPartitionConverge() throws Exception {
     swarm.keepAuthority(keysOf("van"));
     for (String node : List.of("base", "van")) {
       try (Agent alone = start(node, "file:" + folder.resolve("drop-" + node))) {

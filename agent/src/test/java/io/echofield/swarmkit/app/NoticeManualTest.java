@@ -96,7 +96,7 @@ class NoticeManualTest {
 
   /** Source: matrix-org/matrix-spec, data/api/client-server/room_send.yaml. */
   @Test
-  void matrixWantsATransactionOfItsOwnForEachMessage() throws IOException {
+  void matrixGetsANewTransactionIdForEachMessage() throws IOException {
     Request request = REQUESTS.get("matrix");
     assertThat(request.line())
         .matches("PUT /_matrix/client/v3/rooms/!ROOM:example.org/send/m.room.message/[0-9a-f]{32}");

@@ -31,7 +31,7 @@ class NoticeSettingsTest {
   }
 
   @Test
-  void withoutKeysNobodyIsTold() {
+  void withoutSettingsNoNoticesAreSent() {
     assertThat(read("")).isEqualTo(NoticeSetting.USUAL);
   }
 
@@ -113,7 +113,7 @@ class NoticeSettingsTest {
   }
 
   @Test
-  void whatIsWrongWithAFileIsToldButStopsNothing() throws IOException {
+  void aFaultInAFileIsReportedButStopsNothing() throws IOException {
     Path file = machine.work.resolve("secrets");
     machine.file("notices: {to: file:secrets}");
     String at = "echo_config.yaml:1:15: ";
@@ -138,7 +138,7 @@ class NoticeSettingsTest {
   }
 
   @Test
-  void aPasswordThatEverybodyCanReadIsTold() throws IOException {
+  void aWorldReadablePasswordIsReported() throws IOException {
     machine.file("notices: {to: ['ntfy://h/t', 'ntfy://a:hidden@h/t']}");
     Path file = machine.loaded(AgentFlags.none()).file().orElseThrow();
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));

@@ -23,7 +23,7 @@ class NoticesIT {
   @TempDir Path folder;
 
   @Test
-  void aNoticeReachesWhoListensAndWaitsForItsBroker() throws Exception {
+  void aNoticeWaitsForItsBrokerAndReachesSubscribers() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder);
         Agent agent = start("{name: mast, mqtt: \"mqtt://127.0.0.1:" + broker.port() + "\"}")) {
       await().atMost(SOON).until(() -> links(agent).contains("state=up"));

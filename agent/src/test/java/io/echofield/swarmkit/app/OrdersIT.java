@@ -107,7 +107,7 @@ class OrdersIT {
   }
 
   @Test
-  void theTimeoutEndsAllThatAScriptStarted() throws Exception {
+  void theTimeoutEndsAllProcessesOfAScript() throws Exception {
     Path pid = folder.resolve("pid");
     script(
         "hangs",
@@ -126,7 +126,7 @@ class OrdersIT {
   }
 
   @Test
-  void offAndPausesStopAnOrderAndApproveAsksFirst() throws Exception {
+  void offModeAndPausesStopAnOrderAndApproveModeAsksFirst() throws Exception {
     script("hello", "echo hello");
     String id;
     try (Agent van = start("van", "remediation: {mode: off}")) {

@@ -19,7 +19,7 @@ class PageExamplesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"configuration.md", "healing.md", "integrations.md"})
-  void everyExampleIsRight(String page, @TempDir Path folder) throws Exception {
+  void everyExampleIsValid(String page, @TempDir Path folder) throws Exception {
     assertThat(YAML.matcher(Files.readString(DOCS.resolve(page))).results())
         .isNotEmpty()
         .extracting((MatchResult example) -> example.group(1))

@@ -51,7 +51,7 @@ class PageHostIT {
   }
 
   @Test
-  void aReaderSeesHowAllMachinesAre() throws Exception {
+  void aReaderSeesTheHealthOfAllMachines() throws Exception {
     String drop = "file:" + folder.resolve("drop");
     try (Agent a = TestAgents.start(folder, "node-a", drop)) {
       Link link = Link.of(a);
@@ -93,7 +93,7 @@ class PageHostIT {
   }
 
   @Test
-  void whoHasNoKeyOrAnOldOneReadsNothing() throws Exception {
+  void aMissingOrOldKeyGivesNoAccess() throws Exception {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       Link old = Link.of(agent);
       URI overview = URI.create(old.address() + "/page/overview");
@@ -121,7 +121,7 @@ class PageHostIT {
   }
 
   @Test
-  void filesTravelPackedWhereTheBrowserUnpacksThem() throws Exception {
+  void filesAreCompressedIfTheBrowserAcceptsIt() throws Exception {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       HttpRequest packed =
           Link.of(agent).request("/app.js").header("Accept-Encoding", "gzip, br").build();
@@ -144,7 +144,7 @@ class PageHostIT {
   }
 
   @Test
-  void theLinkAndTheNewsGoOnAfterARestart() throws Exception {
+  void thePageLinkAndEventStreamStillWorkAfterARestart() throws Exception {
     Link before;
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       before = Link.of(agent);
@@ -195,7 +195,7 @@ class PageHostIT {
   }
 
   @Test
-  void theKeyIsKeptForItsOwnerAlone() throws Exception {
+  void onlyTheOwnerCanReadTheKey() throws Exception {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       assertThat(agent.httpPort()).isPositive();
       Path file = folder.resolve("node-a").resolve("page");

@@ -157,7 +157,7 @@ class PluginsIT {
   }
 
   @Test
-  void aLookWithoutAnAgentHasThePluginsReadings() throws Exception {
+  void aHealthCheckWithoutAnAgentIncludesPluginReadings() throws Exception {
     Settings settings =
         new SettingsLoader(Surroundings.ofThisProcess())
             .load(AgentFlags.none().with(Flag.DATA_DIR, folder.resolve("data").toString()))

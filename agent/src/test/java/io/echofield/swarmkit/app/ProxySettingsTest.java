@@ -101,7 +101,7 @@ class ProxySettingsTest {
   }
 
   @Test
-  void aMissingPasswordFileIsNoMistakeButToldOf() {
+  void aMissingPasswordFileIsReportedButIsNotAnError() {
     machine.file("{proxy: \"http://me@web:1\", proxy_password_file: gone}");
     SettingsResult.Loaded loaded = machine.loaded(AgentFlags.none());
     assertThatThrownBy(

@@ -115,7 +115,7 @@ class RunningAgentsTest {
   }
 
   @Test
-  void whoeverKnowsTheDataFolderFindsItsAgent() throws IOException {
+  void anAgentIsFoundByItsDataFolder() throws IOException {
     RunningAgent a = agent("a", SELF);
     SettingsFixture.make(a.dataDir());
     RunningAgents known = agents();
@@ -178,7 +178,7 @@ class RunningAgentsTest {
   }
 
   @Test
-  void aStrangersRecordLeadsToNobodyElsesFolder() throws IOException {
+  void aRecordOfAnotherUserIsValidOnlyForThatUsersFolder() throws IOException {
     RunningAgent a = agent("a", SELF);
     SettingsFixture.make(a.dataDir());
     agents().register(a);
@@ -218,7 +218,7 @@ class RunningAgentsTest {
   }
 
   @Test
-  void anAddressOfAnotherMachineIsNoAgent() throws IOException {
+  void aRecordWithARemoteAddressIsIgnored() throws IOException {
     RunningAgent a = agent("a", SELF);
     agents().register(a);
     for (Path file : List.of(record(runtime), record(machine.home.resolve(".local/state")))) {
@@ -239,7 +239,7 @@ class RunningAgentsTest {
   }
 
   @Test
-  void aProcessThatGotTheIdLaterIsNotTheAgent() throws IOException {
+  void aProcessThatReusesThePidIsNotTheAgent() throws IOException {
     agents().register(agent("a", new ProcessMark(SELF.pid(), SELF.start() + "1")));
     assertThat(agents().list()).isEmpty();
   }
@@ -272,7 +272,7 @@ class RunningAgentsTest {
   }
 
   @Test
-  void whatIsNoEntryIsPassedOver() throws IOException {
+  void invalidRecordsAreSkipped() throws IOException {
     agents().register(agent("a", SELF));
     Path book = runtime.resolve("echofield");
     for (String text : List.of("", "{", "[]", "{\"node\":\"b\"}", "{\"node\":\"B\",\"pid\":1}")) {

@@ -29,7 +29,7 @@ class SameNameIT {
 
   @Test
   @Shows("I-2")
-  void bothStayOnTheBrokerAndTellTheClash() throws Exception {
+  void bothNodesStayConnectedAndReportTheNameClash() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder);
         Agent a = start("a", "mqtt://127.0.0.1:" + broker.port());
         Agent b = start("b", "mqtt://127.0.0.1:" + broker.port())) {
@@ -44,7 +44,7 @@ class SameNameIT {
 
   @Test
   @Shows("W-5")
-  void eachWritesAFolderOfItsOwn() throws Exception {
+  void eachNodeWritesItsOwnFolder() throws Exception {
     Path shared = folder.resolve("shared");
     try (Agent a = start("a", "file:" + shared);
         Agent b = start("b", "file:" + shared)) {

@@ -29,7 +29,7 @@ class SettingsFaultsTest {
   }
 
   @Test
-  void whoOnlyWantsSettingsGetsTheFirstFaultAsAnException() throws AgentException {
+  void loadingOnlySettingsThrowsTheFirstFault() throws AgentException {
     assertThat(machine.load(AgentFlags.none()).orElseThrow().topicRoot()).isEqualTo("swarm");
     AgentFlags typed = AgentFlags.none().with(Flag.NODE_ID, "A").with(Flag.HTTP, "x");
     assertThatThrownBy(() -> machine.load(typed).orElseThrow())
@@ -500,7 +500,7 @@ class SettingsFaultsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource({"badFiles", "badYaml"})
-  void aBadFileTellsAllItsFaultsAtOnce(String name, String yaml, List<String> lines) {
+  void allFaultsOfABadFileAreReportedTogether(String name, String yaml, List<String> lines) {
     assertThat(machine.file(yaml).faults(AgentFlags.none())).isEqualTo(lines);
   }
 
@@ -589,12 +589,12 @@ class SettingsFaultsTest {
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("badFlags")
-  void aBadFlagIsTold(Flag flag, String value, String line) {
+  void aBadOptionIsReported(Flag flag, String value, String line) {
     assertThat(machine.faults(AgentFlags.none().with(flag, value))).containsExactly(line);
   }
 
   @Test
-  void faultsOfFlagsComeBeforeThoseOfTheFile() {
+  void faultsOfOptionsComeBeforeThoseOfTheFile() {
     machine.file("log_level: x\nhelth: 1");
     AgentFlags flags = AgentFlags.none().with(Flag.NODE_ID, "A").with(Flag.SWARM, "B");
     assertThat(machine.faults(flags))
@@ -613,7 +613,7 @@ class SettingsFaultsTest {
   }
 
   @Test
-  void aPathWithAVariableIsRefusedWhereverItStands() {
+  void aPathWithAVariableIsRefusedInEverySetting() {
     machine.environment.put("ECHOFIELD_DATA", "$HOME/data");
     machine.file(
         """

@@ -87,7 +87,7 @@ class SettingsLawsTest {
 
   /** Removing a letter from any key of the sample is told, and the true key is proposed. */
   @Test
-  void aMisspeltKeyIsToldWithTheKeyThatWasMeant() {
+  void aMisspeltKeyIsReportedWithTheIntendedKey() {
     SettingsFixture machine = new SettingsFixture(folder);
     Set<String> proposed = new HashSet<>();
     for (String key :

@@ -41,7 +41,7 @@ class SettingsLoaderTest {
 
   @Test
   @Shows({"C-5", "X-5", "X-28"})
-  void withoutAnythingTheDefaultsHold() {
+  void withoutConfigurationTheDefaultsApply() {
     SettingsResult.Loaded loaded = machine.loaded(NONE);
     Settings settings = loaded.settings();
     assertThat(settings.nodeId()).isEqualTo(new NodeId("rover-local"));
@@ -66,7 +66,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void byDefaultAFullDiskCleansOnlyOurOwnTemporaryFolderAndOnlyDry() {
+  void byDefaultAFullDiskOnlyDryRunsCleaningOfTheOwnTempFolder() {
     RemediationSetting remediation = machine.settings(NONE).remediation();
     assertThat(remediation.mode()).isEqualTo(RemedyMode.DRY_RUN);
     assertThat(remediation.fromMembers()).isEqualTo(FromMembers.HARMLESS);
@@ -79,7 +79,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void theStructuredFormIsReadWhole() {
+  void theStructuredFormIsReadCompletely() {
     Settings settings =
         machine.settings(
             """
@@ -126,7 +126,7 @@ class SettingsLoaderTest {
 
   @Test
   @Shows("C-5")
-  void aLeaseOutlastsFourRareBeacons() {
+  void aLeaseOutlastsFourBeaconsAtALongInterval() {
     assertThat(machine.settings("sync: {interval: 30s}").leaseMillis()).isEqualTo(120_000);
   }
 
@@ -153,7 +153,7 @@ class SettingsLoaderTest {
     "800 kB per month, 800000",
     "2 GB monthly, 2000000000"
   })
-  void aLinkThatCostsMoneyHasABudgetAsPeopleWriteIt(String written, long bytes) {
+  void theBudgetOfAMeteredLinkIsReadInCommonNotations(String written, long bytes) {
     List<LinkSetting> links =
         machine
             .settings(
@@ -171,13 +171,13 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void aLinkCostsNothingUnlessItSaysSo() {
+  void aLinkIsNotMeteredByDefault() {
     assertThat(machine.settings("links: [{mqtt: 'mqtt://a', metered: false}]").links())
         .allSatisfy(link -> assertThat(link.tariff()).isEmpty());
   }
 
   @Test
-  void aBudgetThatCannotLastIsTakenWithAWarning() {
+  void aBudgetThatIsTooSmallIsAcceptedWithAWarning() {
     SettingsResult.Loaded loaded =
         machine.file("links: [{name: sat, mqtt: 'mqtt://a', metered: 2MB}]").loaded(NONE);
     assertThat(loaded.settings().links().get(0).tariff()).contains(new Tariff(2_000_000));
@@ -285,7 +285,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void bothFormsStandBesideEachOther() {
+  void flatAndStructuredKeysCanBeCombined() {
     Settings settings =
         machine.settings("sync_path: /a\nlinks: [{files: /b}]\nsync: {interval: 3}\n");
     assertThat(settings.links())
@@ -306,7 +306,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void browsersAndOtherProgramsGetWhatIsSaid() {
+  void settingsForThePageMetricsAndHomeAssistantAreRead() {
     assertThat(machine.settings("").tools())
         .isEqualTo(new ToolSetting(Optional.empty(), true, Optional.empty(), false));
     String file =
@@ -328,12 +328,12 @@ class SettingsLoaderTest {
 
   @ParameterizedTest
   @CsvSource({"'', 0", "'# only a comment', 0", "'node_id:', 0", "'health:\n  checks:\n', 0"})
-  void whatIsLeftEmptyIsNotGiven(String yaml, long faults) {
+  void anEmptyValueCountsAsNotSet(String yaml, long faults) {
     assertThat(machine.file(yaml).faults(NONE)).hasSize((int) faults);
   }
 
   @Test
-  void theSeedsFlagsMakeADropNode() {
+  void theOriginalOptionsConfigureANodeWithAFolderLink() {
     AgentFlags flags =
         NONE.with(Flag.NODE_ID, "node-a")
             .with(Flag.SYNC_PATH, "/tmp/swarm_sync")
@@ -353,7 +353,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void linksOfFlagsAreRead() {
+  void linksGivenAsOptionsAreRead() {
     AgentFlags flags =
         NONE.withAll(
             Flag.LINK,
@@ -392,7 +392,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void theBrokersFlagMayHaveAnAddress() {
+  void theBrokerOptionMayHaveAnAddress() {
     assertThat(machine.settings(NONE.with(Flag.BROKER, "")).broker())
         .isEqualTo(new BrokerSetting(true, "127.0.0.1", 0, Anonymous.HEALTH));
     assertThat(machine.settings(NONE.with(Flag.BROKER, "[::1]:1883")).broker())
@@ -400,7 +400,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void flagsWinOverTheFileAndTheFileOverDefaults() {
+  void optionsOverrideTheFileAndTheFileOverridesDefaults() {
     machine.file(
         """
         node_id: of-file
@@ -481,7 +481,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void relativePathsBeginWhereTheyAreWritten() {
+  void relativePathsAreResolvedFromWhereTheyAreWritten() {
     SettingsFixture.write(machine.system, "data_dir: data\nsync_path: ../sync");
     Settings ofFile = machine.settings(NONE);
     assertThat(ofFile.dataDir()).isEqualTo(machine.system.resolveSibling("data"));
@@ -493,7 +493,7 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void theDataFolderIsNamedByFlagThenFileThenEnvironment() {
+  void theDataFolderComesFromOptionThenFileThenEnvironment() {
     machine.environment.put("ECHOFIELD_DATA", "/of-variable");
     assertThat(machine.settings(NONE).dataDir()).isEqualTo(Path.of("/of-variable"));
     machine.file("task_store_path: /of-file/tasks.json");
@@ -525,13 +525,13 @@ class SettingsLoaderTest {
   }
 
   @Test
-  void aHostNameOfNothingGivesANode() {
+  void anEmptyHostNameGivesTheDefaultNodeName() {
     machine.hostName = "";
     assertThat(machine.settings(NONE).nodeId()).isEqualTo(new NodeId("node"));
   }
 
   @Test
-  void theSurroundingsOfThisProcessCanBeUsed() {
+  void theRealEnvironmentOfThisProcessCanBeUsed() {
     Surroundings own = Surroundings.ofThisProcess();
     assertThat(own.workingFolder()).isAbsolute().isDirectory();
     assertThat(own.homeFolder()).isAbsolute();

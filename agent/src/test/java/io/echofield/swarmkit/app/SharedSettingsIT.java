@@ -75,7 +75,7 @@ class SharedSettingsIT {
 
   @Test
   @Shows({"S-1", "S-2", "S-3"})
-  void tenMachinesTakeARuleAlsoOneThatWasAway() throws Exception {
+  void tenMachinesApplyASharedRuleIncludingOneThatWasOffline() throws Exception {
     List<String> names = new ArrayList<>(List.of("base"));
     IntStream.rangeClosed(1, 9).forEach(number -> names.add("van-" + number));
     makeSwarm(names);
@@ -135,7 +135,7 @@ class SharedSettingsIT {
 
   @Test
   @Shows("S-2")
-  void twoOperatorsThatShareApartEndWithTheSame() throws Exception {
+  void settingsSharedByTwoOperatorsDuringAPartitionConverge() throws Exception {
     makeSwarm(List.of("base", "base-2"));
     share(start("base", ""), says("one"));
     await().atMost(PATIENCE).until(() -> rules("base").contains("notify-one"));
@@ -206,7 +206,7 @@ class SharedSettingsIT {
 
   @Test
   @Shows("S-3")
-  void aNodeKeepsTheOldSettingsUntilNewOnesAreWholeAndWork() throws Exception {
+  void aNodeKeepsTheOldSettingsUntilNewOnesAreCompleteAndWork() throws Exception {
     makeSwarm(List.of("base"));
     Agent base = start("base", "");
     share(base, says("old"));

@@ -149,7 +149,7 @@ class SupportedCallsIT {
         "{\"on\": \"BASE\", \"priority\": 7.0, \"attempts\": 2, \"check\": true}",
         "{\"labels\": {\"floor\": 3}}"
       })
-  void whatWorkedForReleasedProgramsIsAccepted(String change) throws IOException {
+  void callsThatWorkedForReleasedProgramsAreAccepted(String change) throws IOException {
     assertThat(ok(agent, "task.add", notifyWith(change)).document()).containsKey("id");
   }
 

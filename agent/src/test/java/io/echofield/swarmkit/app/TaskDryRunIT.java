@@ -16,7 +16,7 @@ class TaskDryRunIT {
   @TempDir Path folder;
 
   @Test
-  void aCheckRefusesWhatAddingWouldAndAddsNothing() throws Exception {
+  void aDryRunRefusesTheSameTasksAsAddingAndAddsNothing() throws Exception {
     Map<String, Object> text = Map.of("text", "x");
     Map<String, Object> five = Map.of("a", "1", "b", "2", "c", "3", "d", "4", "e", "5");
     List<Map<String, Object>> wrong =

@@ -22,7 +22,7 @@ class TaskListIT {
   private Agent agent;
 
   @Test
-  void openTasksComeFirstThenTheNewestAndFiltersChoose() throws Exception {
+  void openTasksComeFirstThenTheNewestAndFiltersApply() throws Exception {
     try (Agent started = TestAgents.start(folder, "base", "file:" + folder.resolve("shared"))) {
       agent = started;
       String first = add("notify", "site");
@@ -97,7 +97,7 @@ class TaskListIT {
 
   /** The node that the last one is for may come back. */
   @Test
-  void whatNobodyWillBeginIsNotUnderWay() throws Exception {
+  void expiredAndBlockedTasksDoNotCountAsUnderWay() throws Exception {
     try (Agent started = TestAgents.start(folder, "base", "file:" + folder.resolve("shared"))) {
       agent = started;
       Map<String, Object> away = Map.of("site", "away");

@@ -92,7 +92,7 @@ class TimeAwayIT {
 
   @Shows({"P-2", "P-6", "P-7", "P-8"})
   @Test
-  void aGatewayPassesItOnButNotByRadioAndOverAMeteredLinkOnlyOnRequest() throws Exception {
+  void aGatewayForwardsHistoryNeverByRadioAndIfMeteredOnlyOnRequest() throws Exception {
     String site = broker() + "?name=site";
     String mast = broker();
     String radio = broker() + "?profile=radio&name=mesh";

@@ -29,7 +29,7 @@ class ToolRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a#", "a/#/b", "a+/b", "$SYS/#", "$share/g/a", "a\nb", "a\0"})
-  void aFilterMustBeOne(String filter) {
+  void anInvalidTopicFilterIsRefused(String filter) {
     assertThatThrownBy(() -> ToolRules.require("swarm", "home", List.of(filter), List.of()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageNotContaining("\n");
@@ -37,13 +37,13 @@ class ToolRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-x", "a b", "ä", "a/b", "a~b", "123456789012345678901234567890123"})
-  void aNameMustBeOne(String name) {
+  void anInvalidNameIsRefused(String name) {
     assertThatThrownBy(() -> ToolRules.require("swarm", name, List.of("a"), List.of()))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void anAccountWithoutRightsMakesNoSense() {
+  void anAccountWithoutRightsIsRefused() {
     assertThatThrownBy(() -> ToolRules.require("swarm", "home", List.of(), List.of()))
         .hasMessageContaining("neither read nor write");
   }

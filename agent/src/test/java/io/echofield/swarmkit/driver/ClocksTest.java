@@ -14,7 +14,7 @@ class ClocksTest {
   private final Clocks clocks = new Clocks(() -> wall, () -> awake, () -> uptime);
 
   @Test
-  void aWallClockThatIsSetMovesNothingElse() {
+  void settingTheWallClockDoesNotMoveTheMonotonicClock() {
     pass(5);
     wall = 1_800_000_000_000L;
     assertThat(clocks.get()).isEqualTo(new Now(1_800_000_000_000L, 5));
@@ -24,7 +24,7 @@ class ClocksTest {
   }
 
   @Test
-  void theTimeThatTheMachineSleepsPasses() {
+  void timeSpentInSuspendIsCounted() {
     pass(5);
     for (int i = 1; i <= 2; i++) {
       wall += HOUR;
@@ -34,7 +34,7 @@ class ClocksTest {
   }
 
   @Test
-  void whereTheKernelTellsNothingTimeIsWhatJavaTells() {
+  void withoutKernelUptimeTheJavaClockIsUsed() {
     uptime = -1;
     Clocks blind = new Clocks(() -> wall, () -> awake, () -> -1);
     wall += HOUR;

@@ -109,7 +109,7 @@ class NodeDriverTest {
 
   @Test
   @Shows("C-1")
-  void whatACommandWroteIsCommittedBeforeItIsAnsweredSentOrStarted() throws Exception {
+  void writesOfACommandAreCommittedBeforeAnyAnswerFrameOrAction() throws Exception {
     TaskId task = add();
     assertThat(store.delegate.reader().live(task.key())).isNotEmpty();
     eventually(() -> !jobs.started.isEmpty());
@@ -119,7 +119,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void theRecordBesideTheStoreHoldsWhatTheStoreHoldsAndItsFaultIsShown() throws Exception {
+  void theContinuityRecordMatchesTheStoreAndItsFaultIsShown() throws Exception {
     long epoch = ask(node -> node.continuity(0).epoch());
     assertThat(keeper.record().orElseThrow().epoch()).isEqualTo(epoch);
     assertThat(keeper.record().orElseThrow().nonce()).isEqualTo(stored(Write.Counter.Name.NONCE));
@@ -144,7 +144,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aFullDiskRefusesWithItsReasonAndKeepsNothingButAnswers() throws Exception {
+  void aFullDiskRefusesWritesWithItsReasonButQueriesAreAnswered() throws Exception {
     TaskId before = add();
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
@@ -157,7 +157,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aFullDiskIsToldInHealthAndBeaconsGoOn() throws Exception {
+  void aFullDiskIsReportedInHealthAndBeaconsContinue() throws Exception {
     eventually(this::linkIsUp);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
@@ -169,7 +169,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void afterSpaceCameBackItGoesOnByItself() throws Exception {
+  void theNodeResumesAutomaticallyWhenSpaceIsFreed() throws Exception {
     long session = ask(SwarmNode::session);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
@@ -184,7 +184,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void spaceForAnythingLessThanWhatWasRefusedIsNotEnough() throws Exception {
+  void resumingNeedsSpaceForTheWholeRefusedWrite() throws Exception {
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
     assertThat(store.reserved).isEmpty();
@@ -194,7 +194,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aDiskThatFailsOnceCostsOnlyWhatWasNotAcknowledged() throws Exception {
+  void aSingleDiskFailureLosesOnlyUnacknowledgedWrites() throws Exception {
     TaskId before = add();
     long session = ask(SwarmNode::session);
     eventually(this::linkIsUp);
@@ -211,7 +211,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void whatTurnsOutToBeDurableAfterAFailureIsAcknowledged() throws Exception {
+  void aWriteFoundDurableAfterAFailureIsAcknowledged() throws Exception {
     store.failAfterwards = true;
     TaskId task = add();
     assertThat(status(task)).isNotNull();
@@ -238,7 +238,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void failuresThatAreNotInARowAreEachTheFirst() throws Exception {
+  void onlyConsecutiveFailuresAreCountedTogether() throws Exception {
     for (int i = 0; i < 20; i++) {
       store.fail(StoreException.Reason.IO, 1);
       assertRefused(this::add, StoreException.Reason.IO);
@@ -250,7 +250,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aStoreThatCannotBeOpenedIsRefusedAtOnceAndTriedAgain() throws Exception {
+  void aStoreThatCannotBeOpenedIsRefusedImmediatelyAndRetried() throws Exception {
     TaskId task = add();
     eventually(() -> jobs.started.size() == 1);
     store.openFailures.set(3);
@@ -271,7 +271,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aQuestionOnWhichTheDiskFailsOnceIsAnswered() throws Exception {
+  void aQueryIsAnsweredDespiteOneDiskFailure() throws Exception {
     TaskId task = add();
     eventually(() -> jobs.started.size() == 1);
     store.readFailures.set(1);
@@ -301,7 +301,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aNodeThatCannotReadItsStoreTellsItWithItsNewestHealth() throws Exception {
+  void aNodeThatCannotReadItsStoreReportsThatWithItsNewestHealth() throws Exception {
     add();
     store.fail(StoreException.Reason.NO_SPACE, 1);
     assertRefused(this::add, StoreException.Reason.NO_SPACE);
@@ -316,7 +316,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void anInterruptCostsNothing() throws Exception {
+  void anInterruptIsIgnored() throws Exception {
     Thread thread = ask(node -> Thread.currentThread());
     for (int i = 0; i < 10; i++) {
       thread.interrupt();
@@ -326,7 +326,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void whatIsTooLargeAtOnceIsRefusedAloneAndForgotten() throws Exception {
+  void anOversizedCommandIsRefusedWithoutAffectingOthers() throws Exception {
     TaskId before = add();
     assertRefused(
         () -> driver.command(tooLarge()).get(60, TimeUnit.SECONDS),
@@ -337,7 +337,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aNodeWithLinksDoesNotStartOnAFullDiskButCanBeLookedAt() throws Exception {
+  void aNodeWithLinksDoesNotStartOnAFullDiskButCanBeInspected() throws Exception {
     add();
     driver.stop(1_000);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
@@ -356,7 +356,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void anActionThatEndsWhileTheDiskIsFullIsBookedOnceAndNotRunAgain() throws Exception {
+  void anActionThatEndsWhileTheDiskIsFullIsRecordedOnceAndNotRunAgain() throws Exception {
     TaskId task = add();
     eventually(() -> jobs.started.size() == 1);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
@@ -388,7 +388,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aDiskThatBecameReadOnlyIsNoticedAndToldWithNothingToWrite() throws Exception {
+  void aDiskThatBecameReadOnlyIsReportedEvenWithNothingToWrite() throws Exception {
     TaskId before = add();
     store.readOnly = true;
     clock.addAndGet(StoreGuard.LOOK_MILLIS);
@@ -420,7 +420,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aWriteThatADiskRefusesLeavesWhatIsStoredReadable() throws Exception {
+  void aRefusedWriteLeavesStoredDataReadable() throws Exception {
     TaskId before = add();
     store.readOnly = true;
     store.fail(StoreException.Reason.IO, 1);
@@ -431,7 +431,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aStoreThatIsDamagedEndsTheLoopAndEverybodyWhoWaitsWithoutAGoodbye() throws Exception {
+  void aDamagedStoreEndsTheLoopAndWaitingCallsWithoutAShutdownNotice() throws Exception {
     store.fail(StoreException.Reason.IO, ALWAYS);
     store.openFailure = StoreException.Reason.DAMAGED;
     store.openFailures.set(ALWAYS);
@@ -465,7 +465,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void aRemovedLinkIsStoppedOwesNothingAndLeavesItsNameFree() throws Exception {
+  void aRemovedLinkIsStoppedHasNothingPendingAndFreesItsName() throws Exception {
     add();
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
     driver.removeLink(WIRE).get(10, TimeUnit.SECONDS);
@@ -478,7 +478,7 @@ class NodeDriverTest {
   }
 
   @Test
-  void whatBeginsLikeAnEnrolmentMessageGoesToItsPortAndAllElseToTheCore() {
+  void enrolmentMessagesGoToTheirPortAndAllOthersToTheCore() {
     List<Bytes> taken = new ArrayList<>();
     Inbox inbox = new Inbox();
     Bytes message = EnrolWire.encode(new EnrolMessage.KeyAnswer(1, List.of(Bytes.ofHex("01"))));

@@ -20,7 +20,7 @@ class WatchdogTest {
           Thread.currentThread(), List.of(new RecordingLink()), () -> order.add("introduce"));
 
   @Test
-  void aThreadThatHangsTakesTheLinksAlongUntilItGoesOn() {
+  void linksAreSuspendedWhileTheNodeThreadHangs() {
     watchdog.works(true);
     look(Watchdog.LOOKS_MAX);
     assertThat(order).isEmpty();

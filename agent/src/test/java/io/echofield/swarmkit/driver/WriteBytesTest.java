@@ -18,7 +18,7 @@ class WriteBytesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4})
-  void isNeverLessThanWhatTheJournalGetsAndNotMuchMore(long seed) {
+  void theEstimateIsAtLeastTheJournalSizeAndNotMuchMore(long seed) {
     RandomWrites source = new RandomWrites(seed, NodeStoreContract.CODEC);
     for (int i = 0; i < BATCHES; i++) {
       for (Write write : source.batch(40)) {

@@ -85,7 +85,7 @@ class MisbehavingMemberTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("ways")
-  void theOthersAreWellWhenAMember(Way way) {
+  void theOtherNodesStayHealthyWhenAMemberMisbehaves(Way way) {
     ClosedSwarm swarm = new ClosedSwarm();
     TaskId before = swarm.operator.add(swarm.target, REPAIR).orElseThrow();
     swarm.run(MINUTE);

@@ -37,7 +37,7 @@ final class StoreComparisonTest {
   }
 
   @Test
-  void aBatchTooManyIsFound() {
+  void anExtraBatchIsDetected() {
     List<Write> more = new ArrayList<>();
     while (more.stream().noneMatch(Write.Append.class::isInstance)) {
       more.addAll(source.batch(5));
@@ -48,7 +48,7 @@ final class StoreComparisonTest {
   }
 
   @Test
-  void aLiveListThatIsOldIsFound() {
+  void anOutdatedLiveListIsDetected() {
     Write.Live live =
         last.stream()
             .filter(Write.Live.class::isInstance)
@@ -73,7 +73,7 @@ final class StoreComparisonTest {
   }
 
   @Test
-  void aCounterThatIsOldIsFound() {
+  void anOutdatedCounterIsDetected() {
     Map<Write.Counter.Name, Long> before = model.restored().counters();
     other.apply(List.of(new Write.Counter(Write.Counter.Name.SESSION, Long.MAX_VALUE >> 8)));
     assertThat(StoreComparison.restored(other.restored(), model.restored()))

@@ -8,7 +8,7 @@ class AirtimeTest {
   private static final long MINUTE = 60_000;
 
   @Test
-  void theLastHourForgetsWhatIsOlder() {
+  void airtimeOlderThanAnHourIsForgotten() {
     LastHour hour = new LastHour();
     // System.nanoTime may start with a negative value.
     long start = -90 * MINUTE;

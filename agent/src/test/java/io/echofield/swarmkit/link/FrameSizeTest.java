@@ -24,7 +24,7 @@ class FrameSizeTest {
       new DropLink(new DropLinkSettings(new LinkName("drop"), Path.of("drop"), "swarm", 1_000));
 
   @Test
-  void aBrokerAndAFolderGetFramesThatAPacketOf65536HasRoomFor() {
+  void framesForABrokerOrFolderFitInAPacketOf65536Bytes() {
     MqttLinkSettings broker = MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", 1883, "swarm");
     Link mqtt = new MqttLink(broker, payload -> Optional.empty(), new Random(7));
     assertThat(mqtt.limits().frameBytesMax()).isEqualTo(FRAME_BYTES_MAX);
@@ -32,7 +32,7 @@ class FrameSizeTest {
   }
 
   @Test
-  void aLargerOneIsNotTaken() {
+  void aLargerFrameIsRefused() {
     assertThat(drop.offer(beacon(FRAME_BYTES_MAX))).isTrue();
     assertThat(drop.offer(beacon(FRAME_BYTES_MAX + 1))).isFalse();
   }

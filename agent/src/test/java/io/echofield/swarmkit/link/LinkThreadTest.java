@@ -47,7 +47,7 @@ class LinkThreadTest {
   }
 
   @Test
-  void onlyAnotherReasonIsNews() {
+  void onlyAChangedReasonIsReported() {
     assertThat(board.down("no answer", "")).isTrue();
     assertThat(board.down("no answer", "")).isFalse();
     assertThat(board.down("refused", "")).isTrue();

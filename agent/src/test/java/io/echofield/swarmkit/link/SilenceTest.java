@@ -9,7 +9,7 @@ final class SilenceTest {
   private final Silence silence = new Silence();
 
   @Test
-  void onlyWhatIsAskedAndNotAnsweredIsSilence() {
+  void onlyAnUnansweredCallCountsAsSilence() {
     silence.look();
     assertThat(silence.look()).as("nothing was asked").isZero();
     silence.begin();

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
   @Test
-  void blanksPartAndQuotesKeepTogether() {
+  void blanksSeparateArgumentsAndQuotesGroupThem() {
     assertThat(read("  /bin/a  b \"c  d\" 'e \"f' g=\"h i\" '' $(id) `id` * ").words())
         .containsExactly("/bin/a", "b", "c  d", "e \"f", "g=h i", "", "$(id)", "`id`", "*");
   }
@@ -24,13 +24,13 @@ class CommandLineTest {
   }
 
   @Test
-  void aPlaceBehindASlashIsInAPath() {
+  void aPlaceholderAfterASlashIsPartOfAPath() {
     assertThat(read("/bin/a {a} /srv/{b} --dir={c} --file=x/{d}-{e} {f}/x").placesInPaths())
         .containsExactly("b", "d", "e");
   }
 
   @Test
-  void theProgramMayStandInQuotes() {
+  void theProgramMayBeQuoted() {
     assertThat(read("'/opt/my tools/run' now").with(Map.of()))
         .isEqualTo(List.of("/opt/my tools/run", "now"));
   }
@@ -38,7 +38,7 @@ class CommandLineTest {
   @ParameterizedTest(name = "<{0}>")
   @ValueSource(
       strings = {"", "a", "./a", "{x} a", "/bin/{x}", "/", "/bin/a 'b", "/bin/a | b", "/bin/a\nb"})
-  void whatIsNoCommandIsRefused(String text) {
+  void anInvalidCommandIsRefused(String text) {
     assertThat(CommandLine.read(text).<Boolean>fold(good -> true, reason -> false))
         .as(text)
         .isFalse();

@@ -14,7 +14,7 @@ class FileClockTest {
   private static final long START = 5_000_000;
 
   @Test
-  void whatWasRecordedBeforeTheClockWasSetIsAsYoungAsTheRun() {
+  void datesFromBeforeTheClockWasSetAreShiftedIntoThisRun() {
     assertThat(correct(2_000_000, 2_000_000)).isEqualTo(START);
     assertThat(correct(2_000_300, 2_000_000)).isEqualTo(START + 300);
     assertThat(correct(2_001_000, 2_000_000)).isEqualTo(START + 1_000);
@@ -28,7 +28,7 @@ class FileClockTest {
   }
 
   @Test
-  void whatWasWrittenSinceKeepsItsDate() {
+  void filesWrittenAfterTheClockWasSetKeepTheirDates() {
     assertThat(correct(START + 10, 2_000_000)).isEqualTo(START + 10);
     assertThat(correct(START + 10, START - 500)).isEqualTo(START + 10);
   }
@@ -42,7 +42,7 @@ class FileClockTest {
 
   /** It starts in 1970, then continues from a saved date, then finds a network. */
   @Test
-  void aClockThatWasSetTwiceIsKnownByWhatItShowedBetween() {
+  void aClockThatWasSetTwiceIsCorrectedByItsReadingsInBetween() {
     assertThat(correct(3_000_200, 0)).isEqualTo(3_000_200);
     assertThat(correct(3_000_200, 0, 3_000_100, 3_000_000, START + 50)).isEqualTo(START + 200);
   }

@@ -49,7 +49,7 @@ class InitScriptFactsTest {
   }
 
   @Test
-  void aScriptThatSaysNothingHasTheUsualPlaces() {
+  void aScriptWithoutPathsGetsTheUsualLocations() {
     InitScriptFacts facts = InitScriptFacts.read("app", "#!/bin/sh\n/opt/app/server &\n");
     assertThat(facts.namesPidFile()).isFalse();
     assertThat(facts.pidFiles())
@@ -79,7 +79,7 @@ class InitScriptFactsTest {
         "/opt/none",
         "/bin/true\nstart-stop-daemon -x /opt/bin/sleep"
       })
-  void whatMayBecomeAnyProgramSaysNothing(String program) {
+  void aLauncherThatMayRunAnyProgramLeavesTheProcessUnknown(String program) {
     InitScriptFacts facts =
         InitScriptFacts.read("web", "start-stop-daemon -p /run/w.pid -x " + program + "\n");
     assertThat(holder(facts, "/bin/sleep", "sleep", "9")).isEqualTo(Holder.UNKNOWN);
@@ -120,7 +120,7 @@ class InitScriptFactsTest {
   }
 
   @Test
-  void whatAStartRemovesWasLeftByTheStop() {
+  void aStartThatRemovesThePidFileImpliesThatStopLeavesIt() {
     String stop = "stop) kill $(cat $PIDFILE);;\nesac";
     assertThat(leavesPidFile("start) rm -f $PIDFILE\n/a/b & echo $! >$PIDFILE;;\n" + stop))
         .isTrue();
@@ -198,13 +198,13 @@ class InitScriptFactsTest {
         ". /etc/init.d/functions; /a/b & => false",
         "INIT_D_SCRIPT_SOURCED=true . /lib/init/init-d-script => true"
       })
-  void aScriptIsAskedIfItLooksForTheWord(String script, boolean isAsked) {
+  void aScriptIsAskedForStatusIfItHandlesThatWord(String script, boolean isAsked) {
     assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + script + "\n").hasStatus())
         .isEqualTo(isAsked);
   }
 
   @Test
-  void aTextForPeopleIsNoCommand() {
+  void aMessageTextIsNotTakenForACommand() {
     String help = "cat <<EOF\nstop) ;;\nstatus) tells it ;;\nEOF\n";
     assertThat(InitScriptFacts.read("app", "#!/bin/sh\n" + help + "/a/b &\n").hasStatus())
         .isFalse();
@@ -218,7 +218,7 @@ class InitScriptFactsTest {
     "/sbin/openrc-run, true",
     "/usr/bin/python3, false"
   })
-  void whatRunsAScriptMayHaveTheCommand(String program, boolean isAsked) {
+  void theInterpreterOfAScriptMayProvideTheStatusCommand(String program, boolean isAsked) {
     assertThat(InitScriptFacts.read("app", "#!" + program + "\nDAEMON=/a/b\n").hasStatus())
         .isEqualTo(isAsked);
   }

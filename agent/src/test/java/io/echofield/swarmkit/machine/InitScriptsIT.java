@@ -62,7 +62,7 @@ class InitScriptsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {BY_HAND, DEBIAN})
-  void aForeignProcessWithTheNumberOfADeadServiceIsSpared(String script) throws Exception {
+  void aForeignProcessWithThePidOfADeadServiceIsSpared(String script) throws Exception {
     write(script);
     killed();
     Process other = new ProcessBuilder("/bin/sleep", "50").start();
@@ -87,7 +87,7 @@ class InitScriptsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {BY_HAND, DEBIAN})
-  void aCrashIsToldFromAStopInTheWordsOfTheScript(String script) throws Exception {
+  void aCrashIsDistinguishedFromAStopByTheScriptsOutput(String script) throws Exception {
     write(script);
     String no = script.equals(DEBIAN) ? "ef-web is not running ... failed!" : "ef-web is off";
     killed();
@@ -132,7 +132,7 @@ class InitScriptsIT {
   @ParameterizedTest(name = "{0}")
   @ValueSource(
       strings = {"exit 0", "echo 'Usage: ef-web start|stop'", "echo run me as root; exit 1"})
-  void anAnswerThatSaysNothingChangesNothing(String status) throws Exception {
+  void anInconclusiveAnswerChangesNothing(String status) throws Exception {
     write(BY_HAND.replace("status) ", "status) " + status + "\n"));
     killed();
     assertThat(look().life()).isEqualTo(Life.DOWN);
@@ -149,7 +149,7 @@ class InitScriptsIT {
         "[ \"$1\" != stop ] || { rm -f $0.on; exit; }\ntouch $0.on",
         "exec $0.sh \"$@\""
       })
-  void aLookStartsNothing(String script) throws Exception {
+  void aStatusCheckStartsNothing(String script) throws Exception {
     write(script);
     machine.program("etc/init.d/ef-web.sh", "[ $1 = stop ] || touch ${0%.sh}.on");
     assertThat(look().life()).isNotEqualTo(Life.RUNS);
@@ -157,7 +157,7 @@ class InitScriptsIT {
   }
 
   @Test
-  void whatAFailedStartPrintsIsQuoted() throws Exception {
+  void theOutputOfAFailedStartIsQuoted() throws Exception {
     machine.program(
         "etc/init.d/bad",
         "PIDFILE=/run/ef-none.pid\n[ $1 = start ] || exit 0\necho bad is already running\nexit 1");

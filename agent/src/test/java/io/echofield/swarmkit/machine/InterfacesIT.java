@@ -66,7 +66,7 @@ class InterfacesIT {
   }
 
   @Test
-  void withoutACarrierItSaysSo() throws Exception {
+  void aMissingCarrierIsReported() throws Exception {
     assertThat(inNetwork(NETWORK, "link set b0 down", "restart").get(0))
         .startsWith("it has no carrier, look at the cable or the radio");
   }

@@ -30,7 +30,7 @@ class MountsTest {
   }
 
   @Test
-  void aDiskThatWasThereIsMissed() throws Exception {
+  void aDiskThatWasMountedIsReportedMissing() throws Exception {
     mounted(ROOT + CARD);
     mounts.remember(SPOOL);
     assertThat(mounts.missing(SPOOL)).isEmpty();
@@ -42,7 +42,7 @@ class MountsTest {
   }
 
   @Test
-  void aDiskThatIsToBeThereIsMissedFromTheStart() throws Exception {
+  void anExpectedDiskIsReportedMissingFromTheStart() throws Exception {
     mounted(ROOT);
     Files.writeString(fstab, "# /dev/x /srv ext4 rw 0 0\n" + PLAN);
     assertThat(mounts.missing(SPOOL)).contains(Path.of("/mnt/my card"));

@@ -88,7 +88,7 @@ class OwnNetworksTest {
   }
 
   @Test
-  void bridgesForContainersAreNoWayToThisMachine() throws Exception {
+  void containerBridgesAreNotListed() throws Exception {
     for (int i = 0; i < 8; i++) {
       bridge("br-" + i, "veth" + i, "172." + (17 + i) + ".0.1/16");
     }
@@ -150,14 +150,14 @@ class OwnNetworksTest {
   }
 
   @Test
-  void theVirtualCableOfAContainerIsItsRealNetwork() throws Exception {
+  void theVirtualInterfaceOfAContainerIsItsRealNetwork() throws Exception {
     has("eth0", PLAIN, "172.17.0.2/16");
     bridge("docker0", "veth1", "172.18.0.1/16");
     assertThat(forOthers()).containsExactly("172.17.0.2");
   }
 
   @Test
-  void theAddressesOfAClusterServiceAreNoWayToThisMachine() throws Exception {
+  void addressesOfAClusterServiceAreNotListed() throws Exception {
     has("kube-ipvs0", DUMMY, "10.96.0.1/32", "10.96.0.10/32");
     has("flannel.1", PLAIN, "10.244.0.0/32");
     write("sys/class/net/flannel.1/uevent", "DEVTYPE=vxlan\n");
@@ -175,7 +175,7 @@ class OwnNetworksTest {
   }
 
   @Test
-  void aCableWithoutAnAddressServerIsBetterThanNothing() throws Exception {
+  void anInterfaceWithoutDhcpIsUsedAsALastResort() throws Exception {
     physical("eth0", "fe80::1/64", "169.254.7.7/16");
     bridge("docker0", "veth1", "172.17.0.1/16");
     assertThat(forOthers()).containsExactly("169.254.7.7");

@@ -24,7 +24,7 @@ class PatienceTest {
   }
 
   @Test
-  void whileOneHangsNoOtherIsMade() throws Exception {
+  void noCallIsMadeWhileAnotherHangs() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     assertThatThrownBy(() -> patience.call(() -> hang(end), in(20)))
         .isInstanceOf(TimeoutException.class);

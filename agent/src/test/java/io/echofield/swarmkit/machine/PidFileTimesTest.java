@@ -13,14 +13,14 @@ class PidFileTimesTest {
   private static final long BOOT = 1_000_000;
 
   @Test
-  void aServiceBeginsBeforeItsPidFile() {
+  void aProcessThatStartedBeforeItsPidFileIsTheService() {
     assertThat(holder(BOOT + 50_000, false, 49_999)).isEqualTo(Holder.SERVICE);
     assertThat(holder(BOOT + 50_000, false, 20)).isEqualTo(Holder.SERVICE);
     assertThat(holder(BOOT + 50_000, false, 50_001)).isEqualTo(Holder.SERVICE);
   }
 
   @Test
-  void aLaterProcessWithItsNumberDoesNot() {
+  void aLaterProcessWithTheSamePidIsNotTheService() {
     assertThat(holder(BOOT + 50_000, true, 50_060)).isEqualTo(Holder.OTHER);
     assertThat(holder(BOOT - 500, false, 20))
         .as("file from before a reboot")
@@ -29,7 +29,7 @@ class PidFileTimesTest {
 
   /** A board whose clock started in 1970 and was set when it found a network. */
   @Test
-  void afterTheClockWasSetOnlyTheFirstProcessesAreKnown() {
+  void afterTheClockWasSetOnlyEarlyProcessesCanBeIdentified() {
     assertThat(afterJump(61, true, 60)).isEqualTo(Holder.SERVICE);
     assertThat(afterJump(61, false, 60)).as("perhaps an older file").isEqualTo(Holder.UNKNOWN);
     assertThat(afterJump(4_001, true, 4_000)).isEqualTo(Holder.UNKNOWN);
@@ -37,7 +37,7 @@ class PidFileTimesTest {
   }
 
   @Test
-  void aFileFromTheFutureSaysNothing() {
+  void aPidFileFromTheFutureIsInconclusive() {
     assertThat(holder(BOOT + 200_000, false, 60)).isEqualTo(Holder.UNKNOWN);
     assertThat(holder(BOOT + 200_000, true, 60)).isEqualTo(Holder.SERVICE);
   }

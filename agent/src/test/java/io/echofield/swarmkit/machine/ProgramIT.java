@@ -26,7 +26,7 @@ class ProgramIT {
   @TempDir Path folder;
 
   @Test
-  void itTellsExitCodeAndOutput() throws Exception {
+  void exitCodeAndOutputAreReturned() throws Exception {
     Program.Ended ended = run(5, "echo one; echo two >&2; exit 3");
     assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, 0));
     assertThat(ended.lastLine()).isEqualTo("two");
@@ -55,7 +55,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoIgnoresTermIsKilled() throws Exception {
+  void aProcessThatIgnoresSigtermIsKilled() throws Exception {
     Program.Ended ended =
         run(1, "trap '' TERM; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done");
     assertThat(ended.late()).isTrue();
@@ -64,7 +64,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoEndsAtTermIsNotMadeToWait() throws Exception {
+  void aProcessThatEndsOnSigtermCausesNoWait() throws Exception {
     long start = System.nanoTime();
     Program.Ended ended = run(1, "trap 'echo bye; exit 4' TERM; sleep 50 & wait");
     assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, 0));
@@ -72,7 +72,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoLeavesItsSessionIsFoundAfterANormalEnd() throws Exception {
+  void aChildThatLeavesItsSessionIsFoundAfterANormalEnd() throws Exception {
     Program.Ended ended =
         run(
             5,
@@ -99,7 +99,7 @@ class ProgramIT {
         "(env -i setsid sh -c '(%s &)' &)",
         "env -i setsid -f setsid -f env -i %s"
       })
-  void whoLeavesItsSessionAndItsEnvironmentIsFound(String escape) throws Exception {
+  void aChildThatLeavesItsSessionAndEnvironmentIsFound(String escape) throws Exception {
     Path stray = program("stray", "echo $$ >" + pidFile(1) + "; exec sleep 60");
     String wait = "; until [ -s " + pidFile(1) + " ]; do :; done";
     assertThat(run(5, escape.formatted(stray) + wait).strays()).isPositive();
@@ -107,7 +107,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoLeavesItsSessionAndHangsIsFoundAtTheDeadline() throws Exception {
+  void aChildThatLeavesItsSessionAndHangsIsFoundAtTheDeadline() throws Exception {
     String loop = "trap \"\" TERM HUP; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done";
     assertThat(run(1, "(setsid sh -c '" + loop + "' &) ; sleep 60").late()).isTrue();
     assertNoneLeft();
@@ -141,7 +141,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoClosesItsOutputAndLivesOnIsKilledAtTheDeadline() throws Exception {
+  void aProcessThatClosesItsOutputAndKeepsRunningIsKilledAtTheDeadline() throws Exception {
     Program.Ended ended =
         run(1, "echo first; exec >&- 2>&-; echo $$ >" + pidFile(1) + "; sleep 60");
     assertThat(ended.late()).isTrue();
@@ -150,7 +150,7 @@ class ProgramIT {
   }
 
   @Test
-  void whoReplacesItsOwnFileEndsAsItWasAndIsCheckedAnewTheNextTime() throws Exception {
+  void aProgramThatReplacesItsFileFinishesAndIsCheckedAgainNextTime() throws Exception {
     Path program =
         program(
             "changing",
@@ -163,7 +163,7 @@ class ProgramIT {
   }
 
   @Test
-  void whatIsNoSafeProgramIsNotRun() throws Exception {
+  void anUnsafeProgramIsNotRun() throws Exception {
     assertThatThrownBy(() -> Program.run(List.of("sh"), in(5)))
         .hasMessage("\"sh\" is no absolute path; write it from / on");
     assertThatThrownBy(() -> Program.run(List.of("/no/such"), in(5)))
@@ -176,7 +176,7 @@ class ProgramIT {
   }
 
   @Test
-  void aServiceLivesOnIfItWasMeantTo() throws Exception {
+  void aServiceKeepsRunningIfThatIsIntended() throws Exception {
     Path program = program("start", "sleep 50 & echo $! >" + pidFile(1));
     assertThat(Program.launch(List.of(program.toString()), in(5)).exit()).isZero();
     ProcessHandle daemon = ProcessHandle.of(pid(1)).orElseThrow();
@@ -211,7 +211,7 @@ class ProgramIT {
   }
 
   @Test
-  void whatAnAgentLeftThatWasKilledEndsAtTheNextStart() throws Exception {
+  void processesLeftByAKilledAgentAreEndedAtTheNextStart() throws Exception {
     Process gone = new ProcessBuilder("true").start();
     gone.waitFor();
     Process orphan = sleeper(Program.MARKER, gone.pid());

@@ -15,13 +15,13 @@ class RootFilesTest {
 
   /** Debian's /bin is a link, and its awk is one over another folder. */
   @Test
-  void programsOfTheSystemAreRoots() {
+  void systemProgramsAreControlledByRoot() {
     assertThatCode(() -> RootFiles.check(Path.of("/bin/sh"))).doesNotThrowAnyException();
     assertThatCode(() -> RootFiles.check(Path.of("/usr/bin/awk"))).doesNotThrowAnyException();
   }
 
   @Test
-  void whatLiesInOrLeadsThroughAnOpenFolderIsNot() throws IOException {
+  void aPathThroughAFolderThatOthersMayWriteIsNotControlledByRoot() throws IOException {
     Path script = Files.writeString(folder.resolve("script"), "");
     assertThatThrownBy(() -> RootFiles.check(script))
         .hasMessageContaining("others may change /tmp");
@@ -30,7 +30,7 @@ class RootFilesTest {
   }
 
   @Test
-  void aCommandNamesOnlyWhatIsRoots() throws IOException {
+  void aCommandMayNameOnlyFilesControlledByRoot() throws IOException {
     Path script = Files.writeString(folder.resolve("script"), "");
     for (String word :
         List.of(script.toString(), "--file=" + script, folder.resolve("later") + "")) {
@@ -46,7 +46,7 @@ class RootFilesTest {
   }
 
   @Test
-  void whatIsMissingIsSaid() {
+  void aMissingFileIsReported() {
     assertThatThrownBy(() -> RootFiles.check(Path.of("/usr/bin/ef-none")))
         .hasMessage("there is no /usr/bin/ef-none");
   }

@@ -45,7 +45,7 @@ class ServicesIT {
   }
 
   @Test
-  void aKillIsToldFromAWantedStop() throws Exception {
+  void aKillIsDistinguishedFromAnIntendedStop() throws Exception {
     assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
     machine.web("start");
     awaitLife(Life.RUNS);
@@ -66,7 +66,7 @@ class ServicesIT {
   }
 
   @Test
-  void aPidFileWithoutAnySettingTellsAStopAndLetsAHungServiceBeKilled() throws Exception {
+  void anUnconfiguredPidFileShowsAStopAndLetsAHungServiceBeKilled() throws Exception {
     String file = machine.pidFile().toString();
     machine.plain("&\n echo $! > " + file, "kill $(cat " + file + "); rm -f " + file);
     assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
@@ -85,7 +85,7 @@ class ServicesIT {
 
   /** Its state is unknown, but a restart still works. */
   @Test
-  void aScriptThatTellsNothingIsNotAskedButObeyed() throws Exception {
+  void aScriptWithoutStatusGivesNoStateButCanRestartItsService() throws Exception {
     machine.plain("&", machine.kill());
     for (String action : List.of("start", "stop")) {
       machine.web(action);
@@ -104,7 +104,7 @@ class ServicesIT {
     "exit 3, STOPPED",
     "echo ef-web is dead but pid file exists; exit 1, DOWN"
   })
-  void aStatusIsBelievedAsFarAsItGoes(String status, Life life) throws Exception {
+  void aStatusAnswerIsTrustedAsFarAsItIsConclusive(String status, Life life) throws Exception {
     machine.program("etc/init.d/ef-web", "case $1 in start) : ;; status) " + status + "\n;; esac");
     assertThat(look("ef-web").life()).isEqualTo(life);
   }
@@ -139,7 +139,7 @@ class ServicesIT {
   }
 
   @Test
-  void aNumberThatAnotherProgramHasIsNoService() throws Exception {
+  void aPidOfAnotherProgramIsNotTheService() throws Exception {
     Process other = new ProcessBuilder("/bin/sleep", "50").start();
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Files.setLastModifiedTime(machine.pidFile(), FileTime.fromMillis(0));
@@ -293,7 +293,7 @@ class ServicesIT {
   }
 
   @Test
-  void anUnknownServiceIsToldSo() throws Exception {
+  void anUnknownServiceIsReported() throws Exception {
     for (String name : List.of("none", "../ef-web", "-x", "a b", "")) {
       assertThat(services.look(name, in(5))).as(name).isEmpty();
     }
@@ -311,7 +311,7 @@ class ServicesIT {
 
   /** Otherwise, a rule would stop the service for good. */
   @Test
-  void aServiceThatARestartCouldNotStartIsDownUntilItRan() throws Exception {
+  void aServiceWhoseRestartFailedIsDownUntilItRunsAgain() throws Exception {
     machine.web("start");
     awaitLife(Life.RUNS);
     Path jammed = Files.createFile(machine.jam());
@@ -331,7 +331,7 @@ class ServicesIT {
    * process.
    */
   @Test
-  void whatAnInterruptedRestartLeftIsKilledByTheNextOne() throws Exception {
+  void processesLeftByAnInterruptedRestartAreKilledByTheNextOne() throws Exception {
     machine.web("start");
     awaitLife(Life.RUNS);
     long old = machine.pid();
@@ -359,7 +359,7 @@ class ServicesIT {
   }
 
   @Test
-  void systemdTellsInactiveFromFailed() throws Exception {
+  void systemdDistinguishesInactiveFromFailed() throws Exception {
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
     Path state = machine.root().resolve("state");
     Path calls = machine.root().resolve("calls");
@@ -407,7 +407,7 @@ class ServicesIT {
   }
 
   @Test
-  void aContainerLivesOnAfterItsRestart() throws Exception {
+  void aContainerKeepsRunningAfterItsRestart() throws Exception {
     Path pid = machine.root().resolve("pid");
     machine.program(
         "usr/bin/podman",

@@ -12,7 +12,7 @@ class UnitRestartsTest {
   private final UnitRestarts restarts = new UnitRestarts();
 
   @Test
-  void aUnitThatFailsAgainAndAgainIsTold() {
+  void aUnitThatFailsRepeatedlyIsReported() {
     assertThat(seen(0, "running", 0)).isEmpty();
     assertThat(seen(20, "auto-restart", 1)).isEmpty();
     assertThat(seen(50, "running", 2)).isEmpty();
@@ -31,7 +31,7 @@ class UnitRestartsTest {
   }
 
   @Test
-  void aStartByPeopleBeginsAnew() {
+  void aManualStartResetsTheCount() {
     seen(0, "running", 0);
     assertThat(seen(10, "auto-restart", 9)).isPresent();
     assertThat(seen(20, "running", 0)).isEmpty();
@@ -48,7 +48,7 @@ class UnitRestartsTest {
 
   /** Whether that is intended shows only in its work. */
   @Test
-  void whatDoesNotProveItsWorkIsToldHoweverItEnds() {
+  void aRestartingUnitWithoutProofOfWorkIsReportedHoweverItEnds() {
     seen(0, "running", 0);
     restarts.seen(unit("auto-restart", 2, "success"), seconds(10));
     assertThat(restarts.unproven(seconds(10))).isEmpty();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class UptimeIT {
   @Test
-  void aProcessThatBeginsNowIsAsOldAsTheMachine() throws Exception {
+  void theStartTimeOfANewProcessEqualsTheUptime() throws Exception {
     long before = Uptime.millis();
     Process process = new ProcessBuilder("/bin/sleep", "9").start();
     long begun =

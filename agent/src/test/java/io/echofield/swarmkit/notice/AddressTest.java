@@ -101,7 +101,7 @@ class AddressTest {
     "ntfy:topic",
     "//h/x"
   })
-  void whatIsNoAddressIsRefused(String text) {
+  void anInvalidAddressIsRefused(String text) {
     assertThat(refusal(text)).contains("; write ").doesNotContain("north-sea");
   }
 

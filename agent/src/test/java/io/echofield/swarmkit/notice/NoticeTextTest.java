@@ -61,7 +61,7 @@ class NoticeTextTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void whateverAMachineSaysIsOneHarmlessLine(long seed) {
+  void anyTextFromAMachineBecomesOneHarmlessLine(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < TEXTS; i++) {
       StringBuilder text = new StringBuilder();

@@ -29,7 +29,7 @@ class ActionCatalogTest {
   }
 
   @Test
-  void whatIsNotAllowedIsRefusedWithAReason() {
+  void disallowedRequestsAreRefusedWithAReason() {
     assertThat(refused("restart", Map.of())).isEqualTo("unsupported");
     assertThat(refused("notify", Map.of())).isEqualTo("parameter text is missing");
     assertThat(refused("notify", Map.of("text", "")))
@@ -134,7 +134,7 @@ class ActionCatalogTest {
   }
 
   @Test
-  void modesHaveWordsAndAnOrder() {
+  void modesHaveNamesAndAnOrder() {
     for (RemedyMode mode : RemedyMode.values()) {
       assertThat(RemedyMode.ofWord(mode.word())).isEqualTo(Optional.of(mode));
     }

@@ -42,7 +42,7 @@ class RuleTextTest {
   }
 
   @Test
-  void conditionsSpeakOfChecksTimesAndOfOneAnother() {
+  void conditionsMayReferToChecksTimesAndEachOther() {
     same("web down", List.of(Term.down("web", Hold.USUAL)));
     same("web is down for 5 checks", List.of(Term.down("web", Hold.cycles(5))));
     same("wg-quick down for 1h30m", List.of(Term.down("wg_quick", Hold.time(5_400_000))));

@@ -93,7 +93,7 @@ class SafetyGateTest {
     "restart, operator, NONE, AUTO, run"
   })
   @Shows("K-3")
-  void whatOthersMayCauseIsASettingForMembersAndTheRosterForOperators(
+  void aSettingLimitsActionsOfMembersAndTheRosterThoseOfOperators(
       String action, String role, FromMembers setting, RemedyMode mode, String expected) {
     List<Capability> capabilities =
         new ArrayList<>(List.of(Capability.R0, Capability.R1, Capability.R2));
@@ -133,7 +133,7 @@ class SafetyGateTest {
   }
 
   @Test
-  void disruptiveActionsNeedAnOperatorOrTheOwnersWord() {
+  void disruptiveActionsNeedAnOperatorOrTheNodeItself() {
     closed.add("other", OTHER, Capability.R2);
     assertThat(judge(task("restart", OTHER), AUTO)).isEqualTo("refuse: " + FOR_OPERATORS);
     closed.add("other", OTHER, Capability.R2, Capability.OPERATOR);
@@ -142,7 +142,7 @@ class SafetyGateTest {
   }
 
   @Test
-  void whoeverWroteTheParametersNeedsTheRightToo() {
+  void theAuthorOfTheParametersNeedsTheRightToo() {
     TaskView own = task("clean-own-temp", SELF);
     Entry edit = edit(own);
     assertThat(judge(view(own, edit, own.spec(), false), AUTO)).endsWith(".. is not a member");
@@ -155,7 +155,7 @@ class SafetyGateTest {
 
   @Test
   @Shows("K-1")
-  void inAnOpenSwarmNothingOfOthersRuns() {
+  void inAnOpenSwarmNoTaskOfAnotherNodeRuns() {
     People open = new People(true);
     open.add("other", OTHER, Capability.values());
     String refusal = "refuse: open swarm: nothing that others wrote is carried out";
@@ -185,7 +185,7 @@ class SafetyGateTest {
   }
 
   @Test
-  void aTaskThatIsOverIsRefusedOnceTheClockIsSure() {
+  void anExpiredTaskIsRefusedOnceTheClockIsReliable() {
     Spec until = new Spec(1, 4, NOW_SECONDS, 1, new TreeMap<>(Map.of("text", "a")));
     TaskView task = task("notify", SELF, until);
     assertThat(judge(task, AUTO, closed, NOW)).isEqualTo("run");

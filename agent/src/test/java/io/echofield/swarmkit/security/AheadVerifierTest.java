@@ -29,7 +29,7 @@ class AheadVerifierTest {
       };
 
   @Test
-  void eachCheckIsMadeOnceWhoeverMakesIt() {
+  void eachSignatureIsVerifiedOnceWhicheverThreadDoesIt() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
     assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue(); // now the key is known
     for (int i = 1; i <= 200; i++) {
@@ -42,7 +42,7 @@ class AheadVerifierTest {
   }
 
   @Test
-  void whatWasExpectedOfOthersOrForAnotherTextProvesNothing() {
+  void anEarlyCheckForAnotherKeyOrTextVerifiesNothing() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
     assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue();
     ahead.expect(ALICE.author(), number(1), ALICE.sign(number(1)));
@@ -54,7 +54,7 @@ class AheadVerifierTest {
   }
 
   @Test
-  void moreThanTheBoundIsForgottenAndCheckedWhenAskedFor() {
+  void checksBeyondTheLimitAreDroppedAndMadeOnDemand() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
     assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue();
     Bytes wanted = ALICE.sign(number(1));
@@ -66,7 +66,7 @@ class AheadVerifierTest {
   }
 
   @Test
-  void oneCoreDoesNothingAhead() {
+  void withOneCpuCoreNothingIsVerifiedAhead() {
     AheadVerifier ahead = new AheadVerifier(counting, 1);
     assertThat(ahead.isOfUse()).isFalse();
     assertThat(verify(ahead, ALICE, number(1), number(1))).isTrue();

@@ -103,7 +103,7 @@ class Ed25519Test {
         + "false"
   })
   @Shows("E-14")
-  void theEdgesAreThoseOfTheStandardWithoutCofactor(
+  void edgeCasesFollowTheStandardWithoutCofactor(
       String what, String publicKey, String r, String s, boolean valid) {
     Bytes message = Bytes.ofHex("616c6c206e6f6465732064656369646520616c696b65");
     Bytes signature = Bytes.ofHex(r + s);

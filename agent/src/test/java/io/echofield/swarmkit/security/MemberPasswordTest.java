@@ -16,7 +16,7 @@ class MemberPasswordTest {
 
   @Test
   @Shows("K-10")
-  void itServesOneMemberAtOneBrokerUnderOneName() {
+  void aPasswordIsValidForOneMemberBrokerAndName() {
     String password = MemberPassword.of(MEMBER, PIN, NODE);
     Bytes other = Bytes.ofHex("01".repeat(32));
     assertThat(password).hasSize(86).matches("[A-Za-z0-9_-]+");

@@ -122,7 +122,7 @@ public abstract class NodeStoreContract {
   }
 
   @Test
-  void makingSureOfSpaceChangesNothing() throws StoreException {
+  void reservingSpaceChangesNothing() throws StoreException {
     RandomWrites source = new RandomWrites(8, CODEC);
     StoreModel model = new StoreModel();
     try (NodeStore store = store()) {
@@ -142,7 +142,7 @@ public abstract class NodeStoreContract {
   }
 
   @Test
-  void aPrefixThatIsNoneIsAMistake() throws StoreException {
+  void anInvalidPrefixIsRefused() throws StoreException {
     try (NodeStore store = store()) {
       store.open();
       LedgerReader reader = store.reader();
@@ -159,7 +159,7 @@ public abstract class NodeStoreContract {
   }
 
   @Test
-  void closingTwiceIsClosing() throws StoreException {
+  void closingTwiceIsHarmless() throws StoreException {
     NodeStore store = store();
     store.close();
     store.open();

@@ -89,7 +89,7 @@ class CallThreadsTest {
   }
 
   @Test
-  void theEndWaitsForAnswersButNotForSlowCallers() throws InterruptedException {
+  void stopWaitsForAnswersButNotForSlowCallers() throws InterruptedException {
     CountDownLatch ended = new CountDownLatch(1);
     threads.execute(() -> waitForCaller(ended));
     CountDownLatch answered = new CountDownLatch(1);

@@ -20,12 +20,13 @@ class LoginPageTest {
     "302, http://hq:8480, javascript://x/, false",
     "200, http://hq:8480, http://10.0.0.1/, false",
   })
-  void onlyATemporaryWayToAnotherHostIsALogin(int status, String asked, String to, boolean login) {
+  void onlyATemporaryRedirectToAnotherHostIsALoginPage(
+      int status, String asked, String to, boolean login) {
     assertThat(LoginPage.of(status, Optional.of(to), asked).isPresent()).isEqualTo(login);
   }
 
   @Test
-  void itsAddressIsSafeToPrintEvenIfItIsNoRealOne() {
+  void theLoginAddressIsSafeToPrintEvenIfItIsInvalid() {
     String hostile = "http://10.0.0.1/a?to=\u001b[2J\u009b \"|" + "x".repeat(5_000);
     LoginPage page = LoginPage.of(302, Optional.of(hostile), "http://hq").orElseThrow();
     assertThat(page.url()).isEqualTo("http://10.0.0.1/a");
@@ -33,7 +34,7 @@ class LoginPageTest {
   }
 
   @Test
-  void theNetworkMaySaySoItself() {
+  void status511MeansALoginPage() {
     assertThat(LoginPage.of(511, Optional.empty(), "wss://hq:443").orElseThrow().url())
         .isEqualTo("http://hq:443");
   }

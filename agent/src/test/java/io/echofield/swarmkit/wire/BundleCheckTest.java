@@ -72,7 +72,7 @@ final class BundleCheckTest {
   }
 
   @Test
-  void saysWhoMadeItBeforeItIsRead() throws Exception {
+  void theCreatorIsKnownBeforeTheBundleIsRead() throws Exception {
     Decoded<BundleHead> head = BundleCheck.head(new ByteArrayInputStream(bundle()));
     BundleManifest manifest =
         new BundleManifest(MAKER.author(), new HybridTime(77), written.size(), 3);

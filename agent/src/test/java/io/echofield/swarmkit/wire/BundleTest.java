@@ -43,7 +43,7 @@ final class BundleTest {
 
   @Test
   @Shows({"B-1", "B-2"})
-  void everythingComesBack() throws Exception {
+  void aBundleIsReadAsItWasWritten() throws Exception {
     List<Entry> written = entries(1_200);
     HeadSig proof = proof(written.get(0));
     byte[] bundle = bundle(written, List.of(proof));
@@ -108,7 +108,7 @@ final class BundleTest {
   }
 
   @Test
-  void aLengthThatLiesIsRefusedBeforeItIsRead() throws Exception {
+  void aFalseLengthIsRefusedBeforeReading() throws Exception {
     byte[] bundle = bundle(entries(3), List.of());
     bundle[8] = 0x7f;
     assertThat(read(bundle, SWARM))

@@ -46,7 +46,7 @@ class CardWireTest {
   }
 
   @Test
-  void linesOfHelpGoFirstThenActions() {
+  void anOversizedCardDropsHelpLinesFirstThenActions() {
     List<Card.Action> actions = new ArrayList<>();
     for (int i = 10; i < 40; i++) {
       actions.add(action("action-" + i, "h".repeat(80), List.of()));
@@ -76,7 +76,7 @@ class CardWireTest {
         "https://a b",
         "https://a\u001b[2J"
       })
-  void aPageThatIsNoWebAddressMakesNoCard(String page) {
+  void aCardWhosePageIsNoWebAddressIsIgnored(String page) {
     assertThat(CardWire.fromProto(CardWire.toProto(card(page, List.of())))).isEmpty();
   }
 
@@ -103,7 +103,7 @@ class CardWireTest {
   }
 
   @Test
-  void aKindOfALaterVersionIsTakenForAnyOther() {
+  void aParameterKindOfALaterVersionIsReadAsOther() {
     io.echofield.swarmkit.wire.v1.Card later =
         io.echofield.swarmkit.wire.v1.Card.newBuilder()
             .addActions(

@@ -54,7 +54,7 @@ class EnrolWireTest {
 
   @Test
   @Shows("K-11")
-  void whatIsSealedIsReadAsItWasWritten() {
+  void sealedContentIsReadAsItWasWritten() {
     EnrolMessage.Wish wish =
         new EnrolMessage.Wish("van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64));
     assertThat(EnrolWire.decodeWish(EnrolWire.encode(wish)))

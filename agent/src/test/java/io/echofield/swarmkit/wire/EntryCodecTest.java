@@ -27,7 +27,7 @@ final class EntryCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void everyEntrySurvivesItsBytes(long seed) {
+  void everyEntrySurvivesEncodingAndDecoding(long seed) {
     RandomLedger ledger = new RandomLedger(seed, codec, List.of(key, TestKeys.of(2)));
     for (int i = 0; i < ENTRIES; i++) {
       Entry written = ledger.entry();

@@ -52,7 +52,7 @@ final class EntryRefusalTest {
   @ParameterizedTest(name = "{0}: {2}")
   @MethodSource({"malformed", "outOfRange", "outOfRangeInARoster"})
   @Shows({"E-3", "E-4", "E-5", "E-6", "E-7", "E-8", "E-9"})
-  void isRefused(String what, String hex, String reason) {
+  void anInvalidEntryIsRefused(String what, String hex, String reason) {
     assertThat(GoldenVectors.ENTRIES.decode(Bytes.ofHex(hex)))
         .as(what)
         .isEqualTo(new Decoded.Rejected<>(reason));
@@ -61,7 +61,7 @@ final class EntryRefusalTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("atTheEdge")
   @Shows({"E-3", "E-5", "E-6", "E-9", "E-10"})
-  void isStored(String what, String hex) {
+  void anUnusualButValidEntryIsStored(String what, String hex) {
     assertThat(GoldenVectors.ENTRIES.decode(Bytes.ofHex(hex)))
         .as(what)
         .isInstanceOf(Decoded.Accepted.class);

@@ -32,7 +32,7 @@ final class FrameCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void everyMessageSurvivesItsFrame(long seed) {
+  void everyMessageSurvivesEncodingAndDecoding(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {
       Message message = messages.message();
@@ -73,7 +73,7 @@ final class FrameCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {51, 52, 53, 54})
-  void aSmallFrameIsFilledWithWhatFitsWhenCompressed(long seed) {
+  void aSmallFrameIsFilledUpToItsCompressedSize(long seed) {
     List<Entry> run = ledger(seed).run(40);
     for (FrameWire wire : List.of(codec, codec.compressing())) {
       int count = wire.deltaFits(run, 200);
@@ -119,7 +119,7 @@ final class FrameCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {31, 32, 33, 34})
-  void theSizeOfRangesIsKnownBefore(long seed) {
+  void theSizeOfRangesIsKnownBeforeEncoding(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {
       Message.Ranges ranges = messages.ranges();
@@ -164,7 +164,7 @@ final class FrameCodecTest {
 
   @Test
   @Shows("D-7")
-  void eightBytesInAFixed64FieldStandInReverse() {
+  void bytesInAFixed64FieldAreInReverseOrder() {
     String reversed = "efcdab8967452301";
     long number = 0x0123_4567_89ab_cdefL;
     Message.Stamp stamp = new Message.Stamp(17, 300);

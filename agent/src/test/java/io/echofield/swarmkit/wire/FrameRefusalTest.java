@@ -50,7 +50,7 @@ final class FrameRefusalTest {
   @ParameterizedTest(name = "{0}: {2}")
   @MethodSource({"malformed", "compressed", "beacons", "descriptions", "ranges", "requests"})
   @Shows({"F-13", "F-14"})
-  void isRefused(String what, Bytes covered, String reason) {
+  void anInvalidFrameIsRefused(String what, Bytes covered, String reason) {
     assertThat(GoldenVectors.FRAMES.decode(FrameCodecTest.withMac(covered)))
         .as(what)
         .isEqualTo(new Decoded.Rejected<>(reason));
@@ -59,7 +59,7 @@ final class FrameRefusalTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("tolerated")
   @Shows({"F-5", "F-14", "F-18"})
-  void isRead(String what, Bytes covered) {
+  void anUnusualButValidFrameIsRead(String what, Bytes covered) {
     assertThat(GoldenVectors.FRAMES.decode(FrameCodecTest.withMac(covered)))
         .as(what)
         .isInstanceOf(Decoded.Accepted.class);
@@ -67,7 +67,7 @@ final class FrameRefusalTest {
 
   @Test
   @Shows("F-3")
-  void sizeComesBeforeTheMac() {
+  void theSizeIsCheckedBeforeTheMac() {
     Bytes large = Bytes.copyOf(new byte[FrameCodec.FRAME_BYTES_MAX + 1]);
     assertThat(GoldenVectors.FRAMES.decode(large))
         .isEqualTo(new Decoded.Rejected<>("frame too large"));
@@ -77,7 +77,7 @@ final class FrameRefusalTest {
 
   @Test
   @Shows("F-3")
-  void theMacComesBeforeTheVersion() {
+  void theMacIsCheckedBeforeTheVersion() {
     Bytes later = FrameCodecTest.withMac(Bytes.ofHex("0802"));
     byte[] wrong = later.toArray();
     wrong[wrong.length - 1] ^= 1;

@@ -35,14 +35,14 @@ final class GoldenFilesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  void theBytesAreWhatWasCheckedIn(String name) throws IOException {
+  void theBytesMatchTheCheckedInFiles(String name) throws IOException {
     assertThat(bytes(name)).isEqualTo(GoldenFiles.all().get(name));
   }
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"ledger.bundle", GoldenFiles.COMPRESSED})
   @Shows({"B-1", "B-2"})
-  void aBundleBringsTheLedgerWhoeverWroteIt(String name) throws IOException {
+  void aBundleFromAnyWriterGivesTheSameLedger(String name) throws IOException {
     List<Entry> entries = new ArrayList<>();
     List<HeadSig> proofs = new ArrayList<>();
     BundleReader.End end =

@@ -57,7 +57,7 @@ final class GoldenTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  void theBytesAreWhatWasCheckedIn(String name) throws IOException {
+  void theBytesMatchTheCheckedInFiles(String name) throws IOException {
     assertThat(golden(name)).isEqualTo(FILES.get(name));
   }
 
@@ -77,13 +77,13 @@ final class GoldenTest {
   }
 
   @Test
-  void theIdsAreWhatWasCheckedIn() throws IOException {
+  void theIdsMatchTheCheckedInOnes() throws IOException {
     assertThat(Files.readString(FOLDER.resolve("entry-ids.list"))).isEqualTo(ids());
   }
 
   @Test
   @Shows({"D-1", "D-2", "D-3", "E-12", "I-1", "M-6"})
-  void valuesDerivedFromTheLedgerAreWhatWasCheckedIn() throws IOException {
+  void valuesDerivedFromTheLedgerMatchTheCheckedInOnes() throws IOException {
     assertThat(Files.readString(FOLDER.resolve("ledger.list"))).isEqualTo(LedgerList.text());
   }
 
@@ -118,7 +118,7 @@ final class GoldenTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("compressedNames")
   @Shows("F-15")
-  void aCompressedFrameIsReadWhoeverWroteIt(String name) throws IOException {
+  void aCompressedFrameFromAnyWriterIsRead(String name) throws IOException {
     Message message = COMPRESSED.get(name);
     Bytes plain = GoldenVectors.FRAMES.encode(message, Optional.empty());
     assertThat(golden(name).size()).isLessThan(plain.size());

@@ -71,7 +71,7 @@ final class HealthJsonTest {
   }
 
   @Test
-  void numbersArePlainAtTheirEnds() {
+  void extremeNumbersAreWrittenInPlainNotation() {
     HealthReport report =
         report(reading("a", Long.MIN_VALUE), reading("b", 10_000_000), reading("c", 0));
     assertThat(text(HealthJson.report(NODE, report, 17, "")))

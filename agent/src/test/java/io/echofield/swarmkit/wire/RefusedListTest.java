@@ -27,7 +27,7 @@ final class RefusedListTest {
   }
 
   @Test
-  void theListsAreWhatWasCheckedIn() throws IOException {
+  void theListsMatchTheCheckedInFiles() throws IOException {
     assertThat(Files.readString(ENTRIES)).isEqualTo(RefusedList.text(RefusedList.entries()));
     assertThat(Files.readString(FRAMES)).isEqualTo(RefusedList.text(RefusedList.frames()));
   }

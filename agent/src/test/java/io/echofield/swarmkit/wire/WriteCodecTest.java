@@ -34,7 +34,7 @@ final class WriteCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4})
-  void everyBatchSurvivesItsRecord(long seed) {
+  void everyBatchSurvivesEncodingAndDecoding(long seed) {
     Source source = new Source(seed, entries);
     for (int i = 0; i < BATCHES; i++) {
       List<Write> writes = source.writes();

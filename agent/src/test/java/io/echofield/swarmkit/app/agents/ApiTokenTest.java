@@ -18,7 +18,7 @@ class ApiTokenTest {
   @TempDir Path folder;
 
   @Test
-  void aTokenIsReadAsItWasMade() throws IOException {
+  void aTokenIsReadAsItWasWritten() throws IOException {
     ApiToken token = ApiToken.renew(folder, RANDOM);
     assertThat(token.hex()).matches("[0-9a-f]{64}");
     assertThat(ApiToken.read(ApiToken.file(folder)).matches(token.hex())).isTrue();
@@ -28,7 +28,7 @@ class ApiTokenTest {
   }
 
   @Test
-  void renewingVoidsTheOneBefore() throws IOException {
+  void renewingInvalidatesThePreviousToken() throws IOException {
     ApiToken before = ApiToken.renew(folder, RANDOM);
     Files.writeString(folder.resolve("http.token.new"), "left by a crash");
     ApiToken after = ApiToken.renew(folder, RANDOM);
@@ -38,7 +38,7 @@ class ApiTokenTest {
   }
 
   @Test
-  void onlyTheUserCanReadIt() throws IOException {
+  void onlyTheOwnerCanReadTheToken() throws IOException {
     ApiToken.renew(folder, RANDOM);
     Path file = folder.resolve("http.token");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -46,7 +46,7 @@ class ApiTokenTest {
   }
 
   @Test
-  void whatIsNoTokenIsRefused() throws IOException {
+  void anInvalidTokenIsRefused() throws IOException {
     Path file = ApiToken.file(folder);
     assertThatThrownBy(() -> ApiToken.read(file)).isInstanceOf(NoSuchFileException.class);
     Files.writeString(file, "x");

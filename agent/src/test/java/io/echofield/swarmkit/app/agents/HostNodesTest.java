@@ -35,7 +35,7 @@ class HostNodesTest {
   }
 
   @Test
-  void theNodeThatWasCalledLikeItsHostIsFound() throws IOException {
+  void theNodeNamedAfterItsHostIsFound() throws IOException {
     start("test", "Rover", HERE);
     Files.createDirectory(nodes.resolve("empty"));
     assertThat(HostNodes.in(nodes, HERE))
@@ -43,32 +43,32 @@ class HostNodesTest {
   }
 
   @Test
-  void itIsFoundAgainAfterAStartUnderANewName() throws IOException {
+  void theNodeIsFoundAgainAfterAStartUnderANewName() throws IOException {
     start("rover", "dhcp-7", HERE);
     assertThat(HostNodes.in(nodes, HERE).own()).contains(nodes.resolve("rover"));
   }
 
   @Test
-  void aCloneOnlyNamesTheNodeOfItsOriginal() {
+  void aCloneListsButDoesNotAdoptTheNodeOfItsOriginal() {
     assertThat(HostNodes.in(nodes, CLONE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of("rover")));
   }
 
   @Test
-  void ofTwoNodesNoneIsChosen() throws IOException {
+  void neitherOfTwoNodesIsChosen() throws IOException {
     start("mast", "mast", HERE);
     assertThat(HostNodes.in(nodes, HERE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of("mast", "rover")));
   }
 
   @Test
-  void whereNoNodesAreNoneIsFound() {
+  void noNodeIsFoundIfThereAreNone() {
     assertThat(HostNodes.in(nodes.resolve("none"), HERE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of()));
   }
 
   @Test
-  void aNewNodeNamesThoseThatItMayHaveBeen() throws IOException {
+  void aNewNodeListsExistingNodesThatMayBeItsPredecessor() throws IOException {
     SettingsFixture machine = new SettingsFixture(nodes);
     Path data = machine.home.resolve(".local/share/echofield");
     start(nodes.relativize(data.resolve("old")).toString(), "old", CLONE);
@@ -106,7 +106,7 @@ class HostNodesTest {
   }
 
   @Test
-  void onlyANodeThatRunsGetsAnotherName() throws IOException {
+  void onlyRunningANodeRenamesIt() throws IOException {
     keep("rover", "Rover", "looked-at", HERE, false);
     assertThat(HostNodes.nameIn(nodes.resolve("rover"), HERE)).contains(new NodeId("rover"));
     keep("new", "Rover", "added-to", HERE, false);

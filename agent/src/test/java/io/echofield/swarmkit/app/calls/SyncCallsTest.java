@@ -19,7 +19,7 @@ final class SyncCallsTest {
   @TempDir private Path folder;
 
   @Test
-  void aStoppedNodeNamesThePlacesThatItKeeps() throws Exception {
+  void aStoppedNodeListsItsSavedInboxes() throws Exception {
     Settings settings = new SettingsFixture(folder).settings(AgentFlags.none());
     Files.createDirectories(settings.dataDir());
     KeptSettings.NONE

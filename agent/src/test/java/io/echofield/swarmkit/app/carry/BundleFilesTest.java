@@ -50,7 +50,7 @@ final class BundleFilesTest {
 
   @Test
   @Shows("B-8")
-  void whatDoesNotFitOneFileGoesOnInAnother() throws Exception {
+  void entriesThatDoNotFitOneFileContinueInAnother() throws Exception {
     Path first = folder.resolve("a.bundle");
     SeqRanges wanted = new SeqRanges(List.of(range(1, 700), range(900, 4_000)));
     BundleFiles.Written written = write(first, wanted);
@@ -92,7 +92,7 @@ final class BundleFilesTest {
 
   @ParameterizedTest
   @CsvSource({"van-1, '', van-1", "van-1, base, base", "'', '', key", "'By me!', '', key"})
-  void aFileNamesAMakerThatNobodyElseNames(String told, String known, String shown)
+  void aFileSuppliesTheNameOfAnOtherwiseUnknownCreator(String told, String known, String shown)
       throws Exception {
     String key = MAKER.signer().author().toString();
     AgentCalls node = openSwarm(known.isEmpty() ? key : known);
@@ -121,7 +121,7 @@ final class BundleFilesTest {
   }
 
   @Test
-  void aFileThatIsNotFinishedLeavesWhatWasThere() throws Exception {
+  void anUnfinishedFileLeavesTheExistingOneIntact() throws Exception {
     Path file = folder.resolve("a.bundle");
     Files.writeString(file, "the one before");
     Files.writeString(Volume.hidden(file), "of a process that was killed");

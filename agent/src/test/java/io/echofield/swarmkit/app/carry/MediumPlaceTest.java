@@ -25,14 +25,14 @@ final class MediumPlaceTest {
   }
 
   @Test
-  void sticksThatADesktopMountsBelowThePlaceByTheirLabelsCount() throws IOException {
+  void sticksMountedByLabelBelowTheConfiguredPathAreFound() throws IOException {
     assertThat(found(user)).isEmpty();
     assertThat(found(user, user.resolve("RED"), user.resolve("BLUE"), user.resolve("RED/inner")))
         .containsExactly(user.resolve("BLUE"), user.resolve("RED"));
   }
 
   @Test
-  void aStickAtThePlaceItselfIsTheOnlyOne() throws IOException {
+  void aStickMountedAtTheConfiguredPathIsTheOnlyOne() throws IOException {
     assertThat(found(user, user, user.resolve("RED"))).containsExactly(user);
   }
 

@@ -27,7 +27,7 @@ class CausesFileTest {
   @TempDir Path folder;
 
   @Test
-  void whatIsWrittenIsRead() {
+  void causesAreReadAsTheyWereWritten() {
     Path file = folder.resolve("causes.json");
     assertThat(new CausesFile(file).read()).isEqualTo(NOTHING);
     new CausesFile(file).write(KEPT);
@@ -35,7 +35,7 @@ class CausesFileTest {
   }
 
   @Test
-  void aDamagedFileKeepsNoNodeFromStarting() throws IOException {
+  void aDamagedFileDoesNotPreventTheStart() throws IOException {
     Path file = folder.resolve("causes.json");
     new CausesFile(file).write(KEPT);
     byte[] whole = Files.readAllBytes(file);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class RepairsTest {
   @Test
-  void whatWasWellBeforeAnyActionCountsAsNoRepair() {
+  void aRecoveryBeforeAnyActionDoesNotCountAsARepair() {
     VirtualSwarm swarm = VirtualSwarm.closed(5);
     VirtualNode van = swarm.node("van", swarm.cell("lan"));
     van.rules =

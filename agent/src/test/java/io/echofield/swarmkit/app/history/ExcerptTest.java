@@ -84,7 +84,7 @@ class ExcerptTest {
   }
 
   @Test
-  void aDamagedFileIsMissingTimeAndNoAbsenceOfTheNode() throws IOException {
+  void aDamagedFileCountsAsMissingDataAndNotAsAnAbsence() throws IOException {
     PastDays.feed(history, 3, NOW);
     fetch(NOW, 2_000);
     Path middle = files(1).get(3);
@@ -97,7 +97,7 @@ class ExcerptTest {
   }
 
   @Test
-  void aSummaryThatHasGrownReplacesItsBeginning() throws IOException {
+  void aGrownSummaryReplacesItsEarlierVersion() throws IOException {
     PastDays.feed(history, 1, NOW);
     Sample last = Excerpt.of(history, WEEK, NOW, NOW, 1).samples().get(0);
     Sample begun = sample(last.fromMillis(), "load1");
@@ -114,7 +114,7 @@ class ExcerptTest {
   }
 
   @Test
-  void aCopyThatCameByAClockFarAheadIsFetchedAgain() throws IOException {
+  void aCopyFetchedWithAClockFarAheadIsFetchedAgain() throws IOException {
     fetch(NOW, 16_384);
     copy.forgetIfAfter(NOW);
     assertThat(copy.missing(WEEK)).isEmpty();
@@ -123,7 +123,7 @@ class ExcerptTest {
   }
 
   @Test
-  void whatIsStoredIsBounded() throws IOException {
+  void storedExcerptsAreBounded() throws IOException {
     byte[] large = new byte[30_000];
     for (int i = 1; i <= 40; i++) {
       copy.add(new Excerpt(new Window(i, i + 1), Bytes.copyOf(large)));

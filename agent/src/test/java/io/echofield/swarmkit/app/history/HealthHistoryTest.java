@@ -35,7 +35,7 @@ class HealthHistoryTest {
   private int fed;
 
   @Test
-  void itStaysSmallAndIsToldFromItsFirstHourToItsLastCycle() throws IOException {
+  void theHistoryStaysSmallAndCoversItsFirstHourToItsLastCycle() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     long cycles = 20 * DAY / CYCLE;
     for (long i = 0; i < cycles; i++) {
@@ -54,7 +54,7 @@ class HealthHistoryTest {
   }
 
   @Test
-  void whatWasWrongIsToldWithItsTimeAndReasonAlsoFromSummaries() throws IOException {
+  void faultsAreReportedWithTimeAndReasonAlsoFromSummaries() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     feed(history, web(true));
     feed(history, web(false));
@@ -91,7 +91,7 @@ class HealthHistoryTest {
   }
 
   @Test
-  void whatBecameBadIsOnDiskAMinuteLater() throws IOException {
+  void aNewFaultIsOnDiskWithinAMinute() throws IOException {
     HealthHistory killed = new HealthHistory(folder);
     for (boolean up : List.of(true, false, false, false)) {
       List<Reading> readings = new ArrayList<>(web(up).readings());
@@ -106,7 +106,7 @@ class HealthHistoryTest {
   }
 
   @Test
-  void aKilledNodeLosesOnlyWhatWaited() throws IOException {
+  void aKilledNodeLosesOnlyUnwrittenSamples() throws IOException {
     HealthHistory killed = new HealthHistory(folder);
     for (int i = 0; i < 500; i++) {
       feed(killed, usual());
@@ -127,7 +127,7 @@ class HealthHistoryTest {
   }
 
   @Test
-  void aDiskThatTakesNothingPausesTheHistory() throws IOException {
+  void anUnwritableDiskPausesTheHistory() throws IOException {
     Path there = folder.resolve("history");
     Files.writeString(there, "not a folder");
     HealthHistory history = new HealthHistory(there);
@@ -166,7 +166,7 @@ class HealthHistoryTest {
   }
 
   @Test
-  void aNodeThatDidNotRunWasAbsent() throws IOException {
+  void theTimeWhenANodeDidNotRunIsShownAsAbsence() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     feed(history, web(false));
     long last = wall;

@@ -128,7 +128,7 @@ class HomeDevicesTest {
   }
 
   @Test
-  void itIsSaidOnceAndAgainWhenHomeAssistantStarts() {
+  void aDeviceIsAnnouncedOnceAndAgainWhenHomeAssistantStarts() {
     tell(",\"disk_pct\":41");
     assertThat(look()).hasSize(1);
     tell(",\"disk_pct\":42");
@@ -139,7 +139,7 @@ class HomeDevicesTest {
   }
 
   @Test
-  void severalSayTheSameAndNoneAnswersTheOther() {
+  void severalPublishersAgreeAndDoNotTriggerEachOther() {
     tell(",\"disk_pct\":41,\"disk_warm\":1");
     look();
     tell(",\"disk_pct\":41");
@@ -191,7 +191,7 @@ class HomeDevicesTest {
   }
 
   @Test
-  void aNodeOfWhichTheBrokerWasClearedIsRemovedAndMayReturn() {
+  void aNodeClearedFromTheBrokerIsRemovedAndMayReturn() {
     tell(",\"disk_pct\":41");
     look();
     publish(HEALTH, Bytes.EMPTY);
@@ -202,7 +202,7 @@ class HomeDevicesTest {
   }
 
   @Test
-  void strangersAndNonsenseAreNoDevices() throws IOException {
+  void strangersAndInvalidMessagesCreateNoDevices() throws IOException {
     publish("swarm/health/x", text("{\"node\":\"x\",\"state\":\"ok\",\"disk_pct\":1}"));
     publish(HEALTH, text("{\"node\":\"other\",\"state\":\"ok\"}"));
     publish("swarm/health/y", text("no JSON"));

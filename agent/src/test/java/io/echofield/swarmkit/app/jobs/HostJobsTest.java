@@ -79,7 +79,7 @@ class HostJobsTest {
   }
 
   @Test
-  void cyclesGoOnWhileACheckHangs() throws Exception {
+  void cyclesContinueWhileACheckHangs() throws Exception {
     HealthCheck hangs = deadline -> hang(List.of(new Reading("slow", 7_000, HealthState.OK)));
     HealthCheck works = deadline -> List.of(new Reading("flow", 42_000, HealthState.OK));
     Map<String, HealthCheck> checks = Map.of("a-share", hangs, "flow", works);

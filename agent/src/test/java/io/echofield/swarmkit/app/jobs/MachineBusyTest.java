@@ -22,7 +22,7 @@ class MachineBusyTest {
   }
 
   @Test
-  void aFileOfTheOwnerHoldsEverythingBack() throws Exception {
+  void aHoldFileBlocksAllActions() throws Exception {
     MachineBusy busy = busy(OptionalLong.empty());
     assertThat(busy.held(false)).isEmpty();
     Files.createFile(root.resolve("hold"));

@@ -9,7 +9,7 @@ class TimedCallsTest {
   private static final int CALLS = 5_000;
 
   @Test
-  void whoeverGotAnAnswerMayAskAgainAtOnce() throws Exception {
+  void aNewCallMayStartImmediatelyAfterAnAnswer() throws Exception {
     TimedCalls calls = new TimedCalls("test");
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     for (int i = 0; i < CALLS; i++) {

@@ -45,7 +45,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void whatIsKeptIsFoundAgainInItsPlace() throws IOException {
+  void aSavedRecordIsFoundAgainInTheSamePlace() throws IOException {
     assertThat(kept.look())
         .isEqualTo(new ContinuityFound(false, Optional.of(RECORD), Place.SAME, ""));
     Continuity later = new Continuity(AUTHOR, 1, 18, 2, 3, Optional.empty());
@@ -59,13 +59,13 @@ class ContinuityFileTest {
   }
 
   @Test
-  void nothingIsNothing() throws IOException {
+  void aMissingFileGivesNoRecord() throws IOException {
     Files.delete(file(data));
     assertThat(kept.look()).isEqualTo(ContinuityFound.nothing());
   }
 
   @Test
-  void everyDamagedByteShows() throws IOException {
+  void everyDamagedByteIsDetected() throws IOException {
     String text = Files.readString(file(data));
     for (int i = 0; i < text.length(); i++) {
       char other = text.charAt(i) == 'x' ? 'y' : 'x';
@@ -80,7 +80,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void whatALaterVersionWroteIsNotBelieved() throws IOException {
+  void aFileOfALaterVersionIsNotTrusted() throws IOException {
     String text = Files.readString(file(data));
     Files.writeString(file(data), text.replace("continuity 1", "continuity 2"));
     assertThat(kept.look().damaged()).isTrue();
@@ -88,7 +88,7 @@ class ContinuityFileTest {
 
   @Test
   @Shows("I-4")
-  void aCopyPutInItsPlaceWasPutBack() throws IOException {
+  void aCopyInTheOriginalPlaceCountsAsRestored() throws IOException {
     Path copy = copy(data, folder.resolve("copy"));
     Files.move(data, folder.resolve("away"));
     Files.move(copy, data);
@@ -99,7 +99,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void aCopyThatGotTheNumbersOfTheOriginalIsToldByTheTimeOfCopying() throws IOException {
+  void aCopyWithTheOriginalInodesIsDetectedByItsChangeTime() throws IOException {
     sameInodes = true;
     kept.keep(RECORD);
     assertThat(kept.look().place()).isEqualTo(Place.SAME);
@@ -108,7 +108,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void onADiskThatIsTooSlowTheTimeSaysNothing() throws IOException {
+  void theChangeTimeIsIgnoredOnAVerySlowDisk() throws IOException {
     changedLaterMillis = 30_000;
     kept.keep(RECORD);
     assertThat(kept.look().place()).isEqualTo(Place.SAME);
@@ -116,7 +116,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void aCopyInAnotherPlaceIsACopyAndTheOriginalIsNone() throws IOException {
+  void aCopyElsewhereIsDetectedAndTheOriginalIsUnaffected() throws IOException {
     ContinuityFile copy = in(copy(data, folder.resolve("copy")), marks("board", "b1"));
     assertThat(copy.look().place()).isEqualTo(Place.COPIED);
     assertThat(copy.look().detail()).contains(data.toString());
@@ -130,7 +130,7 @@ class ContinuityFileTest {
   }
 
   @Test
-  void whereNumbersDoNotLastNothingIsMadeOfThem() throws IOException {
+  void withoutStableInodeNumbersNoCopyIsReported() throws IOException {
     Path copy = copy(data, folder.resolve("copy"));
     ContinuityFile there =
         new ContinuityFile(

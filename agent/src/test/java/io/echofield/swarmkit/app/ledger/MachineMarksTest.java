@@ -14,14 +14,14 @@ class MachineMarksTest {
   private int machines;
 
   @Test
-  void noNumberOfTheMachineIsKept() throws IOException {
+  void noRawMachineIdentifierIsStored() throws IOException {
     MachineMarks marks = machine("10000000abcdef01\0", "", "0123456789abcdef0123456789abcdef\n");
     assertThat(marks.hashes()).containsOnlyKeys("board", "system");
     assertThat(marks.toString()).doesNotContain("abcdef01").doesNotContain("0123456789abcdef");
   }
 
   @Test
-  void aClonedCardIsToldByItsBoard() throws IOException {
+  void aClonedCardIsDetectedByItsBoard() throws IOException {
     MachineMarks one = machine("board-1\0", "", "system-1");
     MachineMarks clone = machine("board-2\0", "", "system-1");
     assertThat(one.differ(clone)).isTrue();
@@ -29,18 +29,18 @@ class MachineMarksTest {
   }
 
   @Test
-  void aSystemInstalledAnewOnOneBoardIsTheSameMachine() throws IOException {
+  void aSystemReinstalledOnTheSameBoardIsTheSameMachine() throws IOException {
     assertThat(machine("board-1", "", "system-1").differ(machine("board-1", "", "system-2")))
         .isFalse();
   }
 
   @Test
-  void withoutHardwareTheSystemDecides() throws IOException {
+  void withoutHardwareIdsTheSystemIdDecides() throws IOException {
     assertThat(machine("", "", "system-1").differ(machine("", "", "system-2"))).isTrue();
   }
 
   @Test
-  void whatOnlyRootMayReadIsNoChange() throws IOException {
+  void anIdThatOnlyRootCanReadDoesNotCountAsAChange() throws IOException {
     MachineMarks asRoot = machine("", "product-1", "system-1");
     MachineMarks asUser = machine("", "", "system-1");
     assertThat(asRoot.differ(asUser)).isFalse();
@@ -49,7 +49,7 @@ class MachineMarksTest {
   }
 
   @Test
-  void aNetworkCardShowsThatTwoMachinesAreOneButNotThatTheyAreTwo() throws IOException {
+  void aNetworkCardCanProveTheSameMachineButNotADifferentOne() throws IOException {
     MachineMarks one = withCard("52:54:00:00:00:01", "0");
     MachineMarks other = withCard("52:54:00:00:00:02", "0");
     MachineMarks random = withCard("52:54:00:00:00:01", "1");
@@ -60,7 +60,7 @@ class MachineMarksTest {
   }
 
   @Test
-  void theSystemAloneShowsNoHardware() throws IOException {
+  void theSystemIdAloneDoesNotProveTheSameHardware() throws IOException {
     MachineMarks clone = machine("", "", "system-1");
     assertThat(clone.isSameHardware(machine("", "", "system-1"))).isFalse();
     assertThat(machine("board-1", "", "").isSameHardware(machine("board-1", "", ""))).isTrue();

@@ -16,7 +16,7 @@ class BrokerFaultTest {
   }
 
   @Test
-  void aHelperOfAnotherServiceDoesNotEndThatService() {
+  void stoppingAServiceIsNotSuggestedIfItsHelperHoldsThePort() {
     assertThat(command(user("docker-proxy", "docker.service"))).isEqualTo("ps -fp 612");
   }
 

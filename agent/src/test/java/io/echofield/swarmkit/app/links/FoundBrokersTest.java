@@ -76,7 +76,7 @@ class FoundBrokersTest {
 
   @Test
   @Shows("N-4")
-  void allNodesPreferTheSameTwo() {
+  void allNodesPreferTheSameTwoBrokers() {
     seen.add(member("c", "van-3", "10.0.0.3"));
     seen.add(member("b", "van-2", "10.0.0.2"));
     after(5);
@@ -87,7 +87,7 @@ class FoundBrokersTest {
   }
 
   @Test
-  void aBetterOneIsUpBeforeAnotherOneGoes() {
+  void aBetterBrokerIsConnectedBeforeAnotherIsDropped() {
     seen.add(member("c", "van-3", "10.0.0.3"));
     seen.add(member("b", "van-2", "10.0.0.2"));
     after(5);
@@ -102,7 +102,7 @@ class FoundBrokersTest {
 
   @Test
   @Shows("N-5")
-  void aLinkGoesWithItsBrokerAndComesBackUnderItsName() {
+  void aLinkIsRemovedWithItsBrokerAndReturnsUnderTheSameName() {
     seen.add(member("a", "van-1", "10.0.0.1"));
     after(5);
     broken.add(new LinkName("near-van-1"));
@@ -120,7 +120,7 @@ class FoundBrokersTest {
 
   @Test
   @Shows("N-5")
-  void aBrokerThatMovedIsFollowedAtOnce() {
+  void aBrokerThatMovedIsFollowedImmediately() {
     seen.add(member("a", "van-1", "10.0.0.1"));
     after(5);
     seen.set(0, member("a", "van-1", "10.0.0.99"));
@@ -137,7 +137,7 @@ class FoundBrokersTest {
 
   @Test
   @Shows("N-4")
-  void noLinkLeadsWhereAnotherOneLeads() {
+  void noLinkIsAddedForABrokerThatAnotherLinkCovers() {
     seen.add(member("a", "van-1", "10.0.0.1"));
     covered.add("a");
     assertThat(after(5)).isEmpty();
@@ -150,7 +150,7 @@ class FoundBrokersTest {
   }
 
   @Test
-  void twoBrokersNeverHaveOneName() {
+  void twoBrokersNeverGetTheSameName() {
     seen.add(member("a", "taken", "10.0.0.1"));
     seen.add(member("b", "taken", "10.0.0.2"));
     after(5);

@@ -52,7 +52,7 @@ class HubGuardTest {
   }
 
   @Test
-  void anInvitationLetsGuestsIn() {
+  void anInvitationAdmitsGuests() {
     assertThat(admit(proof(Bytes.EMPTY, INVITATION))).contains(Rank.GUEST);
     assertThat(admit(proof(SWARM, INVITATION))).isEmpty();
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnAddressesTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"127.0.0.1", "127.3.2.1", "::1", "0.0.0.0", "::", "localhost"})
-  void theseAlwaysEndHere(String address) {
+  void localAddressesAreRecognised(String address) {
     assertThat(OwnAddresses.isOwn(address)).isTrue();
   }
 
@@ -27,12 +27,12 @@ class OwnAddressesTest {
         "name.invalid",
         "face"
       })
-  void theseAreOfOtherMachinesOrNone(String address) {
+  void remoteAndInvalidAddressesAreNotLocal(String address) {
     assertThat(OwnAddresses.isOwn(address)).isFalse();
   }
 
   @Test
-  void whatOthersAreToldIsOwn() {
+  void allAdvertisedAddressesAreLocal() {
     assertThat(OwnAddresses.all()).allMatch(OwnAddresses::isOwn);
     assertThat(OwnAddresses.withBridges()).containsAll(OwnAddresses.all());
   }

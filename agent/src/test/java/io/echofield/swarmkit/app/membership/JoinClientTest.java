@@ -32,7 +32,7 @@ final class JoinClientTest {
   }
 
   @Test
-  void silenceOnALinkThatIsUpMayMeanThatTheOtherNodeDoesNotHaveIt() {
+  void silenceOnAWorkingLinkSuggestsThatTheInviterLacksThatLink() {
     LinkBoard hub = new LinkBoard(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
     hub.enter(State.UP, "", "");
     AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), 90_000);

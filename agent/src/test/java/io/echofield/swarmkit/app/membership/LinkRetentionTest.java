@@ -27,14 +27,14 @@ class LinkRetentionTest {
   private static final Optional<String> OVER_AN_OLD_LINK = Optional.empty();
 
   @Test
-  void aNewMachineKeepsTheWayOverWhichItWasAnswered() {
+  void aNewMachineKeepsTheLinkOnWhichItWasAnswered() {
     LinkRetention ways = ways(false, List.of(), Map.of(FAR, State.DOWN, NEAR, State.UP));
     assertThat(ways.choose(Optional.of(NEAR), grant(), KeptSettings.NONE))
         .containsExactly(NEAR + PIN + "&name=base");
   }
 
   @Test
-  void aMemberGetsAWayOfEachKindAlsoIfItIsAnsweredOverAnOldLink() {
+  void aMemberKeepsALinkOfEachKindEvenIfAnsweredOverAnOldLink() {
     LinkRetention ways = ways(true, List.of(), Map.of(FAR, State.DOWN, NEAR, State.UP));
     KeptSettings moved =
         KeptSettings.NONE.withLinks(List.of("mqtts://10.0.0.1:8883" + PIN + "&name=old"));
@@ -46,7 +46,7 @@ class LinkRetentionTest {
   }
 
   @Test
-  void ofEachKeptLinkItIsSaidWhetherItWasReached() {
+  void eachKeptLinkIsReportedAsReachedOrNot() {
     String wrong = "mqtt://127.0.0.1:7";
     Map<String, State> states = Map.of(NEAR, State.UP, wrong, State.DOWN);
     LinkRetention ways = ways(false, List.of(wrong), states);

@@ -14,7 +14,7 @@ final class MembershipFileTest {
     "van-2,       raspberrypi, false",
     "raspberrypi, raspberrypi, false"
   })
-  void aNameThatSomebodyGaveIsNotLostUnasked(String present, String host, boolean refused) {
+  void aChosenNodeNameIsNotReplacedWithoutConsent(String present, String host, boolean refused) {
     Throwable refusal =
         catchThrowable(
             () ->

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class SwarmMembershipTest {
   @Test
-  void aNodeThatDoesNotRunIsNotStarting() {
+  void aNodeThatDoesNotRunIsShownAsStoppedNotStarting() {
     assertThat(SwarmMembership.ownState(Optional.empty(), false)).isEqualTo("stopped");
     assertThat(SwarmMembership.ownState(Optional.empty(), true)).isEqualTo("starting");
   }

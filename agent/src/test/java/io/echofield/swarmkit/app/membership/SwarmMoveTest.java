@@ -38,7 +38,7 @@ class SwarmMoveTest {
   }
 
   @Test
-  void whatIsOfTheSwarmMovesAndWhatIsOfTheNodeStays() throws Exception {
+  void filesOfTheSwarmMoveAndFilesOfTheNodeStay() throws Exception {
     Optional<Path> past = SwarmMove.make(folders, SwarmMoveTest::fresh);
     assertThat(now())
         .containsExactlyInAnyOrderEntriesOf(
@@ -59,7 +59,7 @@ class SwarmMoveTest {
 
   /** A membership file brings the key of another node. */
   @Test
-  void aKeyThatComesTakesThePlaceOfTheNodesOwn() throws Exception {
+  void aSuppliedKeyReplacesTheNodesOwn() throws Exception {
     Optional<Path> past =
         SwarmMove.make(
             folders,
@@ -98,7 +98,7 @@ class SwarmMoveTest {
 
   /** Tries each state that a crash can leave: the first 0 to n moves were done. */
   @Test
-  void aDecidedMoveIsEndedAtTheNextStart() throws Exception {
+  void aDecidedMoveIsCompletedAtTheNextStart() throws Exception {
     Map<String, String> whole = null;
     for (int done = 0; done <= MOVES.length; done++) {
       Path node = root.resolve("crash-" + done);

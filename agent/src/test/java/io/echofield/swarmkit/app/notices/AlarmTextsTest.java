@@ -70,7 +70,7 @@ class AlarmTextsTest {
   }
 
   @Test
-  void aSilentMachine() {
+  void describesASilentMachine() {
     Machine mast =
         machine("mast-4", HealthState.OK, new Reading("battery_pct", 4_200, HealthState.CRITICAL));
     assertThat(text(Stage.BEGUN, Kind.SILENT, "", List.of(mast), List.of(), 0, 1))
@@ -87,7 +87,7 @@ class AlarmTextsTest {
   }
 
   @Test
-  void severalMachinesWithOneCause() {
+  void describesSeveralMachinesWithOneCause() {
     assertThat(text(Stage.BEGUN, Kind.SILENT, "radio", masts(1, 2, 3), List.of(), 0, 1))
         .isEqualTo(
             "The link radio is down: mast-1, mast-2 and mast-3 have been silent since 02:10");
@@ -101,7 +101,7 @@ class AlarmTextsTest {
 
   @Test
   @Tag("words")
-  void aMachineThatCannotHelpItself() {
+  void describesAMachineThatCannotRepairItself() {
     Machine barn =
         machine(
             "barn-3",
@@ -156,7 +156,7 @@ class AlarmTextsTest {
   }
 
   @Test
-  void aMachineThatIsOffOrLate() {
+  void describesAMachineThatIsOffOrLate() {
     Machine van =
         machine("van-2", HealthState.OFFLINE, new Reading("battery_pct", 4_000, HealthState.OK));
     assertThat(text(Stage.BEGUN, Kind.OFF, "", List.of(van), List.of(), 0, 1))
@@ -166,7 +166,7 @@ class AlarmTextsTest {
   }
 
   @Test
-  void aSummaryNamesWhoIsStillMissing() {
+  void aSummaryNamesTheMachinesThatAreStillMissing() {
     List<Statement> all = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
       long until = i <= 3 ? NOW.toEpochMilli() : 0;

@@ -83,7 +83,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void aNoticeOfARuleWaitsForItsWayAndSaysThatItIsOver() throws Exception {
+  void aNoticeOfARuleWaitsForItsDestinationAndSaysThatTheFaultIsOver() throws Exception {
     closed.add("phone");
     assertThat(office.send(PHONE, notice("no network"), "tell", FAR)).contains("no network");
     pass(Duration.ofMinutes(30));
@@ -101,7 +101,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void whatAPersonMustCorrectDoesNotWait() {
+  void aNoticeIsNotQueuedIfAPersonMustCorrectTheFault() {
     refusing.add("phone");
     assertThatThrownBy(() -> office.send(PHONE, notice("a"), "tell", FAR))
         .hasMessage("wrong password");
@@ -123,7 +123,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void withoutAnyWayNothingIsKeptBecauseTheCallerTriesAgain() {
+  void withoutAReachableDestinationNothingIsQueuedAsTheCallerRetries() {
     closed.addAll(List.of("phone", "mail"));
     assertThat(office.tell(notice("a"))).isFalse();
     closed.clear();
@@ -149,7 +149,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void afterAWeekWithoutAWayOneSummaryReplacesWhatWaited() throws Exception {
+  void afterAWeekWithoutDeliveryOneSummaryReplacesTheQueuedNotices() throws Exception {
     closed.add("phone");
     for (int i = 1; i <= 3; i++) {
       var unused = office.send(PHONE, notice("alarm " + i), "", FAR);
@@ -164,7 +164,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void aFaultOfOneWayDoesNotKeepTheOthersFromTheMessage() {
+  void aFailingDestinationDoesNotBlockTheOthers() {
     open(PHONE, topic("broken"));
     assertThat(office.tell(notice("a"))).isTrue();
     pass(Duration.ofMinutes(10));
@@ -184,7 +184,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void onlyTheNodeCanReadWhatWaits() throws Exception {
+  void onlyTheNodeCanReadQueuedNotices() throws Exception {
     closed.add("phone");
     var unused = office.send(PHONE, notice("a"), "", FAR);
     assertThat(
@@ -201,7 +201,7 @@ class NoticeOfficeTest {
   }
 
   @Test
-  void theRowsSayWhatWaitsAndWhy() throws Exception {
+  void theRowsShowQueuedNoticesAndTheReason() throws Exception {
     closed.add("phone");
     var unused = office.send(PHONE, notice("a"), "", FAR);
     assertThat(office.rows().get(0))

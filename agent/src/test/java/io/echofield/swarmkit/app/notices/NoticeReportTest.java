@@ -29,7 +29,7 @@ class NoticeReportTest {
   }
 
   @Test
-  void aProblemNamesWhatWaitsWhyAndWhatToDo() {
+  void aProblemNamesTheQueuedNoticesTheReasonAndTheNextStep() {
     String fault = "ntfy at n.example.org cannot be reached";
     assertThat(
             NoticeReport.problems(

@@ -46,7 +46,7 @@ class OutletTest {
   }
 
   @Test
-  void somebodyIsNeededOnceNothingWasReachedForAnHour() {
+  void aPersonIsNeededAfterAnHourWithoutDelivery() {
     fault = Optional.of(new WayException("no route", null));
     for (int minute = 0; minute < 60; minute += 5) {
       outlet.look(0);
@@ -63,7 +63,7 @@ class OutletTest {
   }
 
   @Test
-  void somebodyIsNeededAtOnceIfTheAddressIsWrong() throws WayException {
+  void aPersonIsNeededImmediatelyIfTheAddressIsWrong() throws WayException {
     fault = Optional.of(new WayException("wrong password", true, null));
     assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("wrong password");
     minutes(600);

@@ -26,7 +26,7 @@ class NewsTest {
       };
 
   @Test
-  void aFurtherPageGetsThePlaceOfTheOldest() throws Exception {
+  void anExtraPageTakesTheSlotOfTheOldest() throws Exception {
     News news = new News(NOTHING, 0);
     Reader oldest = news.admit().orElseThrow();
     for (int i = 0; i < News.READERS_MAX; i++) {
@@ -38,7 +38,7 @@ class NewsTest {
   }
 
   @Test
-  void aPageKeepsItsPlaceForAWhile() {
+  void aPageKeepsItsSlotForAWhile() {
     News news = new News(NOTHING);
     Reader first = news.admit().orElseThrow();
     for (int i = 1; i < News.READERS_MAX; i++) {

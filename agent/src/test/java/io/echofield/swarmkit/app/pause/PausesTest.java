@@ -27,7 +27,7 @@ class PausesTest {
   }
 
   @Test
-  void aPauseEndsByItself() throws Exception {
+  void aPauseEndsAutomatically() throws Exception {
     Pause pause = new Pause(Optional.of(NOON.plusSeconds(7_200)), "new pump");
     pauses.begin(pause);
     assertThat(new Pauses(folder, () -> now).ofNode()).contains(pause);
@@ -65,7 +65,7 @@ class PausesTest {
   }
 
   @Test
-  void aPauseIsSaidAsFarAsItIsKnown() {
+  void aPauseIsDescribedWithItsEndAndReasonIfKnown() {
     assertThat(new Pause(Optional.empty(), "").said("web is paused", NOON))
         .isEqualTo("web is paused");
     Pause open = new Pause(Optional.empty(), "new pump");

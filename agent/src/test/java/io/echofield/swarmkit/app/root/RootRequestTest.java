@@ -26,7 +26,7 @@ class RootRequestTest {
   }
 
   @Test
-  void anOrderSaysThatItIsOne() {
+  void aRequestForAnOrderIsMarkedAsSuch() {
     RootRequest order = new RootRequest(new ActionName("order"), true, new TreeMap<>());
     assertThat(order.text()).isEqualTo("order order\n");
     assertThat(RootRequest.read(order.text())).isEqualTo(new Decoded.Accepted<>(order));
@@ -52,7 +52,7 @@ class RootRequestTest {
   }
 
   @Test
-  void junkIsRefusedOrMeansWhatItSays() {
+  void junkIsRefusedOrReadWithoutLoss() {
     Random random = new Random(SEED);
     String letters = "ab-=\n\r /\0ü";
     for (int i = 0; i < 50_000; i++) {

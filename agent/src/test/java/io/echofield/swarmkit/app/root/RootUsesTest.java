@@ -21,7 +21,7 @@ class RootUsesTest {
   private long now = Instant.parse("2026-12-21T12:00:00Z").toEpochMilli();
 
   @Test
-  void theThirdInTenMinutesIsTheLast() throws Exception {
+  void atMostThreeUsesAreAllowedInTenMinutes() throws Exception {
     assertThat(add(RESTART)).isTrue();
     assertThat(add(RESTART)).isTrue();
     assertThat(add(RESTART)).isTrue();
@@ -34,7 +34,7 @@ class RootUsesTest {
   }
 
   @Test
-  void aClockThatJumpsBackFreesNothing() throws Exception {
+  void aClockThatJumpsBackDoesNotResetTheLimit() throws Exception {
     List<Allowance> once = List.of(new Allowance(1, 10 * MINUTE));
     assertThat(uses().add(RESTART, once)).isEmpty();
     now -= 9 * MINUTE;

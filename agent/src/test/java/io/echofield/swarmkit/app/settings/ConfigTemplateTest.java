@@ -31,7 +31,7 @@ class ConfigTemplateTest {
   }
 
   @Test
-  void theSampleSaysWhatHoldsAnyway() {
+  void theSampleEqualsTheDefaults() {
     SettingsFixture machine = new SettingsFixture(folder);
     Settings usual = machine.settings(AgentFlags.none());
     SettingsResult.Loaded sample = machine.file(ConfigTemplate.text()).loaded(AgentFlags.none());
@@ -40,7 +40,7 @@ class ConfigTemplateTest {
   }
 
   @Test
-  void theExamplesOfTheSampleAreRightToo() {
+  void theExamplesInTheSampleAreValid() {
     SettingsFixture machine = new SettingsFixture(folder);
     Settings settings = machine.settings(ConfigTemplate.text().replaceAll("(?m)^#(?! )", ""));
     assertThat(settings.nodeId().text()).isEqualTo("rover-07");
@@ -55,7 +55,7 @@ class ConfigTemplateTest {
   }
 
   @Test
-  void aKeyThatStandsTooFarLeftIsKnown() {
+  void anUnderIndentedKeyIsReportedWithItsParent() {
     SettingsFixture machine = new SettingsFixture(folder);
     Matcher key = Pattern.compile("(?m)^#?  ([a-z_]+):").matcher(ConfigTemplate.text());
     // A list of links also stands at the left.
@@ -70,7 +70,7 @@ class ConfigTemplateTest {
   }
 
   @Test
-  void flagsNameTheNodeAndItsFolder() {
+  void optionsNameTheNodeAndItsFolder() {
     SettingsFixture machine = new SettingsFixture(folder);
     AgentFlags flags =
         AgentFlags.none().with(Flag.NODE_ID, "true").with(Flag.DATA_DIR, "~/a \"b\": #ü");

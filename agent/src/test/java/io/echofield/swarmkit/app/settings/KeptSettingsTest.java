@@ -77,7 +77,7 @@ class KeptSettingsTest {
   }
 
   @Test
-  void aBrokerThatMovedIsThereOnce() {
+  void aBrokerThatMovedIsListedOnce() {
     String moved = "mqtts://10.0.0.9:8883" + PIN + "&name=base";
     KeptSettings kept =
         KeptSettings.NONE
@@ -87,7 +87,7 @@ class KeptSettingsTest {
   }
 
   @Test
-  void aLinkThatWasKeptCanGoAndAConfiguredOneStays() throws Exception {
+  void aKeptLinkCanBeRemovedButAConfiguredOneStays() throws Exception {
     String lost = "mqtts://10.0.0.1:8883" + OTHER_PIN + "&name=base";
     String next = "mqtts://10.0.0.2:8883" + PIN + "&name=base";
     KeptSettings kept = KeptSettings.NONE.withLinks(List.of(lost)).withLinks(List.of(next));
@@ -102,7 +102,7 @@ class KeptSettingsTest {
 
   /** A list of links has it, so that it cannot be said not to exist. */
   @Test
-  void theLinkToTheNodesOwnBrokerStaysWithThatBroker() throws Exception {
+  void theLinkToTheNodesOwnBrokerCannotBeRemoved() throws Exception {
     KeptSettings closed =
         new KeptSettings(
             Optional.empty(),
@@ -119,7 +119,7 @@ class KeptSettingsTest {
   }
 
   @Test
-  void placesForSticksHaveNamesOfTheirOwnAndCanGo() throws Exception {
+  void inboxesForSticksHaveTheirOwnNamesAndCanBeRemoved() throws Exception {
     KeptSettings kept =
         KeptSettings.NONE
             .withInbox(Path.of("/media/a/Mine"))
@@ -130,7 +130,7 @@ class KeptSettingsTest {
   }
 
   @Test
-  void theFileBringsBackWhatWasKept() throws Exception {
+  void keptSettingsAreReadBackFromTheFile() throws Exception {
     NodeFolders folders = new NodeFolders(folder);
     KeptSettings kept =
         KeptSettings.NONE
@@ -146,7 +146,7 @@ class KeptSettingsTest {
   }
 
   @Test
-  void whatHoldsIsShownWithItsPlace() throws Exception {
+  void effectiveSettingsAreShownWithTheirSource() throws Exception {
     KeptSettings kept =
         KeptSettings.NONE
             .withName(new NodeId("van-2"))
@@ -164,7 +164,7 @@ class KeptSettingsTest {
 
   /** Members need their listener, whatever else was opened beside it. */
   @Test
-  void aPlainListenerLeavesTheOneForMembers() throws Exception {
+  void aPlainListenerDoesNotReplaceTheTlsListenerForMembers() throws Exception {
     AgentFlags flags =
         AgentFlags.none().with(Flag.BROKER, "0.0.0.0:1883").with(Flag.INSECURE, "true");
     Settings plain = new SettingsFixture(folder).loaded(flags).settings();

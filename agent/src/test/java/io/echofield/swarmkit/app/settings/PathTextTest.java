@@ -77,7 +77,7 @@ class PathTextTest {
         "\u200b/srv/x|without blanks around it",
         "/srv/x\r|without blanks around it"
       })
-  void whatIsNoPathYetOrNotHereIsRefused(String text, String cause) {
+  void unexpandedOrForeignPathsAreRefused(String text, String cause) {
     String reason = PathText.read(text, BASE, HOME).fold(Path::toString, why -> why);
     assertThat(reason).startsWith("must be ").contains(cause, Wording.shown(text) + "; ");
   }

@@ -89,14 +89,14 @@ class ValueReaderTest {
     "off, false",
     "OFF, false"
   })
-  void truthValuesAreThoseOfYaml(String text, boolean value) {
+  void booleansFollowYaml(String text, boolean value) {
     assertThat(ValueReader.flag(text).<Object>fold(good -> good, reason -> reason))
         .isEqualTo(value);
   }
 
   @ParameterizedTest
   @CsvSource({"10, 10000", "10%, 10000", "2.5 %, 2500", "10\u00a0%, 10000"})
-  void aPerCentSignMayStandBehindPerCent(String text, long milli) {
+  void aPercentageMayEndWithAPercentSign(String text, long milli) {
     assertThat(
             ValueReader.decimal(text, 0, 100, ValueReader.PER_CENT)
                 .<Object>fold(n -> n, reason -> reason))
@@ -160,7 +160,7 @@ class ValueReaderTest {
   }
 
   @Test
-  void noIsNoneWhereThatIsTheWord() {
+  void theWordNoMeansNoneWhereNoneIsAllowed() {
     Map<String, Integer> words = Map.of("health", 1, "none", 0);
     assertThat(ValueReader.word("False", words).<Object>fold(good -> good, reason -> reason))
         .isEqualTo(0);
@@ -170,7 +170,7 @@ class ValueReaderTest {
   }
 
   @Test
-  void theNearestWordForgivesCaseAndSeparators() {
+  void theNearestWordIgnoresCaseAndSeparators() {
     assertThat(Wording.nearest("Node-ID", List.of("node_id", "node"))).contains("node_id");
     assertThat(Wording.nearest("x", List.of())).isEmpty();
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TextPartsTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void aTextComesBackWholeOrNotAtAll(long seed) {
+  void aTextIsReassembledCompletelyOrNotAtAll(long seed) {
     Random random = new Random(seed);
     for (int round = 0; round < 200; round++) {
       StringBuilder text = new StringBuilder("# ä\n");

@@ -101,7 +101,7 @@ class AccountsTest {
   }
 
   @Test
-  void aLinkThatReplacesAnotherOneBeginsWithZeroAgain() {
+  void countingContinuesWhenAReplacedLinkRestartsAtZero() {
     move(500);
     wire = 0;
     move(20);
@@ -127,7 +127,7 @@ class AccountsTest {
   }
 
   @Test
-  void aClockThatIsWrongForSomeDaysOnlyHidesTheMonth() {
+  void aTemporarilyWrongClockHidesTheMonthsCountButLosesNothing() {
     move(500);
     pass(Duration.ofDays(2));
     setClock("2031-03-05T10:00:00Z");
@@ -139,7 +139,7 @@ class AccountsTest {
   }
 
   @Test
-  void whatWasCountedInTheFutureCountsOnceTheClockWasRightForADay() {
+  void bytesDatedInTheFutureCountOnceTheClockWasRightForADay() {
     move(500);
     setClock("2027-01-20T10:00:00Z");
     pass(Duration.ofDays(3));
@@ -240,7 +240,7 @@ class AccountsTest {
   }
 
   @Test
-  void aLinkSlowsDownAtOnceAndReturnsToItsPaceHourByHour() {
+  void aLinkSlowsDownImmediatelyAndReturnsToItsPaceHourByHour() {
     budget(50 * MEGABYTE);
     move(47 * MEGABYTE);
     assertThat(pauses()).isEqualTo(Thrift.SLOWEST);

@@ -20,7 +20,7 @@ class BatteryCheckTest {
   /** A rule that switches the machine off must not do so while somebody charges it. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({"Discharging, 0", "Not charging, 0", "Charging, 1000", "Full, 1000"})
-  void rulesLearnWhetherItCharges(String status, long up) throws Exception {
+  void rulesLearnWhetherTheBatteryIsCharging(String status, long up) throws Exception {
     Path battery = Files.createDirectories(sys.resolve("class/power_supply/BAT0"));
     for (Map.Entry<String, String> file :
         Map.of("type", "Battery", "status", status, "capacity", "3").entrySet()) {

@@ -43,7 +43,7 @@ class DiskCheckTest {
   }
 
   @Test
-  void theBareFolderBelowALostDiskIsNotRead() throws Exception {
+  void theMountPointOfALostDiskIsNotRead() throws Exception {
     mounts("rw", video.getParent());
     DiskCheck check = check(Optional.empty());
     look(check);
@@ -70,7 +70,7 @@ class DiskCheckTest {
   }
 
   @Test
-  void aDiskThatTakesNoFilesIsDownUnlessItShallBeSo() throws Exception {
+  void aReadOnlyDiskIsDownUnlessFstabMountsItReadOnly() throws Exception {
     mounts("ro", video);
     assertThat(look(check(Optional.empty())).reasons())
         .containsEntry("video_up", "mounted read-only");
@@ -86,7 +86,7 @@ class DiskCheckTest {
 
   /** As a hardened service sees the machine's system folders. */
   @Test
-  void aDiskThatOnlyThisProcessSeesReadOnlyIsWell() throws Exception {
+  void aDiskThatIsReadOnlyForThisProcessAloneIsHealthy() throws Exception {
     mounts("rw", video);
     Path table = proc.resolve("self/mountinfo");
     Files.writeString(table, Files.readString(table).replace(" rw - ", " ro,nodev - "));

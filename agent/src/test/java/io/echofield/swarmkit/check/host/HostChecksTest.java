@@ -35,7 +35,7 @@ class HostChecksTest {
   }
 
   @Test
-  void thisMachineTellsDiskMemoryAndLoad() throws Exception {
+  void thisMachineReportsDiskMemoryAndLoad() throws Exception {
     List<Reading> readings = new ArrayList<>();
     for (HealthCheck check : HostChecks.all(root, USUAL).values()) {
       readings.addAll(run(check));
@@ -49,7 +49,7 @@ class HostChecksTest {
   }
 
   @Test
-  void withoutProcTheJvmTellsMemoryAndLoad() throws Exception {
+  void withoutProcTheJvmReportsMemoryAndLoad() throws Exception {
     var checks = HostChecks.all(proc, sys, root, USUAL);
     assertThat(run(checks.get("memory")).get(0).milli()).isBetween(1L, 100_000L);
     assertThat(run(checks.get("load")).get(0).milli()).isNotNegative();
@@ -58,7 +58,7 @@ class HostChecksTest {
   }
 
   @Test
-  void aWeakPowerSupplyIsTold() throws Exception {
+  void aWeakPowerSupplyIsReported() throws Exception {
     HealthCheck check = HostChecks.all(proc, sys, root, USUAL).get("voltage");
     assertThat(run(check)).isEmpty();
     Path alarm = sys.resolve("class/hwmon/hwmon1/in0_lcrit_alarm");
@@ -92,7 +92,7 @@ class HostChecksTest {
   }
 
   @Test
-  void aStoreWithoutSizeTellsNothingAndAMissingFolderIsAFailedCheck() {
+  void aStoreWithoutSizeGivesNoReadingAndAMissingFolderFailsTheCheck() {
     DiskCheck check = DiskCheck.ofData(proc, root.resolve("missing"), LIMITS.diskFreePct());
     assertThat(check.readings(0, 0, 0)).isEmpty();
     assertThatThrownBy(() -> run(check))
@@ -102,7 +102,7 @@ class HostChecksTest {
 
   @ParameterizedTest(name = "{0} kB available of 8 GB")
   @CsvSource({"4000000, 50000, OK", "800000, 90000, DEGRADED", "100000, 98800, CRITICAL"})
-  void memoryInUseIsWhatIsNotAvailable(long available, long milli, HealthState state)
+  void usedMemoryIsTotalMinusAvailable(long available, long milli, HealthState state)
       throws Exception {
     write(
         proc.resolve("meminfo"),
@@ -117,7 +117,7 @@ class HostChecksTest {
   }
 
   @Test
-  void oldKernelsTellFreeBuffersAndCache() throws Exception {
+  void oldKernelsReportFreeBuffersAndCache() throws Exception {
     write(
         proc.resolve("meminfo"),
         "MemTotal: 1000 kB\nMemFree: 100 kB\nBuffers: 100 kB\nCached: 300 kB\n");
@@ -157,7 +157,7 @@ class HostChecksTest {
   }
 
   @Test
-  void theHottestSensorThatMakesSenseCounts() throws Exception {
+  void theHottestPlausibleSensorCounts() throws Exception {
     write(sys.resolve("class/thermal/thermal_zone0/temp"), "41000\n");
     write(sys.resolve("class/thermal/thermal_zone1/temp"), "127000\n");
     write(sys.resolve("class/thermal/thermal_zone2/temp"), "-273200\n");
@@ -223,7 +223,7 @@ class HostChecksTest {
     "'4:cpu,memory:/a', memory/a/memory, total_, 90, DEGRADED",
     "'4:cpu:/a', memory/a/memory, total_, 50, OK"
   })
-  void aContainerOrServiceHasTheMemoryThatItMayUse(
+  void aContainerOrServiceIsJudgedByItsMemoryLimit(
       String own, String files, String prefix, long percent, HealthState state) throws Exception {
     boolean old = !prefix.isEmpty();
     Path folder = sys.resolve("fs/cgroup").resolve(files).getParent();
@@ -237,7 +237,7 @@ class HostChecksTest {
   }
 
   @Test
-  void aMachineWithLittleMemoryLeavesAContainerLess() throws Exception {
+  void lowHostMemoryReducesTheMemoryAvailableToAContainer() throws Exception {
     write(proc.resolve("self/cgroup"), "0::/\n");
     write(sys.resolve("fs/cgroup/memory.max"), "1024000000\n");
     write(sys.resolve("fs/cgroup/memory.current"), "1000\n");
@@ -247,7 +247,7 @@ class HostChecksTest {
   }
 
   @Test
-  void aMacHasThePagesThatItCanDrop() {
+  void onAMacReclaimablePagesCountAsAvailable() {
     String text =
         """
         Mach Virtual Memory Statistics: (page size of 16384 bytes)
@@ -261,7 +261,7 @@ class HostChecksTest {
   }
 
   @Test
-  void aValueAroundAThresholdDoesNotChangeItsStateAtEachLook() {
+  void aValueNearAThresholdDoesNotFlipItsStateOnEachCheck() {
     Judge high = Judge.high(Limit.of(80, 100));
     List<HealthState> states =
         Stream.of(79_999L, 80_000L, 78_000L, 77_999L, 79_999L, 100_000L, 99_000L, 97_999L, 70_000L)

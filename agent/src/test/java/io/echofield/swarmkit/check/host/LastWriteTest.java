@@ -59,7 +59,7 @@ class LastWriteTest {
         "a.log-1797811200",
         "a.log.3"
       })
-  void aRotatedLogTellsTheLastWriteToANewAgent(String name) throws Exception {
+  void aNewAgentFindsTheLastWriteInARotatedLog(String name) throws Exception {
     write(name, "line\n", 7);
     assertThat(minutes(watch("a.log"))).isEqualTo(7);
     write("a.log", "", 0);
@@ -71,13 +71,13 @@ class LastWriteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"b.log.1", "a.2.log", "a-2.log", "a.log.bak", "a.logs", "xa.log.1"})
-  void logsOfOthersTellNothing(String name) throws Exception {
+  void unrelatedLogsAreIgnored(String name) throws Exception {
     write(name, "line\n", 7);
     assertThat(watch("a.log").look(NEVER)).isEmpty();
   }
 
   @Test
-  void aRenamedLogIsNoWriteAndNoSilence() throws Exception {
+  void renamingALogCountsAsNeitherWriteNorSilence() throws Exception {
     Path log = write("a.log", "line\n", 7);
     LastWrite watch = watch("a.log");
     assertThat(minutes(watch)).isEqualTo(7);
@@ -113,7 +113,7 @@ class LastWriteTest {
   }
 
   @Test
-  void anEmptyFileThatIsTouchedIsWritten() throws Exception {
+  void touchingAnEmptyFileCountsAsAWrite() throws Exception {
     Path alive = write("alive", "", 7);
     LastWrite watch = watch("alive");
     assertThat(minutes(watch)).isEqualTo(7);
@@ -166,7 +166,7 @@ class LastWriteTest {
   }
 
   @Test
-  void aNameWithAnAsteriskIsAName() throws Exception {
+  void anAsteriskInAFileNameIsTakenLiterally() throws Exception {
     write("a*.log", "line", 7);
     write("ab.log", "line", 1);
     assertThat(minutes(watch("a*.log"))).isEqualTo(7);

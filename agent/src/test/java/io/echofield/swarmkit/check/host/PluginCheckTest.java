@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PluginCheckTest {
   @ParameterizedTest(name = "exit code {0}")
   @CsvSource({"0, 1000, OK", "1, 1000, DEGRADED", "2, 0, CRITICAL"})
-  void theExitCodeIsTheJudgement(int exit, long milli, HealthState state) throws Exception {
+  void theExitCodeDeterminesTheState(int exit, long milli, HealthState state) throws Exception {
     Findings found =
         look("/bin/sh -c 'echo \"CLOCK it is so|offset=-0.5s;1;2\"; exit " + exit + "'");
     assertThat(found.readings()).containsExactly(new Reading("clock_up", milli, state));
@@ -29,7 +29,7 @@ class PluginCheckTest {
   @ParameterizedTest(name = "\"{0}\"")
   @ValueSource(
       strings = {"/bin/sh -c 'echo no answer; exit 3'", "/bin/sh -c 'exit 77'", "/no/such"})
-  void whatCouldNotLookIsNoJudgement(String command) {
+  void aPluginThatCannotCheckGivesAnErrorAndNoState(String command) {
     assertThatThrownBy(() -> look(command))
         .isInstanceOf(CheckException.class)
         .hasMessageStartingWith("cannot look: ");

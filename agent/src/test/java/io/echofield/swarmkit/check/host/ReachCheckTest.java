@@ -78,7 +78,7 @@ class ReachCheckTest {
   }
 
   @Test
-  void whatSpeaksAnotherLanguageIsNoWebServer() throws Exception {
+  void aServerWithAnotherProtocolIsNotAWebServer() throws Exception {
     answer("SSH-2.0-x\r\n");
     assertThat(look(address("http")).reasons()).containsEntry("wan_up", "answers, but not in HTTP");
   }
@@ -112,7 +112,7 @@ class ReachCheckTest {
     "http://cam, http://cam:80/",
     "https://cam/a?b=c via eth1, https://cam:443/a?b=c via eth1"
   })
-  void targetsAreWrittenAsPeopleDo(String text, String canonical) {
+  void targetsAreReadInCommonNotations(String text, String canonical) {
     assertThat(target(text).text()).isEqualTo(canonical);
   }
 

@@ -138,7 +138,7 @@ class ServiceCheckIT {
 
   /** Otherwise, a service that its owner stopped would be started again. */
   @Test
-  void whereNobodyCanTellAStopFromACrashNothingIsDown() throws Exception {
+  void aServiceIsNotDownIfAStopAndACrashLookTheSame() throws Exception {
     machine.plain("&", machine.kill());
     machine.web("start");
     await(check(url("/"), 0), UP);
@@ -155,7 +155,7 @@ class ServiceCheckIT {
   }
 
   @Test
-  void whatAnswersIsUpWhateverItsPidFileSays() throws Exception {
+  void aServiceThatAnswersIsUpWhateverItsPidFileSays() throws Exception {
     machine.web("start");
     await(check(url("/"), 0), UP);
     String right = Files.readString(machine.pidFile());
@@ -194,7 +194,7 @@ class ServiceCheckIT {
   }
 
   @Test
-  void aBadAnswerIsNoProofButAtTheBeginningItMayTakeTime() throws Exception {
+  void aBadAnswerMeansDownExceptDuringTheStartPeriod() throws Exception {
     machine.web("start");
     await(check(url("/"), 30_000), UP);
     Findings early = look(check(url("/missing"), 30_000));
@@ -206,7 +206,7 @@ class ServiceCheckIT {
   }
 
   @Test
-  void onlyALineThatIsNewerThanTheStartProvesLife() throws Exception {
+  void onlyALogLineNewerThanTheStartProvesThatAServiceRuns() throws Exception {
     Path log = Files.writeString(machine.root().resolve("web.log"), "old error\n");
     Files.setLastModifiedTime(log, FileTime.fromMillis(System.currentTimeMillis() - 600_000));
     machine.web("start");
@@ -219,7 +219,7 @@ class ServiceCheckIT {
   }
 
   @Test
-  void whatNobodyManagesIsKnownByItsWorkAlone() throws Exception {
+  void anUnmanagedServiceIsJudgedByItsAnswersAlone() throws Exception {
     machine.web("start");
     await(check(url("/"), 0), UP);
     Services services = new Services(machine.root());

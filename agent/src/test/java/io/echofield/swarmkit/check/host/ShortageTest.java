@@ -35,12 +35,12 @@ class ShortageTest {
   }
 
   @Test
-  void aQuietMachineIsNoExcuse() throws IOException {
+  void anIdleMachineHasNoShortage() throws IOException {
     assertThat(shortage.since(secondAgo(), service())).isEmpty();
   }
 
   @Test
-  void manyProgramsOnFewProcessorsAreOne() throws IOException {
+  void manyProgramsOnFewProcessorsAreAShortage() throws IOException {
     running(9);
     Shortage.Mark before = secondAgo();
     pressure("cpu", MINUTE);
@@ -50,7 +50,7 @@ class ShortageTest {
 
   /** They count for a moment only, or wait for a disk. */
   @Test
-  void programsThatNeedNoProcessorAreNone() throws IOException {
+  void programsThatNeedNoProcessorAreNoShortage() throws IOException {
     running(9);
     Shortage.Mark before = secondAgo();
     assertThat(shortage.since(before, service())).as("no pressure").isEmpty();
@@ -60,7 +60,7 @@ class ShortageTest {
   }
 
   @Test
-  void memoryThatIsReadAgainAndAgainIsOne() throws IOException {
+  void memoryThrashingIsAShortage() throws IOException {
     Shortage.Mark before = secondAgo();
     pressure("memory", MINUTE);
     assertThat(shortage.since(before, service())).contains("programs wait for memory");
@@ -80,7 +80,7 @@ class ShortageTest {
 
   /** A restart of that service ends the shortage. */
   @Test
-  void aServiceThatUsesTheMachineUpIsNotExcused() throws IOException {
+  void aServiceThatCausesTheShortageIsNotExcused() throws IOException {
     running(9);
     Shortage.Mark now = shortage.mark(service());
     assertThat(now.ownMillis()).isPositive();
@@ -94,7 +94,7 @@ class ShortageTest {
   }
 
   @Test
-  void thisMachineIsUnderstood() {
+  void theFilesOfThisMachineCanBeRead() {
     Shortage here = new Shortage(Path.of("/proc"), Path.of("/sys"));
     Shortage.Mark mark = here.mark(service());
     assertThat(mark.faults()).isPositive();

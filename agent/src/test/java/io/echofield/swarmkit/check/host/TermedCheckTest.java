@@ -78,7 +78,7 @@ class TermedCheckTest {
   }
 
   @Test
-  void whatDependsOnAnotherIsNotJudgedWhileThatIsDown() throws Exception {
+  void aCheckIsNotJudgedWhileItsDependencyIsDown() throws Exception {
     web.up = false;
     assertThat(webCheck.look(cycle).readings()).extracting(Reading::milli).containsExactly(0L);
     db.up = false;
@@ -94,7 +94,7 @@ class TermedCheckTest {
   }
 
   @Test
-  void aDependencyThatCannotBeSeenExcusesNothing() throws Exception {
+  void aDependencyWithUnknownStateExcusesNothing() throws Exception {
     web.up = false;
     db.up = null;
     assertThat(webCheck.look(cycle).readings()).hasSize(1);
@@ -109,12 +109,12 @@ class TermedCheckTest {
     "23:00 - 01:00, 12:00, false",
     "04:00-04:00, 12:00, true"
   })
-  void aPauseIsAPartOfTheDay(String text, String now, boolean covered) {
+  void aPauseCoversADailyTimeRange(String text, String now, boolean covered) {
     assertThat(pause(text).covers(LocalTime.parse(now))).isEqualTo(covered);
   }
 
   @Test
-  void nothingIsLookedAtInAPause() throws Exception {
+  void nothingIsCheckedDuringAPause() throws Exception {
     web.up = false;
     Findings found =
         check("web", web, 0, Optional.empty(), Optional.of(pause("00:00-00:00"))).look(cycle);
@@ -133,7 +133,7 @@ class TermedCheckTest {
   }
 
   @Test
-  void whatIsWellRestsForItsInterval() throws Exception {
+  void aHealthyCheckIsNotRepeatedWithinItsInterval() throws Exception {
     Switch rare = new Switch();
     TermedCheck check = check("rare", rare, DAY, Optional.empty());
     check.look(cycle++);

@@ -114,7 +114,7 @@ class AlarmWatchTest {
 
   @Test
   @Shows("A-1")
-  void aSilentMachineIsToldOnceAndItsReturnToo() {
+  void aSilentMachineAndItsReturnAreEachReportedOnce() {
     mast.crash();
     run(9);
     assertThat(told).isEmpty();
@@ -126,7 +126,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMemberThatNeverReportedIsToldOnce() {
+  void aMemberThatNeverReportedRaisesOneAlarm() {
     joins("hut-4", 2);
     run(30);
     assertThat(told).containsExactly("BEGUN SILENT  [hut-4] []");
@@ -139,7 +139,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void membersThatNeverReportedAreOneMessageToANodeThatStarts() {
+  void aStartingNodeSendsOneMessageForAllMembersThatNeverReported() {
     joins("hut-4", 2);
     run(5);
     joins("hut-5", 3);
@@ -160,7 +160,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void whatEndedBeforeItCouldBeToldIsOneMessage() {
+  void anIncidentThatEndedBeforeItWasReportedIsOneMessage() {
     open = false;
     mast.crash();
     run(15);
@@ -172,7 +172,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aNoteThatComesBeforeTheOneItFollowsHasNoEffect() {
+  void aNoteThatArrivesBeforeItsPredecessorHasNoEffect() {
     mast.crash();
     run(15);
     VirtualNode hut = distant.get(0);
@@ -185,7 +185,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatWasShutDownWakesNobody() {
+  void aMachineThatWasShutDownRaisesNoAlarm() {
     mast.goodbye();
     swarm.run(1_000);
     mast.leave();
@@ -214,14 +214,14 @@ class AlarmWatchTest {
   }
 
   @Test
-  void whatLastsIsRepeatedOnceADay() {
+  void aLastingAlarmIsRepeatedOnceADay() {
     mast.crash();
     run(26 * 60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "LASTS SILENT  [mast] []");
   }
 
   @Test
-  void whatIsKnownIsNotRepeatedUntilItsTimeButItsEndIsTold() {
+  void aKnownProblemIsNotRepeatedUntilItsAckExpiresButItsEndIsReported() {
     mast.crash();
     run(15);
     long until = base.clock.now().wallMillis() + 30 * 60 * MINUTE;
@@ -240,7 +240,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aKnownReadingIsToldOnlyIfAnotherOneBecomesCritical() {
+  void aKnownReadingIsReportedOnlyIfAnotherOneBecomesCritical() {
     Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
     long until = base.clock.now().wallMillis() + 600 * MINUTE;
     record("", AlarmTasks.known(mast.author(), "temp_c", HealthState.CRITICAL, until, ""));
@@ -265,7 +265,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatComesAndGoesIsNotToldOfEachTime() {
+  void aFlappingMachineIsNotReportedEachTime() {
     for (int i = 0; i < 8; i++) {
       mast.crash();
       run(15);
@@ -278,7 +278,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void whoIsAnnouncedToBeAwayIsMissedOnlyWhenLate() {
+  void anAnnouncedAbsenceRaisesAnAlarmOnlyWhenOverdue() {
     long until = base.clock.now().wallMillis() + 60 * MINUTE;
     record("", AlarmTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
     mast.crash();
@@ -301,7 +301,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void whoIsNotAwayAfterAllIsMissedAgain() {
+  void aWithdrawnAbsenceRaisesTheAlarmAgain() {
     mast.crash();
     run(12);
     long until = base.clock.now().wallMillis() + 24 * 60 * MINUTE;
@@ -336,7 +336,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatComesAndGoesByHabitIsNeverMissed() {
+  void aMachineThatRegularlyComesAndGoesRaisesNoAlarm() {
     mast.command(AlarmTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
     run(1);
     mast.crash();
@@ -345,7 +345,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatSwitchesItselfOffOrDoesNotComeBackFromARestartIsTold() {
+  void aMachineThatSwitchesItselfOffOrStaysDownAfterARestartIsReported() {
     long session = mast.core().session();
     mast.command(AlarmTasks.presence(mast.author(), Announcement.State.OFF, 0, session));
     VirtualNode hut = distant.get(0);
@@ -362,7 +362,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineInACriticalStateIsToldWhenItLasts() {
+  void aLastingCriticalStateIsReported() {
     Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
     mast.machine = () -> Findings.of(List.of(hot));
     run(9);
@@ -375,7 +375,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatTriesAnotherRepairIsNotWellYet() {
+  void aMachineThatTriesAnotherRepairIsNotHealthyYet() {
     mast.rules =
         List.of(
             new Rule(
@@ -399,7 +399,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aRepairThatWaitsForApprovalIsToldOnce() {
+  void aRepairThatWaitsForApprovalIsReportedOnce() {
     Findings low = Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
     mast.rules =
         List.of(
@@ -418,7 +418,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void eachActionThatNeedsAnApprovalIsToldOnItsOwn() {
+  void eachActionThatNeedsApprovalIsReportedSeparately() {
     mast.rules =
         List.of(
             new Rule(
@@ -438,7 +438,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatDiesWhileSomebodyWorksOnItIsToldAfterwards() {
+  void aMachineThatDiesDuringMaintenanceIsReportedAfterwards() {
     mast.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
     run(15);
     assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
@@ -457,7 +457,7 @@ class AlarmWatchTest {
   }
 
   @Test
-  void whileSomebodyWorksOnAMachineNobodyIsAlarmed() {
+  void noAlarmIsRaisedDuringMaintenance() {
     mast.machine = () -> Findings.of(List.of(new Reading("pause", 40_000, HealthState.OK)));
     run(2);
     mast.crash();

@@ -31,7 +31,7 @@ class HealthBoardTest {
   private final HealthBoard board = new HealthBoard(MAX_AGE, KEEP_ALIVE);
 
   @Test
-  void aPeerShowsWhatItToldWithReasonAndSince() {
+  void aPeerShowsItsReportedStateWithReasonAndStartTime() {
     offer(1, 1, 1, T, HealthState.OK);
     offer(1, 1, 2, T + 5, HealthState.DEGRADED);
     offer(1, 1, 3, T + 9, HealthState.DEGRADED);
@@ -75,7 +75,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void whatABeaconDoesNotTellIsKeptFromBefore() {
+  void fieldsMissingFromABeaconKeepTheirEarlierValues() {
     offer(1, 1, 1, T, HealthState.DEGRADED);
     Peer before = board.peer(author(1)).orElseThrow();
     Peer brief = new Peer(author(1), "", Bytes.EMPTY, 1, 2, Optional.empty(), T + 50, false);
@@ -88,7 +88,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void anOldReportIsSilentAndComesBackWithTheNextOne() {
+  void aPeerWithAnOldReportIsSilentUntilItsNextReport() {
     offer(1, 1, 1, T, HealthState.OK);
     assertThat(view(1, T + MAX_AGE).state()).isEqualTo(PeerState.SUSPECT);
     PeerView silent = view(1, T + MAX_AGE + 1);
@@ -107,7 +107,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aStateBeginsAnewAfterAnOutage() {
+  void aStateBeginsAgainAfterAnOutage() {
     offer(1, 5, 1, T, HealthState.OK);
     offer(1, 5, 2, T + MAX_AGE, HealthState.OK);
     assertThat(view(1, T + MAX_AGE).sinceWallMillis()).isEqualTo(T);
@@ -152,7 +152,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aPeerWithoutAReportIsSilentUntilItTellsOne() {
+  void aPeerIsSilentUntilItsFirstReport() {
     board.offer(peer(1, 1, 1, T, Optional.empty()));
     assertThat(view(1, T).state()).isEqualTo(PeerState.SILENT);
     assertThat(view(1, T).reason()).contains("not reported its health");
@@ -162,7 +162,7 @@ class HealthBoardTest {
 
   @Test
   @Shows("T-5")
-  void aWillMakesSuspectThenOfflineUntilTheNextSignOfLife() {
+  void aWillMakesAPeerSuspectThenOfflineUntilItsNextBeacon() {
     offer(1, 5, 1, T, HealthState.OK);
     assertThat(board.hint("node-1", 5, T + 100)).isTrue();
     assertThat(board.hint("node-1", 5, T + 200)).isFalse();
@@ -177,7 +177,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aWillFromBeforeThisNodeStartedIsAsOldAsTheLastSignOfLife() {
+  void aWillFromBeforeThisNodeStartedIsDatedByTheLastBeacon() {
     board.offer(peer(1, 5, 1, T, Optional.of(report(HealthState.OK))));
     long restarted = T + 100 * KEEP_ALIVE;
     assertThat(board.hint("node-1", 5, restarted)).isTrue();
@@ -187,7 +187,7 @@ class HealthBoardTest {
 
   @Test
   @Shows("T-5")
-  void aWillTouchesNoOtherSessionAndNoOtherName() {
+  void aWillAffectsNoOtherSessionOrName() {
     offer(1, 5, 1, T, HealthState.OK);
     assertThat(board.hint("node-1", 4, T)).isFalse();
     assertThat(board.hint("node-1", 6, T)).isFalse();
@@ -196,7 +196,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aGoodbyeIsOfflineAtOnceAndStaysSo() {
+  void aShutdownNoticeMakesAPeerOfflineImmediatelyAndLastingly() {
     offer(1, 1, 1, T, HealthState.OK);
     Peer goodbye = new Peer(author(1), "node-1", key(1), 1, 2, Optional.empty(), T + 7, true);
     assertThat(board.offer(goodbye)).isPresent();
@@ -209,7 +209,7 @@ class HealthBoardTest {
 
   @Test
   @Shows("C-15")
-  void heardLatelyIsWhoToldItsHealthAndIsNotKnownToBeGone() {
+  void reachablePeersHaveReportedHealthAndAreNotKnownToBeGone() {
     offer(1, 1, 1, T, HealthState.OK);
     offer(2, 1, 1, T, HealthState.DEGRADED);
     offer(3, 1, 1, T, HealthState.CRITICAL);
@@ -224,7 +224,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void whatAMediumKeptIsBelievedForAWhileUntilTheNodeItselfSpeaks() {
+  void aRetainedBeaconIsTrustedBrieflyUntilALiveOneArrives() {
     board.offer(peer(1, 1, 1, T, Optional.of(report(HealthState.OK))));
     assertThat(view(1, T + 6 * KEEP_ALIVE).state()).isEqualTo(PeerState.OK);
     assertThat(view(1, T + 6 * KEEP_ALIVE + 1))
@@ -235,7 +235,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void expectedPeersAreListedAsSilentUntilHeard() {
+  void expectedPeersAreListedAsSilentUntilReachable() {
     board.expect(List.of(new NodeId("node-1"), new NodeId("node-0")), T);
     board.expect(List.of(new NodeId("node-1")), T + 5);
     assertThat(board.views(T + 9))
@@ -253,7 +253,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void membersAreListedAsSilentUntilHeard() {
+  void membersAreListedAsSilentUntilReachable() {
     SortedMap<Author, Enrolled> members = new TreeMap<>();
     members.put(author(1), new Enrolled("node-1", T - 50));
     members.put(author(2), new Enrolled("node-2", T + 50));
@@ -276,7 +276,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aMemberThatWasNeverHeardCanBeForgotten() {
+  void aMemberThatWasNeverReachableCanBeForgotten() {
     SortedMap<Author, Enrolled> members = new TreeMap<>();
     members.put(author(1), new Enrolled("node-1", T));
     board.members(members, any -> false);
@@ -289,7 +289,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aForgottenPeerComesBackWithANewerBeaconOnlyAlsoAfterARestart() {
+  void onlyANewerBeaconBringsBackAForgottenPeerEvenAfterARestart() {
     offer(1, 3, 7, T, HealthState.OK);
     Optional<Peer> tombstone = board.forget(author(1));
     assertThat(tombstone).isPresent();
@@ -309,7 +309,7 @@ class HealthBoardTest {
   }
 
   @Test
-  void aRemovedPeerIsNoneAndItsNameIsNotExpected() {
+  void aRemovedPeerIsNeitherListedNorExpected() {
     board.expect(List.of(new NodeId("node-1"), new NodeId("node-2")), T);
     offer(1, 1, 1, T, HealthState.OK);
     SortedSet<Author> removed = new TreeSet<>(List.of(author(1), author(2)));

@@ -22,14 +22,15 @@ class ScoringTest {
     "cc, CRITICAL, 0",
     "cccdd, CRITICAL, 0"
   })
-  void theWorstReadingIsTheStateAndEachCosts(String readings, HealthState state, int score) {
+  void theWorstReadingSetsTheStateAndEachBadOneLowersTheScore(
+      String readings, HealthState state, int score) {
     List<Reading> list = new ArrayList<>();
     readings.chars().forEach(c -> list.add(new Reading("r" + list.size(), 0, state(c))));
     assertThat(Scoring.of(list)).isEqualTo(new Scoring(state, score));
   }
 
   @Test
-  void aReportCarriesReadingsInOneOrderTheWorseOfDoublesAndNotTooMany() {
+  void aReportHasSortedBoundedReadingsAndKeepsTheWorseOfDuplicates() {
     List<Reading> readings = new ArrayList<>();
     for (int i = 10; i < 50; i++) {
       readings.add(new Reading("r" + i, i, HealthState.OK));

@@ -24,7 +24,7 @@ class BytesTest {
   }
 
   @Test
-  void aHashIsFedWithAllOfThem() throws NoSuchAlgorithmException {
+  void allBytesAreFedToTheHash() throws NoSuchAlgorithmException {
     MessageDigest fed = MessageDigest.getInstance("SHA-256");
     BYTES.into(fed);
     assertThat(fed.digest())

@@ -16,7 +16,7 @@ class Utf8Test {
 
   @ParameterizedTest(name = "to {0} bytes")
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-  void aLongerOneIsCutBetweenCharacters(int bytesMax) {
+  void aLongerTextIsCutBetweenCharacters(int bytesMax) {
     String text = "a\u00e4\u6e29\ud83d\udee0z";
     String clipped = Utf8.clip(text, bytesMax);
     assertThat(text).startsWith(clipped);
@@ -27,7 +27,7 @@ class Utf8Test {
 
   @ParameterizedTest
   @ValueSource(strings = {"\ud800", "x\udc00y", "\ud800\ud800\udc00"})
-  void halvesOfPairsAreReplaced(String text) {
+  void unpairedSurrogatesAreReplaced(String text) {
     String clipped = Utf8.clip(text, 512);
     assertThat(new String(clipped.getBytes(UTF_8), UTF_8)).isEqualTo(clipped);
     assertThat(clipped).contains("\ufffd");

@@ -61,7 +61,7 @@ class FoldedTasksLawsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void pagesHaveEveryTaskThatFitsOnceAndInOrder(long seed) {
+  void pagesListEveryMatchingTaskOnceAndInOrder(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, List.of());
     for (Entry entry : histories.shuffled(history(histories))) {
@@ -121,7 +121,7 @@ class FoldedTasksLawsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void recalledStatesAreRightWithTheEntriesSince(long seed) {
+  void recalledStatesAreCorrectAfterLaterEntries(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);
     int half = entries.size() / 2;
@@ -158,7 +158,7 @@ class FoldedTasksLawsTest {
   }
 
   @Test
-  void aMemoryOfAnotherStoreIsRefused() {
+  void savedStatesOfAnotherStoreAreRefused() {
     TaskHistories histories = new TaskHistories(1);
     List<Entry> entries = history(histories);
     LedgerOnHeap one = new LedgerOnHeap(histories, entries);

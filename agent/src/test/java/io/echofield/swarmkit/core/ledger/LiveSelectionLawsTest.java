@@ -88,7 +88,7 @@ class LiveSelectionLawsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void selectionsJoin(long seed) {
+  void joiningSelectionsIsAssociativeCommutativeAndIdempotent(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> all = history(histories, seed);
     List<StoredEntry> a = histories.subset(all);

@@ -29,7 +29,7 @@ class ProofsTest {
 
   @Test
   @Shows({"E-12", "E-13"})
-  void aHeadSignatureProvesThePrefixItNames() {
+  void aHeadSignatureVerifiesThePrefixItNames() {
     List<Entry> run = run(1_200, "a");
     merge(run);
     HeadSig sig = sign(peer, run.subList(0, 1_000));
@@ -41,7 +41,7 @@ class ProofsTest {
   }
 
   @Test
-  void aForgedSignatureOrAWrongChainProvesNothing() {
+  void aForgedSignatureOrAWrongChainVerifiesNothing() {
     List<Entry> run = run(3, "a");
     merge(run);
     assertThat(proofs.admit(sign(ToyKeys.of("attacker"), run))).isEmpty();
@@ -75,7 +75,7 @@ class ProofsTest {
 
   @Test
   @Shows("E-13")
-  void inAForkedLogItSelectsItsBranch() {
+  void inAForkedLogASignatureSelectsItsBranch() {
     for (int branch = 0; branch < Proofs.BRANCHES_MAX; branch++) {
       merge(run(1, "branch " + branch));
     }
@@ -88,7 +88,7 @@ class ProofsTest {
 
   @Test
   @Shows({"D-1", "E-13"})
-  void moreBranchesThanTheBoundStayUnproven() {
+  void branchesBeyondTheLimitStayUnverified() {
     for (int branch = 0; branch <= Proofs.BRANCHES_MAX; branch++) {
       merge(run(1, "branch " + branch));
     }

@@ -22,7 +22,7 @@ class RosterBookTest {
 
   @Test
   @Shows("K-2")
-  void aVersionCountsOnceAllOfItsItemsAreThere() {
+  void aVersionIsAcceptedOnceAllItsItemsHaveArrived() {
     List<Entry> roster = swarm.roster(1, List.of(a, b), 1);
     assertThat(refold(roster.subList(0, 1))).isFalse();
     assertThat(book.version()).isZero();
@@ -66,7 +66,7 @@ class RosterBookTest {
 
   @Test
   @Shows("K-6")
-  void aRevokedMemberIsNoneAndItsKeyStaysKnown() {
+  void aRevokedMemberLosesMembershipButItsKeyStaysKnown() {
     List<Entry> known = new ArrayList<>(swarm.roster(1, List.of(a, b), 1));
     known.add(swarm.rosterItem(2, 1, new Body.RosterItem.Revoke(b.author(), List.of())));
     refold(known);

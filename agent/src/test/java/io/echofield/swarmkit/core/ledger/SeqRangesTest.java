@@ -22,7 +22,7 @@ class SeqRangesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theyAreASet(long seed) {
+  void rangesBehaveLikeASet(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     SeqRanges ranges = SeqRanges.NONE;
     TreeSet<Long> set = new TreeSet<>();
@@ -72,7 +72,7 @@ class SeqRangesTest {
   }
 
   @Test
-  void anEmptyOrBackwardRangeIsNone() {
+  void anEmptyOrBackwardRangeIsInvalid() {
     assertThatThrownBy(() -> new SeqRanges.Range(0, 3))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new SeqRanges.Range(4, 3))

@@ -34,7 +34,7 @@ class SwarmHashTest {
 
   @Test
   @Shows({"E-12", "I-1"})
-  void aChainAndTheSignatureOverIt() {
+  void aChainIsHashedAndSigned() {
     assertThat(SwarmHash.CHAIN_START).isEqualTo(Bytes.ofHex("00".repeat(16)));
     assertThat(hash.chain(CHAIN, new EntryId(ID)))
         .isEqualTo(sha256("echofield chain v1", CHAIN.concat(ID)).slice(0, 16));
@@ -56,7 +56,7 @@ class SwarmHashTest {
 
   @Test
   @Shows({"D-3", "I-1"})
-  void aFingerprint() {
+  void aFingerprintIsComputedAsSpecified() {
     Bytes content = Bytes.ofHex("00000001" + "0000012c").concat(ID).concat(Bytes.ofHex("00000007"));
     assertThat(hash.fingerprint(1, 300, IdSum.ZERO.plus(new EntryId(ID)), 7))
         .isEqualTo(first(sha256("echofield fingerprint v1", content)));
@@ -64,7 +64,7 @@ class SwarmHashTest {
 
   @Test
   @Shows({"I-1", "M-6"})
-  void aRank() {
+  void aRankIsComputedAsSpecified() {
     Bytes task = Bytes.ofHex("33".repeat(16));
     assertThat(hash.rank(task, LOG.author()))
         .isEqualTo(first(sha256("echofield rank v1", task.concat(LOG.author().bytes()))));
@@ -72,7 +72,7 @@ class SwarmHashTest {
 
   @Test
   @Shows("I-1")
-  void nothingIsTheSameInAnotherSwarm() {
+  void allHashesDifferInAnotherSwarm() {
     SwarmHash other = new SwarmHash(new SwarmId(Bytes.ofHex("ff".repeat(16))));
     Bytes key = Bytes.ofHex("11".repeat(32));
     EntryId id = new EntryId(ID);

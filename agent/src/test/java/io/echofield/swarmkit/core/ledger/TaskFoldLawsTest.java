@@ -29,7 +29,7 @@ class TaskFoldLawsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows({"M-1", "M-2", "M-3", "M-4", "M-5", "M-6", "M-7", "M-13"})
-  void theStateIsWhatPlainSearchFinds(long seed) {
+  void theStateMatchesABruteForceSearch(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries = stored(histories.ofOneTask(ENTRIES));
     TaskFold fold = new TaskFold(histories.swarm.hash());
@@ -97,7 +97,7 @@ class TaskFoldLawsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("M-8")
-  void aLegalStepWritesNothingLowerThanItSaw(long seed) {
+  void aLegalStepNeverLowersTheStateThatItSaw(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries = stored(histories.ofOneTask(ENTRIES / 4));
     TaskFold fold = new TaskFold(histories.swarm.hash());
@@ -218,7 +218,7 @@ class TaskFoldLawsTest {
   }
 
   @Test
-  void withoutItsCreateThereIsNoTask() {
+  void aTaskDoesNotExistWithoutItsCreateEntry() {
     TaskHistories histories = new TaskHistories(1);
     List<Entry> all = histories.ofOneTask(10);
     TaskFold fold = new TaskFold(histories.swarm.hash());

@@ -20,7 +20,7 @@ class ApprovalTest {
   private final VirtualCell lan = swarm.cell("lan");
 
   @Test
-  void theOwnerOfANodeLetsAnothersTaskRunThere() {
+  void theOwnerOfANodeApprovesATaskOfAnotherNode() {
     VirtualNode operator = swarm.node(lan);
     VirtualNode asker = swarm.node(lan);
     VirtualNode other = swarm.node(lan);

@@ -33,7 +33,7 @@ class CardTest {
   private final VirtualSwarm swarm = VirtualSwarm.open(1);
 
   @Test
-  void everybodyKnowsTheCardsOfAllWhoAreOrWereThere() {
+  void everyNodeKnowsTheCardsOfPresentAndFormerPeers() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);
@@ -62,7 +62,7 @@ class CardTest {
   }
 
   @Test
-  void aNodeThatStartsWithAnotherCardTellsIt() {
+  void aNodeThatRestartsWithAnotherCardAnnouncesIt() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);
@@ -82,7 +82,7 @@ class CardTest {
   }
 
   @Test
-  void mostBeaconsHaveNoneAndThoseByRadioNever() {
+  void fewBeaconsCarryACardAndRadioBeaconsNeverDo() {
     VirtualCell lan = swarm.cell("lan", new LinkLimits(49_152, false, 262_144));
     VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 60));
     node("base", lan, radio);
@@ -108,7 +108,7 @@ class CardTest {
   }
 
   @Test
-  void aCardCountsIfItsSenderSignedIt() {
+  void aCardIsAcceptedIfItsSenderSignedIt() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);

@@ -43,7 +43,7 @@ class ClaimTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void onAGoodLinkExactlyOneNodeRunsIt(long seed) {
+  void onAGoodLinkExactlyOneNodeRunsATask(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 5);
     swarm.run(MINUTE);
     List<TaskId> tasks = new ArrayList<>();
@@ -65,7 +65,7 @@ class ClaimTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-3")
-  void aClaimThatIsHeardKeepsTheOthersFromClaiming(long seed) {
+  void aReceivedClaimKeepsOtherNodesFromClaiming(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 5);
     swarm.run(MINUTE);
     TaskId task = addAny(swarm.node(0), "noop");
@@ -127,7 +127,7 @@ class ClaimTest {
   }
 
   @Test
-  void whatANodeCannotDoItLeavesToOthers() {
+  void aNodeLeavesUnsupportedTasksToItsPeers() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 2);
     TaskId task = addAny(swarm.node(0), "unknown");
     swarm.run(MINUTE);
@@ -137,7 +137,7 @@ class ClaimTest {
   }
 
   @Test
-  void inAnOpenSwarmOnlyItsCreatorClaims() {
+  void inAnOpenSwarmOnlyTheCreatorClaimsATask() {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode creator = swarm.node(cell);
@@ -169,7 +169,7 @@ class ClaimTest {
   }
 
   @Test
-  void aNodeAloneAndWithoutLinksCarriesOutItsOwn() {
+  void aNodeWithoutLinksRunsItsOwnTasks() {
     VirtualSwarm swarm = VirtualSwarm.closed(1);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode alone = swarm.node(cell);
@@ -188,7 +188,7 @@ class ClaimTest {
 
   @Test
   @Shows("C-4")
-  void aBusyNodeGivesBackWhatItCannotStart() {
+  void aBusyNodeReleasesClaimsThatItCannotStart() {
     VirtualSwarm swarm = VirtualSwarm.closed(1);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode slow = swarm.node(cell);
@@ -211,7 +211,7 @@ class ClaimTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aHeapOfTasksIsSharedOutWithHardlyAClaimTooMany(long seed) {
+  void manyTasksAreDistributedWithFewSurplusClaims(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 4);
     swarm.run(MINUTE);
     List<TaskId> tasks = new ArrayList<>();
@@ -256,7 +256,7 @@ class ClaimTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-11")
-  void aTaskAfterAnotherStartsOnlyWhenThatIsDone(long seed) {
+  void aDependentTaskStartsOnlyWhenItsDependencyIsDone(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.run(MINUTE);
     VirtualNode slow = swarm.node(1);
@@ -290,7 +290,7 @@ class ClaimTest {
   }
 
   @Test
-  void aTaskAfterAFailedOneGoesOnWhenThatIsTriedAgain() {
+  void aDependentTaskContinuesWhenItsFailedDependencyIsRetried() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 1);
     VirtualNode node = swarm.node(0);
     TaskId first = node.add(node, "broken").orElseThrow();
@@ -306,7 +306,7 @@ class ClaimTest {
 
   @Test
   @Shows("C-9")
-  void anExclusiveTaskBoundToNoNodeNeedsAWord() {
+  void anExclusiveAnyNodeTaskNeedsConfirmation() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 1);
     Command.AddTask unsaid =
         new Command.AddTask(

@@ -77,7 +77,7 @@ class ClaimTurnsTest {
 
   @Test
   @Shows({"C-3", "C-4"})
-  void aCandidateWaitsASlotForEachNodeOfAHigherRankAndAClaimSettlesForOne() {
+  void aCandidateWaitsOneSlotPerHigherRankAndAClaimSettlesForOneSlot() {
     swarm.watch(steps);
     VirtualNode able = swarm.node(cell);
     able.labels.put("site", "north");
@@ -105,7 +105,7 @@ class ClaimTurnsTest {
 
   @Test
   @Shows("C-3")
-  void whatIsFoundOpenAtTheStartIsClaimedTenSlotsLater() {
+  void aTaskFoundOpenAtTheStartIsClaimedTenSlotsLater() {
     VirtualNode node = swarm.node(cell);
     node.start();
     TaskId task = accepted(node, labelled());
@@ -145,7 +145,7 @@ class ClaimTurnsTest {
 
   @Test
   @Shows("C-15")
-  void aBeaconThatTheMediumKeptIsAsOldAsTheHealthInIt() {
+  void aRetainedBeaconIsAsOldAsItsHealthReport() {
     VirtualNode node = swarm.node(cell);
     node.start();
     swarm.run(MINUTE);
@@ -180,7 +180,7 @@ class ClaimTurnsTest {
 
   @Test
   @Shows("C-4")
-  void eightClaimsAtMostWaitToStartAndAQuarterOfTheLeaseAtMost() {
+  void atMostEightClaimsWaitToStartForAtMostAQuarterOfTheLease() {
     swarm.watch(steps);
     VirtualNode node = swarm.node(cell);
     node.remedyMillis = 10 * MINUTE;

@@ -22,7 +22,7 @@ class ClockSetTest {
 
   @ParameterizedTest(name = "{0} years ahead")
   @ValueSource(longs = {-57, -1, 1, 70})
-  void noPeerIsHeardOrSilentSinceATimeThatOnlyAWrongClockTold(long years) {
+  void peerTimesRecordedWithAWrongClockAreCorrected(long years) {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("cell");
     VirtualNode a = swarm.node(cell);
@@ -51,7 +51,7 @@ class ClockSetTest {
   }
 
   @Test
-  void aClockThatIsFarFromThoseOfMostPeersIsNamedAtItsOwnNode() {
+  void aNodeReportsThatItsClockIsFarFromMostPeers() {
     VirtualSwarm three = VirtualSwarm.ofOneCell(8, 3);
     three.node(2).clock.skewMillis = -2 * 3_600_000;
     three.node(2).restart();

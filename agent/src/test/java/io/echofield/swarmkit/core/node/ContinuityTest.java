@@ -44,7 +44,7 @@ class ContinuityTest {
   }
 
   @Test
-  void aNewNodeIsWholeAndStaysSoOverCrashesAndStops() {
+  void aNewNodeKeepsItsContinuityOverCrashesAndStops() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 2);
     VirtualNode node = swarm.node(0);
     long epoch = node.core().epoch();
@@ -131,7 +131,7 @@ class ContinuityTest {
   @EnumSource(
       value = Place.class,
       names = {"PUT_BACK", "COPIED", "OTHER_MACHINE"})
-  void aWholeFolderOfAnOlderTimeIsNoticedByWhereItLies(Place place) {
+  void aRestoredDataFolderIsDetectedByItsLocation(Place place) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(5, 3);
     VirtualNode node = swarm.node(0);
     LogId former = withHistory(swarm, node);
@@ -154,7 +154,7 @@ class ContinuityTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows({"E-11", "I-3"})
-  void aDiskImageShowsOnlyByWhatPeersHoldAndBothBranchesStay(long seed) {
+  void aRestoredDiskImageIsDetectedOnlyThroughPeersAndBothBranchesStay(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     VirtualNode node = swarm.node(0);
     LogId former = withHistory(swarm, node);
@@ -176,7 +176,7 @@ class ContinuityTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("I-4")
-  void aStoreThatLostEverythingSaysWhereItsLogEndedAndGetsItBack(long seed) {
+  void anEmptiedStoreReportsWhereItsLogEndedAndGetsItBack(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     VirtualNode node = swarm.node(0);
     LogId former = withHistory(swarm, node);
@@ -217,7 +217,7 @@ class ContinuityTest {
   }
 
   @Test
-  void aSurvivorOfEverythingButItsKeyHearsOfItsPast() {
+  void aNodeThatKeptOnlyItsKeyLearnsOfItsLossFromPeers() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(7, 3);
     VirtualNode node = swarm.node(0);
     withHistory(swarm, node);
@@ -231,7 +231,7 @@ class ContinuityTest {
   }
 
   @Test
-  void aNoticeGoesAwayByItselfAfterADay() {
+  void aNoticeExpiresAfterADay() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(8, 2);
     VirtualNode node = swarm.node(0);
     withHistory(swarm, node);
@@ -251,7 +251,7 @@ class ContinuityTest {
       value = Place.class,
       names = {"SAME", "COPIED", "OTHER_MACHINE"})
   @Shows("I-5")
-  void twoThatGoOnWithOneKeyAreBothTold(Place place) {
+  void duplicateNodesAreBothWarned(Place place) {
     for (long seed = 0; seed < SEEDS; seed++) {
       VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
       VirtualCell cell = swarm.cell(0);
@@ -285,7 +285,7 @@ class ContinuityTest {
 
   @Test
   @Shows({"F-8", "I-5"})
-  void twoThatGoOnDoNotDriveEachOtherOn() {
+  void duplicateNodesDoNotEscalateEachOthersSessionsOrTraffic() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(9, 3);
     VirtualNode original = swarm.node(0);
     withHistory(swarm, original);
@@ -312,7 +312,7 @@ class ContinuityTest {
   }
 
   @Test
-  void theAlarmEndsWhenTheTwinIsGone() {
+  void theAlarmEndsWhenTheDuplicateNodeIsGone() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(10, 3);
     VirtualNode original = swarm.node(0);
     VirtualNode copy = copyThatGoesOn(swarm, original);
@@ -333,7 +333,7 @@ class ContinuityTest {
   /** This node's own messages cause no alarm when brokers and bridges return them. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whatIsBroughtBackIsNoTwin(long seed) {
+  void replayedOwnFramesAreNotTakenForADuplicateNode(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualNode node = swarm.node(0);
     VirtualCell cell = swarm.cell(0);
@@ -356,7 +356,7 @@ class ContinuityTest {
 
   @Test
   @Shows("I-3")
-  void noEpochIsDrawnThatStandsForUnknown() {
+  void theEpochValueForUnknownIsNeverDrawn() {
     VirtualSwarm swarm = VirtualSwarm.closed(11);
     VirtualNode node = swarm.node(swarm.cell("lan"));
     Deque<Long> drawn = new ArrayDeque<>(List.of(0L, 0L, 7L << 32));
@@ -387,7 +387,7 @@ class ContinuityTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-10")
-  void twoThatGoOnDoNotTakeTasksFromEachOther(long seed) {
+  void duplicateNodesDoNotTakeTasksFromEachOther(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualNode original = swarm.node(0);
     copyThatGoesOn(swarm, original);

@@ -40,7 +40,7 @@ class ConvergenceTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void fiveNodesConvergeOnAMediumThatKeepsNothing(long seed) {
+  void fiveNodesConvergeOnATransportThatRetainsNothing(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell air = swarm.cell("air", new LinkLimits(65_536, false, 16_384));
     for (int i = 0; i < 5; i++) {
@@ -52,7 +52,7 @@ class ConvergenceTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void aFairLinkThatStaysBadIsEnough(long seed) {
+  void nodesConvergeOverAPermanentlyBadButFairLink(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.cell(0).quality = LinkQuality.BAD;
     chaos(swarm, seed);

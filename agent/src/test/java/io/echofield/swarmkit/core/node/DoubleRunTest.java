@@ -62,7 +62,7 @@ class DoubleRunTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void onTheWorstDaysNoNodeRunsATermTwiceAndNothingIsForgotten(long seed) {
+  void underTheWorstFaultsNoNodeRunsATermTwiceAndNothingIsLost(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 5);
     VirtualCell cell = swarm.cell(0);
     cell.quality = new LinkQuality(0.2, 0.3, 1, 3_000);
@@ -102,7 +102,7 @@ class DoubleRunTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-8")
-  void ofTwoHoldersOfATermThatHearOfEachOtherOnlyTheHigherRankStarts(long seed) {
+  void ofTwoMutuallyReachableHoldersOfATermOnlyTheHigherRankStarts(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     VirtualCell cell = swarm.cell(0);
     swarm.run(MINUTE);

@@ -45,7 +45,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whatChangesFarAwayIsToldWithinSeconds() {
+  void changesOfFarNodesAreReportedWithinSeconds() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
     barn.goodbye();
@@ -58,7 +58,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whoFallsSilentIsNotKeptAliveByWhatNodesTellEachOther() {
+  void relayedReportsDoNotKeepASilentNodeAlive() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
     truck.crash();
@@ -70,7 +70,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whatLiesBehindABrokenLinkIsNotShownAsWell() {
+  void nodesBehindABrokenLinkAreNotShownAsHealthy() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
     van.cut(base);
@@ -90,7 +90,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whatLiesBehindALostNodeIsLostForEverybody() {
+  void nodesBehindALostNodeBecomeSuspectEverywhere() {
     base.wills = true;
     road.wills = true;
     swarm.startAll();
@@ -108,7 +108,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whoWasHeardAMomentAgoOnAnotherLinkIsLostWithTheLast() {
+  void aPeerRecentlyReachableOnAnotherLinkIsSuspectWhenTheLastLinkFails() {
     VirtualNode guest = swarm.node("guest", base, road);
     swarm.startAll();
     swarm.run(5 * MINUTE);
@@ -123,7 +123,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whoDiedBeforeAStartIsNotShownAsWell() {
+  void aPeerThatDiedBeforeTheStartIsNotShownAsHealthy() {
     VirtualNode desk = swarm.node("desk", base);
     swarm.startAll();
     swarm.run(5 * MINUTE);
@@ -137,7 +137,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void whoIsHeardIsNotToldOf() {
+  void aDirectlyReachablePeerIsNotShownViaAnotherNode() {
     VirtualNode guest = swarm.node("guest", base, road, farm);
     swarm.startAll();
     swarm.run(30 * MINUTE);
@@ -153,7 +153,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void anOperatorForgetsAFarNodeForGood() {
+  void anOperatorForgetsAFarNodePermanently() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
     barn.crash();
@@ -166,7 +166,7 @@ class FarNodeMonitorTest {
   }
 
   @Test
-  void nodesOnARadioAreToldOfAndHearOfNobody() {
+  void radioNodesAreReportedToOthersButLearnOfNoFarNodes() {
     VirtualCell air = swarm.cell("air", LinkLimits.radio(200, 60));
     VirtualNode mast = swarm.node("mast", farm, air);
     VirtualNode buoy = swarm.node("buoy", air);

@@ -49,7 +49,7 @@ class ForgeryTest {
   @ParameterizedTest(name = "seq {0} beyond")
   @ValueSource(longs = {0, 1, 5, 4_000_000_000L})
   @Shows({"E-2", "I-3"})
-  void whatClaimsToBeMineIsNeitherSignedNorContinued(long beyond) {
+  void entriesForgedInTheOwnLogAreNeitherSignedNorContinued(long beyond) {
     victim.add(peer, "noop");
     swarm.run(MINUTE);
     LogId log = ownLog(victim);
@@ -101,7 +101,7 @@ class ForgeryTest {
 
   @Test
   @Shows("I-3")
-  void aNodeRestoredFromABackupGoesOnInANewEpoch() {
+  void aNodeRestoredFromABackupContinuesInANewEpoch() {
     victim.add(peer, "noop");
     swarm.run(MINUTE);
     List<List<Write>> backup = victim.backup();
@@ -124,7 +124,7 @@ class ForgeryTest {
 
   @Test
   @Shows("I-3")
-  void aRestoredNodeThatOnlyWroteStatusFindsItsOtherLifeToo() {
+  void aRestoredNodeThatOnlyWroteStatusDetectsItsOtherIncarnation() {
     VirtualNode target = victim;
     peer.add(target, "noop");
     swarm.run(MINUTE);
@@ -146,7 +146,7 @@ class ForgeryTest {
 
   @Test
   @Shows("I-3")
-  void aRestoredNodeThatWroteAsMuchStatusAsItLostFindsItsOtherLifeByTheSignature() {
+  void aRestoredNodeWithAnEquallyLongLogDetectsTheForkByItsSignature() {
     victim.remedyMillis = 20_000;
     for (int i = 0; i < 3; i++) {
       peer.add(victim, "noop");
@@ -205,7 +205,7 @@ class ForgeryTest {
   @ParameterizedTest(name = "fork at {0} of {1}")
   @CsvSource({"1, 3", "11, 13", "700, 703", "21, 1000"})
   @Shows({"E-11", "X-25"})
-  void branchesOfEqualLengthMeetByTheirHeadsAlone(int fork, int length) {
+  void branchesOfEqualLengthConvergeByTheirHeadsAlone(int fork, int length) {
     VirtualSwarm bare = VirtualSwarm.closed(3);
     VirtualCell radio = bare.cell("radio", new LinkLimits(65_536, false, 65_536));
     VirtualNode a = bare.node(radio);
@@ -226,7 +226,7 @@ class ForgeryTest {
   @ParameterizedTest(name = "order {0}")
   @ValueSource(booleans = {false, true})
   @Shows("D-1")
-  void ofTwoSignedBranchesTheHigherSignatureHoldsEverywhere(boolean swapped) {
+  void ofTwoSignedBranchesTheHigherSignatureWinsEverywhere(boolean swapped) {
     swarm.run(MINUTE);
     Signer cloned = swarm.node(2).keys();
     swarm.node(2).crash();
@@ -248,7 +248,7 @@ class ForgeryTest {
 
   @Test
   @Shows("F-8")
-  void nobodyCanPushTheSessionOfAnother() {
+  void aForgedBeaconCannotRaiseTheSessionOfANode() {
     swarm.run(MINUTE);
     long session = victim.core().session();
     Message beacon =
@@ -280,7 +280,7 @@ class ForgeryTest {
   }
 
   @Test
-  void manyUnprovenLogsDoNotBreakTheQuestion() {
+  void manyUnverifiedLogsDoNotBreakTheRequest() {
     swarm.run(MINUTE);
     List<Message.Heads.Item> items = new ArrayList<>();
     List<Entry> entries = new ArrayList<>();

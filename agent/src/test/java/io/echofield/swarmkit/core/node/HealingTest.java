@@ -180,7 +180,7 @@ class HealingTest {
   }
 
   @Test
-  void whatComesBackBeforeTheThirdLookIsLeftAlone() {
+  void aServiceThatRecoversBeforeTheThirdCheckIsLeftAlone() {
     Web web = new Web();
     VirtualNode node = started(web, "restart");
     for (int i = 0; i < 20; i++) {
@@ -193,7 +193,7 @@ class HealingTest {
   }
 
   @Test
-  void aRuleFiresAgainWithAGrowingPauseUntilItIsCuredAndWritesOneTask() {
+  void aRuleRepeatsWithGrowingPausesUntilRepairedAndWritesOneTask() {
     Web web = new Web();
     VirtualNode node = started(web, "restart");
     web.curable = false;
@@ -262,7 +262,7 @@ class HealingTest {
   }
 
   @Test
-  void whatDiesAgainAtOnceIsRestartedTwiceMoreBeforeTheNextStep() {
+  void aServiceThatDiesImmediatelyIsRestartedTwiceMoreBeforeTheNextStep() {
     Web web = new Web();
     VirtualNode node = started(web, "restart", "reboot");
     for (long minutes : List.of(3, 3, 3, 10)) {
@@ -295,7 +295,7 @@ class HealingTest {
   }
 
   @Test
-  void whoMayActAfterADryRunDoesSo() {
+  void aNodeThatLeavesDryRunModePerformsTheRepair() {
     Web web = new Web();
     VirtualNode node = node(web, "restart");
     node.tells = true;
@@ -315,7 +315,7 @@ class HealingTest {
   }
 
   @Test
-  void aRuleThatOnlyTellsTakesEachStepOnce() {
+  void aRuleThatOnlyReportsTakesEachStepOnce() {
     Web web = new Web();
     VirtualNode node = started(web, "collect-diagnostics", "notify");
     web.curable = false;
@@ -328,7 +328,7 @@ class HealingTest {
   }
 
   @Test
-  void whatIsStillStartingHasMoreTime() {
+  void aServiceThatIsStillStartingGetsMoreTime() {
     Web web = new Web();
     VirtualNode node = started(web, "restart", "reboot");
     web.slow = true;
@@ -342,7 +342,7 @@ class HealingTest {
   }
 
   @Test
-  void whatIsNotThereLeadsToNoReboot() {
+  void aMissingRepairTargetDoesNotEscalateToAReboot() {
     Web web = new Web();
     VirtualNode node = started(web, "absent", "reboot");
     web.curable = false;
@@ -353,7 +353,7 @@ class HealingTest {
   }
 
   @Test
-  void whoAsksAsksForEachAction() {
+  void approveModeAsksForEachAction() {
     Web web = new Web();
     VirtualNode node = node(web, "restart", "reboot");
     node.asks = true;
@@ -379,7 +379,7 @@ class HealingTest {
   }
 
   @Test
-  void nothingDisruptiveHappensWhileMostAreUnwellToo() {
+  void nothingDisruptiveHappensWhileMostPeersAreUnhealthyToo() {
     List<Web> webs = new ArrayList<>();
     List<VirtualNode> nodes = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -402,7 +402,7 @@ class HealingTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-  void nobodyRepairsWhatWasWellAgainWithTheOthers(long seed) {
+  void noNodeRepairsAFaultThatEndedOnAllNodesTogether(long seed) {
     VirtualSwarm fleet = VirtualSwarm.closed(seed);
     VirtualCell cell = fleet.cell("lan");
     List<Web> webs = new ArrayList<>();
@@ -423,7 +423,7 @@ class HealingTest {
   }
 
   @Test
-  void whoWasWellBeforeTheFaultAndIsNotHeardSinceProvesNothing() {
+  void anUnreachablePeerThatWasHealthyBeforeTheFaultIsNoEvidence() {
     VirtualCell far = swarm.cell("far");
     VirtualCell wide = swarm.cell("wide");
     List<Web> webs = new ArrayList<>();
@@ -443,7 +443,7 @@ class HealingTest {
   }
 
   @Test
-  void whenAllOthersFallSilentWithTheFaultNobodyRestartsItsMachine() {
+  void noNodeRebootsIfAllPeersFallSilentWithTheFault() {
     List<Web> webs = new ArrayList<>();
     List<VirtualNode> nodes = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -481,7 +481,7 @@ class HealingTest {
   }
 
   @Test
-  void whoIsOutAloneMendsWhatBreaksThere() {
+  void anIsolatedNodeRepairsItsLaterFaults() {
     Web web = new Web();
     VirtualNode base = node(new Web(), "restart");
     VirtualNode van = node(web, "restart");
@@ -540,7 +540,7 @@ class HealingTest {
   }
 
   @Test
-  void whoCannotRepairForALimitTellsItAtOnce() {
+  void aNodeWhoseRepairIsBarredByALimitNotifiesImmediately() {
     Web web = new Web();
     VirtualNode node = started(web, "restart", "notify");
     for (int i = 0; i < 3; i++) {
@@ -558,7 +558,7 @@ class HealingTest {
   }
 
   @Test
-  void aNoticeThatCannotBeDeliveredIsTriedEverMoreRarely() {
+  void anUndeliverableNoticeIsRetriedLessAndLessOften() {
     Web web = new Web();
     VirtualNode node = started(web, "notify");
     web.fails = true;

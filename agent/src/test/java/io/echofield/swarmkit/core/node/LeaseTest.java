@@ -119,7 +119,7 @@ class LeaseTest {
 
   @Test
   @Shows("C-4")
-  void aClaimSettlesFromWhenASlowDiskHadWrittenIt() {
+  void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
     LeaseBook leases = new LeaseBook(MINUTE);
     TaskKey task = LeaseBook.key(1);
     leases.claimed(task, 0, 1, new Now(0, 0));
@@ -148,7 +148,7 @@ class LeaseTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-10")
-  void aRestartedHolderKnowsThatItsRunHasNoKnownEnd(long seed) {
+  void aRestartedHolderReportsAnUnknownOutcomeForItsRun(long seed) {
     TaskId task = runningTask(seed, 3);
     VirtualNode holder = holder(task);
     holder.restart();
@@ -162,7 +162,7 @@ class LeaseTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-10")
-  void aRestartedHolderGivesBackWhatItDidNotStart(long seed) {
+  void aRestartedHolderReleasesClaimsThatItDidNotStart(long seed) {
     swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.run(MINUTE);
     TaskId task = addAny(swarm.node(0), "noop");
@@ -187,7 +187,7 @@ class LeaseTest {
 
   @Test
   @Shows("C-10")
-  void aGoodbyeGivesClaimsBackAtOnce() {
+  void aShutdownNoticeReleasesClaimsImmediately() {
     swarm = VirtualSwarm.ofOneCell(1, 2);
     swarm.run(MINUTE);
     VirtualNode slow = swarm.node(0);
@@ -236,7 +236,7 @@ class LeaseTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-6")
-  void renewalsThatTheMediumKeptOrRepeatsDoNotCount(long seed) {
+  void retainedOrRepeatedRenewalsAreIgnored(long seed) {
     TaskId task = runningTask(seed, 2);
     VirtualNode holder = holder(task);
     VirtualNode other = others(holder).get(0);
@@ -256,7 +256,7 @@ class LeaseTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void renewalsOfSomebodyElseDoNotCount(long seed) {
+  void renewalsByAnotherNodeAreIgnored(long seed) {
     TaskId task = runningTask(seed, 3);
     VirtualNode holder = holder(task);
     List<VirtualNode> others = others(holder);
@@ -275,7 +275,7 @@ class LeaseTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aGenuineRenewalCounts(long seed) {
+  void aVerifiedRenewalIsAccepted(long seed) {
     TaskId task = runningTask(seed, 2);
     VirtualNode holder = holder(task);
     VirtualNode other = others(holder).get(0);
@@ -377,7 +377,7 @@ class LeaseTest {
   }
 
   @Test
-  void aKeyIsANumberOnTheWire() {
+  void aTaskKeyIsEncodedAsANumber() {
     TaskKey key = new TaskKey(Bytes.ofHex("80000000000000ff"));
     assertThat(LeaseBook.number(key)).isEqualTo(0x80000000000000ffL);
     assertThat(LeaseBook.key(LeaseBook.number(key))).isEqualTo(key);

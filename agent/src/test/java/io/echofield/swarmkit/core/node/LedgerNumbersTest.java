@@ -39,7 +39,7 @@ class LedgerNumbersTest {
   private int made;
 
   @Test
-  void theFirstLookTellsTheLedgerAsItIs() {
+  void theFirstUpdateReportsTheCurrentLedger() {
     add(3);
     assertThat(numbers.look(0)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(3);
@@ -48,7 +48,7 @@ class LedgerNumbersTest {
   }
 
   @Test
-  void aSmallLedgerIsToldWithinASecondOrTwo() {
+  void aSmallLedgerIsReportedWithinTwoSeconds() {
     add(3);
     numbers.look(0);
     add(1);
@@ -59,7 +59,7 @@ class LedgerNumbersTest {
   }
 
   @Test
-  void whatSomebodyElseHadFoldedIsToldToo() {
+  void statesFoldedByAnotherCallerAreReportedToo() {
     add(3);
     numbers.look(0);
     add(1);
@@ -71,14 +71,14 @@ class LedgerNumbersTest {
   }
 
   @Test
-  void nothingIsFoldedWhereNothingCame() {
+  void nothingIsFoldedWithoutNewEntries() {
     add(3);
     numbers.look(0);
     assertThat(numbers.look(1_000_000)).isFalse();
   }
 
   @Test
-  void whileEntriesKeepComingFoldsTakeAFewHundredthsOfTheTime() {
+  void foldingTakesAFewPercentOfTheTimeWhileEntriesArrive() {
     add(MANY);
     numbers.look(0);
     int folds = 0;
@@ -98,7 +98,7 @@ class LedgerNumbersTest {
   }
 
   @Test
-  void aBigLedgerIsToldSoonAfterTheLastEntry() {
+  void aBigLedgerIsReportedSoonAfterTheLastEntry() {
     add(MANY);
     numbers.look(0);
     add(MANY);

@@ -94,7 +94,7 @@ class MeteredTest {
 
   @Test
   @Shows("X-49")
-  void anIdleVanAmongThirtyReceivesAndSendsOnlyFewBytes() {
+  void anIdleMeteredNodeAmongThirtyTransfersFewBytes() {
     List<VirtualNode> site = begin(29, false);
     swarm.run(2 * HOUR);
     assertThat(received.frames).containsOnlyKeys(Channel.FEED);
@@ -116,7 +116,7 @@ class MeteredTest {
 
   @Test
   @Shows("X-49")
-  void troubleAndSilenceOfOthersShowSoon() {
+  void faultsAndSilenceOfPeersShowSoon() {
     List<VirtualNode> site = begin(5, false);
     VirtualNode pump = site.get(2);
     pump.machine = () -> Findings.of(List.of(new Reading("tank_pct", 2_000, HealthState.CRITICAL)));
@@ -133,7 +133,7 @@ class MeteredTest {
 
   @Test
   @Shows("X-49")
-  void aPauseIsKnownAtOnce() {
+  void aPauseOfAPeerIsKnownImmediately() {
     VirtualNode pump = begin(5, false).get(2);
     pump.machine = () -> Findings.of(List.of(new Reading("pause", 40_000, HealthState.OK)));
     swarm.run(33 * SECOND);
@@ -144,7 +144,7 @@ class MeteredTest {
   }
 
   @Test
-  void theLastDocumentSaysThatTheVanIsOff() {
+  void aMeteredNodePublishesALastDocumentAtShutdown() {
     begin(1, false);
     long before = documents();
     van.goodbye();
@@ -196,7 +196,7 @@ class MeteredTest {
   }
 
   @Test
-  void whatComesWhileNobodySendsTheFeedArrivesWithTheNextOne() {
+  void entriesWrittenWithoutAFeederArriveWithTheNextFeed() {
     List<VirtualNode> site = begin(5, false);
     VirtualNode feeder = feeder(site);
     feeder.crash();
@@ -219,7 +219,7 @@ class MeteredTest {
   }
 
   @Test
-  void aLongTaskForAnyNodeStaysWithTheVan() {
+  void aLongAnyNodeTaskStaysWithTheMeteredNode() {
     begin(0, false);
     van.remedyMillis = 10 * MINUTE;
     TaskId task = van.addForAny("noop", 1).orElseThrow();
@@ -233,7 +233,7 @@ class MeteredTest {
   }
 
   @Test
-  void vansAloneOnABrokerStillShareTheirTasks() {
+  void meteredNodesAloneOnABrokerStillShareTheirTasks() {
     List<VirtualNode> vans = List.of(node(false), node(false));
     vans.forEach(node -> node.metered = true);
     begin(0, false);
@@ -247,7 +247,7 @@ class MeteredTest {
 
   @Test
   @Shows("T-9")
-  void documentsForPeopleAreRenewedWithNewsAndOtherwiseSeldom() {
+  void healthDocumentsAreRenewedOnChangesAndOtherwiseSeldom() {
     VirtualNode base = begin(1, false).get(0);
     swarm.run(HOUR);
     long idle = documents();
@@ -264,7 +264,7 @@ class MeteredTest {
   }
 
   @Test
-  void whatAVanWroteWithoutALinkArrivesAfterwards() {
+  void entriesThatAMeteredNodeWroteOfflineArriveLater() {
     List<VirtualNode> site = begin(5, false);
     van.cut(cell);
     TaskId ofVan = van.add(site.get(1), "noop").orElseThrow();

@@ -19,7 +19,7 @@ class OutcomeBuilderTest {
   private final OutcomeBuilder out = new OutcomeBuilder();
 
   @Test
-  void whatIsRememberedBesideTheLedgerIsHeldBackAndTheLastOfItComesAfter() {
+  void cursorsAndCountersAreDeferredAndOnlyTheLatestAreWritten() {
     out.cursor(new Write.Cursor(LINK, 1));
     assertThat(out.take(0, false).writes()).isEmpty();
     out.cursor(new Write.Cursor(LINK, 2));
@@ -32,13 +32,13 @@ class OutcomeBuilderTest {
   }
 
   @Test
-  void aChangeOfTheLedgerThatCannotBeMadeDurableIsOurMistake() {
+  void aLedgerChangeThatCannotBeMadeDurableIsAnInternalError() {
     out.due(task(1), true);
     assertThatThrownBy(() -> out.take(0, false)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test
-  void anEventIsFullOfLongListsButNotOfOneThatIsReplaced() {
+  void liveListsFillAnEventButAReplacedListCountsOnce() {
     List<EntryId> most = Collections.nCopies(OutcomeBuilder.LIVE_IDS_MAX, ID);
     out.live(new Write.Live(task(1), most));
     out.live(new Write.Live(task(1), most));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes that were removed or forgotten are no longer peers. */
 class PeersThatLeaveTest {
   @Test
-  void aRemovedMemberIsNoPeerWhateverItSaysAndAlsoAfterARestart() {
+  void aRemovedMemberIsNoPeerWhateverItSendsEvenAfterARestart() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 3);
     VirtualNode a = swarm.node(0);
     VirtualNode x = swarm.node(2);
@@ -45,7 +45,7 @@ class PeersThatLeaveTest {
 
   @Test
   @Shows("C-7")
-  void whatARemovedMemberHoldsIsTakenOverAtOnce() {
+  void claimsOfARemovedMemberAreTakenOverImmediately() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 3);
     swarm.nodes().forEach(node -> node.remedyMillis = 20 * MINUTE);
     VirtualNode a = swarm.node(0);
@@ -65,7 +65,7 @@ class PeersThatLeaveTest {
   }
 
   @Test
-  void aForgottenNodeShowsAgainOnceItIsHeardLive() {
+  void aForgottenNodeIsShownAgainOnceItIsReachable() {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("cell");
     VirtualNode a = swarm.node(cell);

@@ -57,7 +57,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void whoSaysGoodbyeIsOfflineAtOnce() {
+  void aShutdownNoticeMakesANodeOfflineImmediately() {
     swarm.node("gate", lan, radio);
     swarm.node("other-gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);
@@ -73,7 +73,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void aNodeThatSpeaksOnTheLanItselfIsShownOnlyAfterItLeftIt() {
+  void aNodeOnTheLanIsShownByAGatewayOnlyAfterItLeavesTheLan() {
     swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", lan, radio);
     swarm.startAll();
@@ -90,7 +90,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void severalGatewaysSayEachStatusOnce() {
+  void severalGatewaysPublishEachStatusOnce() {
     for (int i = 0; i < 4; i++) {
       swarm.node("gate-" + i, lan, radio);
     }
@@ -105,7 +105,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void anotherGatewayGoesOnWhenOneIsGoneOrOutOfRange() {
+  void anotherGatewayTakesOverWhenOneIsGoneOrOutOfRange() {
     swarm.node("gate-1", lan, radio);
     swarm.node("gate-2", lan, radio);
     VirtualNode van = swarm.node("van", radio);
@@ -129,7 +129,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void whatAGatewayLeftBehindEndsToo() {
+  void aRestartedGatewayEndsTheStaleReportsThatItLeft() {
     VirtualNode gate = swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);
     swarm.startAll();
@@ -144,7 +144,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  void withoutItsOwnRadioAGatewaySaysNothingOfOthers() {
+  void withoutItsOwnRadioAGatewayReportsNoOtherNodes() {
     VirtualNode gate = swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);
     swarm.startAll();

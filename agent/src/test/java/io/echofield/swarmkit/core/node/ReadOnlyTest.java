@@ -62,7 +62,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void aRosterThatIsHeldIsNoWrite() {
+  void importingAnAlreadyStoredRosterNeedsNoWrite() {
     VirtualSwarm young = VirtualSwarm.closed(2);
     VirtualNode node = young.node(young.cell("lan"));
     node.start();
@@ -76,7 +76,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void everybodySeesTheFaultAtOnceAndItsEndToo() {
+  void peersSeeTheFaultAndItsEndImmediately() {
     swarm.run(MINUTE);
     fill();
     assertThat(swarm.runUntil(() -> told().state() == HealthState.CRITICAL, 2_000)).isNotNegative();
@@ -89,7 +89,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void itsSessionGoesOnSoThatOthersBelieveIt() {
+  void theSessionContinuesSoThatPeersAcceptItsBeacons() {
     swarm.run(MINUTE);
     long session = full.core().session();
     long counter = heard().counter();
@@ -103,7 +103,7 @@ class ReadOnlyTest {
 
   @Test
   @Shows("X-42")
-  void whatOthersWriteMeanwhileIsDeferredAndComesAfter() {
+  void entriesOfPeersAreDeferredUntilTheDiskIsWritable() {
     swarm.run(MINUTE);
     fill();
     for (int i = 0; i < 20; i++) {
@@ -124,7 +124,7 @@ class ReadOnlyTest {
 
   @Test
   @Shows("X-42")
-  void nothingIsAskedForThatCannotBeStored() {
+  void nothingIsRequestedThatCannotBeStored() {
     swarm.run(MINUTE);
     fill();
     peer.add(full, "noop");
@@ -138,7 +138,7 @@ class ReadOnlyTest {
 
   @Test
   @Shows("X-42")
-  void whatItHoldsIsStillGivenToWhoeverAsks() {
+  void storedEntriesAreStillSentOnRequest() {
     VirtualSwarm three = VirtualSwarm.ofOneCell(3, 3);
     VirtualNode writer = three.node(0);
     VirtualNode holder = three.node(1);
@@ -158,7 +158,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void anActionThatEndsMeanwhileIsBookedOnceAndNoneBegins() {
+  void anActionThatEndsWhileReadOnlyIsRecordedOnceAndNoneStarts() {
     full.remedyMillis = 30_000;
     TaskId one = peer.add(full, "noop").orElseThrow();
     TaskId other = peer.add(full, "noop").orElseThrow();
@@ -177,7 +177,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void aRuleThatHoldsFiresAfter() {
+  void aMatchingRuleFiresOnceTheDiskIsWritable() {
     VirtualSwarm ruled = VirtualSwarm.closed(4);
     VirtualNode node = ruled.node(ruled.cell("lan"));
     node.rules =
@@ -193,7 +193,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void aProofThatIsNewIsRefusedToo() {
+  void aNewHeadSignatureIsRefusedToo() {
     swarm.run(MINUTE);
     fill();
     LogId log = new LogId(peer.author(), (int) peer.core().epoch());
@@ -210,7 +210,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void aGoodbyeIsSaid() {
+  void aShutdownNoticeIsStillSent() {
     swarm.run(MINUTE);
     fill();
     full.goodbye();
@@ -219,7 +219,7 @@ class ReadOnlyTest {
   }
 
   @Test
-  void whatWasHeardMeanwhileIsDurableAfter() {
+  void peerStatesReceivedWhileReadOnlyAreStoredAfterwards() {
     swarm.run(MINUTE);
     fill();
     peer.goodbye();
@@ -233,7 +233,7 @@ class ReadOnlyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void nodesConvergeWhateverWasFullMeanwhile(long seed) {
+  void nodesConvergeWhicheverDisksWereFull(long seed) {
     VirtualSwarm chaos = VirtualSwarm.ofOneCell(seed, 4);
     chaos.cell(0).quality = LinkQuality.BAD;
     SplittableRandom random = new SplittableRandom(seed ^ 0xf111);

@@ -41,7 +41,7 @@ class RosterChangeTest {
 
   @Test
   @Shows("K-6")
-  void whoeverJoinsAfterARevokeHoldsWhatTheOthersHold() {
+  void aNodeThatJoinsAfterARevokeHoldsTheSameEntriesAsItsPeers() {
     x.add(a, "noop");
     swarm.run(MINUTE);
     a.importEntries(revoke(x));
@@ -54,7 +54,7 @@ class RosterChangeTest {
 
   @Test
   @Shows("K-6")
-  void whatARevokedMemberSignsIsTheSameForThoseWhoKnowOfItAndThoseWhoDoNot() {
+  void nodesConvergeOnARevokedMembersLogWheneverTheyLearnOfTheRevoke() {
     swarm.run(MINUTE);
     b.cut(cell);
     b.importEntries(revoke(x));
@@ -89,7 +89,7 @@ class RosterChangeTest {
 
   @Test
   @Shows("C-13")
-  void aTaskThatSomebodyReopenedBeforeTheRosterNamedItIsCarriedOut() {
+  void aTaskReopenedByANodeBeforeTheRosterNamedItIsRun() {
     TaskId task = a.add(x, "noop").orElseThrow();
     swarm.run(MINUTE);
     x.cut(cell);
@@ -107,7 +107,7 @@ class RosterChangeTest {
 
   @Test
   @Shows("C-13")
-  void aCrashWhileTasksAreLookedThroughForgetsNone() {
+  void aCrashWhileTasksAreReevaluatedLosesNone() {
     for (int i = 0; i < 2 * TaskRunner.LOOKED_AT_MAX; i++) {
       x.add(x, "noop");
     }
@@ -128,7 +128,7 @@ class RosterChangeTest {
 
   @Test
   @Shows({"C-13", "C-14", "K-2"})
-  void whatARevokedMemberDidForAnyIsDoneOnceMoreAndByItNeverAgain() {
+  void anyNodeTasksOfARevokedMemberAreRunAgainByOtherNodesOnly() {
     TaskId bound = a.add(x, "noop").orElseThrow();
     List<TaskId> any = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
@@ -152,7 +152,7 @@ class RosterChangeTest {
 
   @Test
   @Shows({"C-13", "K-4"})
-  void whatARevokedMemberDidBeforeStaysDoneAndWhatItWritesLaterChangesNothing() {
+  void earlierWorkOfARevokedMemberStaysDoneAndLaterEntriesAreIgnored() {
     List<TaskId> any = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       any.add(addAny(a, "noop"));

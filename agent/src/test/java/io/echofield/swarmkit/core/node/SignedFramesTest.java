@@ -55,7 +55,7 @@ class SignedFramesTest {
 
   @Test
   @Shows("F-17")
-  void byRadioABeaconWithLeasesOrAGoodbyeIsSigned() {
+  void byRadioABeaconWithLeasesOrAShutdownNoticeIsSigned() {
     VirtualNode node = begin(LinkLimits.radio(200, 60));
     swarm.nodes().forEach(any -> any.remedyMillis = 60 * MINUTE);
     swarm.run(60 * MINUTE);
@@ -72,7 +72,7 @@ class SignedFramesTest {
 
   @Test
   @Shows("F-9")
-  void aGoodbyeCountsIfItsSenderSignedIt() {
+  void aShutdownNoticeIsAcceptedIfItsSenderSignedIt() {
     VirtualNode node = begin(VirtualSwarm.LAN);
     VirtualNode peer = swarm.node(1);
     HealthBoard board = node.core().board();
@@ -97,7 +97,7 @@ class SignedFramesTest {
     "4a00, want without sender"
   })
   @Shows({"F-3", "F-18"})
-  void whatNeedsASenderIsRefusedWithoutOneAndCounted(String body, String reason) {
+  void aMessageWithoutItsRequiredSenderIsRefusedAndCounted(String body, String reason) {
     VirtualNode node = begin(VirtualSwarm.LAN);
     VirtualCell cell = swarm.cell(0);
     Bytes covered = Bytes.ofHex("0801" + body);

@@ -45,7 +45,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows({"D-4", "X-46"})
-  void inSyncThereAreOnlyBeacons(long seed) {
+  void nodesInSyncSendOnlyBeacons(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 5);
     swarm.node(0).add(swarm.node(1), "noop");
     swarm.run(2 * MINUTE);
@@ -63,7 +63,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("X-1")
-  void aTaskCrossesAGoodLinkAtOnce(long seed) {
+  void aTaskCrossesAGoodLinkImmediately(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.run(5_000);
     TaskId task = swarm.node(0).add(swarm.node(2), "noop").orElseThrow();
@@ -73,7 +73,7 @@ class SwarmTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whatWasAcknowledgedSurvivesACrash(long seed) {
+  void acknowledgedTasksSurviveACrash(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualNode node = swarm.node(0);
     node.cut(swarm.cell(0));
@@ -91,7 +91,7 @@ class SwarmTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void lostDeltasAreAskedFor(long seed) {
+  void lostDeltasAreRequested(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     swarm.run(MINUTE);
     swarm.cell(0).quality = new LinkQuality(1, 0, 1, 1);
@@ -108,7 +108,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("X-2")
-  void owedIsWhatNobodyHasShownToHold(long seed) {
+  void anEntryIsPendingUntilAPeerConfirmsIt(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualCell cell = swarm.cell(0);
     swarm.run(MINUTE);
@@ -129,7 +129,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("X-2")
-  void aListenerThatGetsNothingKeepsTheDebtOpen(long seed) {
+  void entriesStayPendingWhileThePeerReceivesNothing(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualCell cell = swarm.cell(0);
     swarm.run(MINUTE);
@@ -142,7 +142,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("X-16")
-  void aBrokerAloneIsAMailbox(long seed) {
+  void aBrokerRetainsEntriesForALaterReader(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode sender = swarm.node(cell);
@@ -171,7 +171,7 @@ class SwarmTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aMailboxHoldsWhatWasWrittenWhileTheLinkWasDown(long seed) {
+  void aBrokerRetainsEntriesWrittenWhileTheLinkWasDown(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode sender = swarm.node(cell);
@@ -198,7 +198,7 @@ class SwarmTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("C-1")
-  void aBoundTaskRunsOnceOnItsTargetAndNowhereElse(long seed) {
+  void aTargetedTaskRunsOnceOnItsTargetAndNowhereElse(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 4);
     swarm.cell(0).quality = new LinkQuality(0.1, 0.9, 1, 2_000);
     VirtualNode target = swarm.node(3);
@@ -239,7 +239,7 @@ class SwarmTest {
 
   @Test
   @Shows("K-1")
-  void anOpenSwarmCarriesOutNothingOfOthers() {
+  void inAnOpenSwarmANodeRunsNoTasksOfOthers() {
     VirtualSwarm swarm = VirtualSwarm.open(1);
     VirtualCell cell = swarm.cell("lan");
     VirtualNode a = swarm.node(cell);
@@ -310,7 +310,7 @@ class SwarmTest {
   }
 
   @Test
-  void manyTasksThatWaitDoNotKeepOneThatMayRun() {
+  void manyWaitingTasksDoNotBlockRunnableOnes() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(6, 1);
     VirtualNode node = swarm.node(0);
     for (int i = 0; i < TaskRunner.LOOKED_AT_MAX + 50; i++) {
@@ -326,7 +326,7 @@ class SwarmTest {
 
   @Test
   @Shows("X-4")
-  void anOlderBeaconOfOneselfIsReplaced() {
+  void anOutdatedRetainedOwnBeaconIsReplaced() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(7, 2);
     VirtualNode node = swarm.node(0);
     VirtualCell cell = swarm.cell(0);
@@ -342,7 +342,7 @@ class SwarmTest {
 
   @Test
   @Shows("X-4")
-  void whatIsReplacedOverAndOverIsRepairedEveryTenSeconds() {
+  void aRepeatedlyOverwrittenRetainedFrameIsRepairedEveryTenSeconds() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(7, 2);
     VirtualNode node = swarm.node(0);
     VirtualCell cell = swarm.cell(0);
@@ -385,7 +385,7 @@ class SwarmTest {
   @ParameterizedTest(name = "{0} lives since the backup")
   @ValueSource(ints = {1, 2, 3})
   @Shows("F-8")
-  void aSessionOfAnotherLifeIsLeftBehind(int lives) {
+  void aRestoredNodeSkipsPastTheSessionsOfItsOtherIncarnation(int lives) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(8, 2);
     VirtualNode node = swarm.node(0);
     swarm.run(MINUTE);
@@ -422,7 +422,7 @@ class SwarmTest {
 
   @Test
   @Shows({"E-2", "H-2"})
-  void aClockFarAheadDragsNobodyAlong() {
+  void aClockFarAheadDoesNotAdvanceThoseOfPeers() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(10, 3);
     swarm.node(0).clock.skewMillis = 70L * 365 * 24 * 60 * MINUTE;
     swarm.node(1).clock.skewMillis = -VirtualSwarm.WALL_START_MILLIS;
@@ -442,7 +442,7 @@ class SwarmTest {
 
   @Test
   @Shows("F-9")
-  void aGoodbyeIsShown() {
+  void aShutdownNoticeIsShown() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(11, 2);
     swarm.run(MINUTE);
     swarm.node(0).goodbye();
@@ -468,7 +468,7 @@ class SwarmTest {
 
   /** Two nodes may start to answer together; mostly only one does. */
   @Test
-  void aLateJoinerCatchesUpAtAboutThePriceOfWhatItLacks() {
+  void aLateJoinersTrafficIsCloseToTheSizeOfItsMissingEntries() {
     long ledgers = 0;
     long carried = 0;
     for (int seed = 13; seed < 18; seed++) {
@@ -513,7 +513,7 @@ class SwarmTest {
 
   @Test
   @Shows("F-4")
-  void aLieAboutWhatThereIsCostsLittle() {
+  void falseHeadsCauseLittleTraffic() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(15, 3);
     VirtualCell cell = swarm.cell(0);
     swarm.run(2 * MINUTE);

@@ -37,7 +37,7 @@ class UnprovenTasksTest {
   @ParameterizedTest(name = "bound to a node: {0}")
   @ValueSource(booleans = {true, false})
   @Shows("M-11")
-  void whatSomebodyForgedInTheNameOfAnOperatorIsShownAndNotExecuted(boolean bound) {
+  void aTaskForgedInTheNameOfAnOperatorIsShownButNotExecuted(boolean bound) {
     swarm.run(MINUTE);
     Signer forger = ToyKeys.of("attacker").forging(creator.author());
     Entry forged = create(forger, 1, bound);

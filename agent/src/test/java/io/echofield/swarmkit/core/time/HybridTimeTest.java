@@ -32,7 +32,7 @@ class HybridTimeTest {
     "9223372036854775807, 4294967295"
   })
   @Shows("H-1")
-  void wallReadingsAreSecondsSince2020AndOthersTheNearestEnd(long wallMillis, long seconds) {
+  void wallTimesAreSecondsSince2020AndClampedToTheRange(long wallMillis, long seconds) {
     HybridTime time = HybridTime.ofWall(wallMillis);
     assertThat(time.bits() >>> 16).isEqualTo(seconds);
     assertThat(time.counter()).isZero();
@@ -50,7 +50,7 @@ class HybridTimeTest {
   }
 
   @Test
-  void only48BitsAreATime() {
+  void aTimeMustFitIn48Bits() {
     assertThatThrownBy(() -> new HybridTime(-1)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new HybridTime(HybridTime.BITS_MAX + 1))
         .isInstanceOf(IllegalArgumentException.class);
@@ -58,7 +58,7 @@ class HybridTimeTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void stampsGrowOverClocksThatStandStillOrStepBackAlittle(long seed) {
+  void stampsGrowEvenIfTheClockStandsStillOrStepsBackALittle(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     HybridClock clock = new HybridClock(HybridTime.ZERO);
     long wall = NOW;
@@ -83,7 +83,7 @@ class HybridTimeTest {
 
   @Test
   @Shows("H-2")
-  void aTimeFarAheadIsSuspectAndDragsNobodyAlong() {
+  void aTimeFarAheadIsSuspectAndDoesNotAdvanceTheClock() {
     HybridClock clock = new HybridClock(HybridTime.ZERO);
     assertThat(clock.witness(HybridTime.ofWall(Y2099), NOW))
         .isEqualTo(HybridClock.Admission.SUSPECT);
@@ -95,7 +95,7 @@ class HybridTimeTest {
 
   @Test
   @Shows("H-2")
-  void whatIsSeenComesBeforeWhatIsStampedThen() {
+  void aNewStampIsLaterThanEveryWitnessedTime() {
     HybridClock clock = new HybridClock(HybridTime.ofWall(NOW));
     HybridTime seen = HybridTime.ofWall(NOW + 5_000).next().next();
     assertThat(clock.witness(seen, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);

@@ -31,7 +31,7 @@ class QuickEd25519Test {
   }
 
   @Test
-  void aRingTellsValidSignaturesFromOthers() {
+  void aRingDistinguishesValidFromInvalidSignatures() {
     RealKeys ring = new RealKeys();
     Signer a = ring.key("a");
     Verifier verifier = ring.verifier();

@@ -113,7 +113,7 @@ class DropLinkIT {
   }
 
   @Test
-  void whatIsOfferedIsInTheFolderAtOnceAndNotOnlyAtTheNextPoll() {
+  void anOfferedFrameIsWrittenImmediatelyAndNotAtTheNextPoll() {
     End a = new End("node-a", 1, NEVER_MILLIS).awaitUp();
     a.send(Channel.DELTA, 0, "task");
     await()

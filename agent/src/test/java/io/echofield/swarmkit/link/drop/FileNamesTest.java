@@ -20,7 +20,7 @@ class FileNamesTest {
     "TAIL, 15, tail-15",
     "HEALTH, 0, health.json"
   })
-  void eachRetainedPlaceHasOneNameAndBack(Channel channel, int slot, String name) {
+  void retainedSlotsAndFileNamesMapOneToOne(Channel channel, int slot, String name) {
     Kept place = new Kept(channel, slot);
     assertThat(FileNames.nameOf(place)).isEqualTo(name);
     assertThat(FileNames.kept(name)).contains(place);
@@ -39,7 +39,7 @@ class FileNamesTest {
         "out",
         "health"
       })
-  void otherNamesAreNobodys(String name) {
+  void otherFileNamesAreNotRecognised(String name) {
     assertThat(FileNames.kept(name)).isEmpty();
   }
 
@@ -49,7 +49,7 @@ class FileNamesTest {
     "0, 7, 0-7.frames",
     "999999999999999999, 12, 999999999999999999-12.frames"
   })
-  void eachBatchHasOneNameAndBack(long session, long counter, String name) {
+  void batchesAndFileNamesMapOneToOne(long session, long counter, String name) {
     assertThat(FileNames.nameOf(new Batch(session, counter))).isEqualTo(name);
     assertThat(FileNames.batch(name)).contains(new Batch(session, counter));
   }
@@ -70,7 +70,7 @@ class FileNamesTest {
         "1-1.frames\n",
         "../1-1.frames"
       })
-  void otherBatchNamesAreNobodys(String name) {
+  void otherBatchNamesAreNotRecognised(String name) {
     assertThat(FileNames.batch(name)).isEmpty();
   }
 

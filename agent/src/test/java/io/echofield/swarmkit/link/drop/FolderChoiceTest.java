@@ -25,7 +25,7 @@ class FolderChoiceTest {
   @TempDir Path root;
 
   @Test
-  void aFreeFolderAndOnesOwnAreTaken() throws IOException {
+  void aFreeFolderOrTheNodesOwnIsChosen() throws IOException {
     assertThat(choice(NAME).next(now())).isEqualTo(NAME);
     Files.createDirectory(root.resolve(NAME.text()));
     assertThat(choice(NAME).next(now())).isEqualTo(NAME);
@@ -36,7 +36,7 @@ class FolderChoiceTest {
 
   @Test
   @Shows("W-5")
-  void whoComesLaterTakesAnotherFolder() throws IOException {
+  void aLaterNodeChoosesAnotherFolder() throws IOException {
     beacon(HIGHER);
     assertThat(choice(NAME).next(now())).isEqualTo(WITH_KEY);
     beacon(LOWER);
@@ -45,7 +45,7 @@ class FolderChoiceTest {
 
   @Test
   @Shows("W-5")
-  void ofTwoThatBeganTogetherTheLowerKeyStays() throws IOException {
+  void ofTwoNodesThatStartedTogetherTheLowerKeyKeepsTheFolder() throws IOException {
     FolderChoice choice = choice(NAME);
     assertThat(choice.next(now())).isEqualTo(NAME);
     beacon(HIGHER);
@@ -58,7 +58,7 @@ class FolderChoiceTest {
 
   @Test
   @Shows("W-5")
-  void aFolderThatNobodyWritesAnyMoreIsFree() throws IOException {
+  void anAbandonedFolderIsFree() throws IOException {
     beacon(LOWER);
     long later = now() + OwnFolder.OUT_AGE_MILLIS_MAX + 60_000;
     assertThat(choice(NAME).next(later)).isEqualTo(NAME);

@@ -31,7 +31,7 @@ class FrameFileTest {
   }
 
   @Test
-  void whatWasWrittenIsRead() {
+  void framesAreReadAsTheyWereWritten() {
     Content content = FrameFile.decode(FrameFile.encode(FRAMES));
     assertThat(content.frames()).isEqualTo(FRAMES);
     assertThat(content.fault()).isEmpty();
@@ -40,7 +40,7 @@ class FrameFileTest {
 
   @Test
   @Shows("W-1")
-  void aTornFileGivesTheWholeFramesBeforeTheTear() {
+  void aTornFileGivesTheIntactFramesBeforeTheTear() {
     byte[] file = FrameFile.encode(FRAMES);
     List<Integer> ends = new ArrayList<>(List.of(FrameFile.MAGIC_BYTES));
     FRAMES.forEach(frame -> ends.add(ends.get(ends.size() - 1) + frame.fileBytes()));
@@ -69,7 +69,7 @@ class FrameFileTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void anyBytesGiveAnAnswer(long seed) {
+  void arbitraryBytesNeverThrow(long seed) {
     Random random = new Random(seed);
     byte[] noise = new byte[random.nextInt(2_000)];
     random.nextBytes(noise);

@@ -77,7 +77,7 @@ class OwnFolderTest {
 
   @Test
   @Shows("W-3")
-  void oldSessionsStayUntilTheyAreOldAndCountersGoOn() throws IOException {
+  void filesOfEarlierSessionsStayUntilTheyExpireAndCountersContinue() throws IOException {
     OwnFolder first = opened(1);
     first.send(List.of(SMALL));
     first.send(List.of(SMALL));
@@ -93,7 +93,7 @@ class OwnFolderTest {
 
   @Test
   @Shows("W-2")
-  void whatWasNeverFinishedIsRemoved() throws IOException {
+  void unfinishedFilesAreRemoved() throws IOException {
     Files.createDirectories(self().resolve("out"));
     Files.write(self().resolve(".beacon.tmp"), new byte[] {1});
     Files.write(self().resolve("out/.1-9.frames.tmp"), new byte[] {1});

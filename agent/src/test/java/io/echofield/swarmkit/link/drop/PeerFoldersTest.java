@@ -131,7 +131,7 @@ class PeerFoldersTest {
   }
 
   @Test
-  void aHalfCopiedFileIsReadWhenItIsWhole() throws IOException {
+  void aHalfCopiedFileIsReadWhenItIsComplete() throws IOException {
     byte[] whole = FrameFile.encode(frames("a", "b"));
     Path file = peer().resolve("out/1-1.frames");
     Files.write(file, Arrays.copyOf(whole, whole.length - 1));
@@ -154,7 +154,7 @@ class PeerFoldersTest {
 
   @Test
   @Shows({"W-2", "W-4"})
-  void whatDoesNotBelongThereIsRefusedOnceAndStopsNothing() throws IOException {
+  void foreignFilesAreRefusedOnceAndStopNothing() throws IOException {
     put("beacon", "good");
     batch(1, 5, "good");
     put("passwd", "junk");
@@ -202,7 +202,7 @@ class PeerFoldersTest {
   }
 
   @Test
-  void outAsALinkIsRefused() throws IOException {
+  void anOutFolderThatIsASymbolicLinkIsRefused() throws IOException {
     Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
     Files.write(elsewhere.resolve("1-1.frames"), FrameFile.encode(frames("secret")));
     Files.delete(peer().resolve("out"));
@@ -213,7 +213,7 @@ class PeerFoldersTest {
   }
 
   @Test
-  void ownFilesAreReadOnceAtTheStartAndOnlyBeaconAndHead() throws IOException {
+  void onlyTheOwnBeaconAndHeadAreReadAndOnlyAtTheStart() throws IOException {
     Path self = Files.createDirectories(root.resolve("node-a/out"));
     Files.writeString(self.getParent().resolve("beacon"), "own");
     Files.writeString(self.getParent().resolve("tail-0"), "own");
@@ -226,7 +226,7 @@ class PeerFoldersTest {
   }
 
   @Test
-  void aBeaconInOurNameIsTold() throws IOException {
+  void aForeignBeaconInTheOwnFolderIsDelivered() throws IOException {
     Path self = Files.createDirectories(root.resolve("node-a"));
     Path beacon = Files.writeString(self.resolve("beacon"), "ours");
     neighbours.readOwn();
@@ -241,7 +241,7 @@ class PeerFoldersTest {
   }
 
   @Test
-  void afterTheFolderCameBackRetainedFilesAreToldAgain() throws IOException {
+  void retainedFilesAreDeliveredAgainAfterTheFolderReturns() throws IOException {
     put("head", "h");
     batch(1, 1, "d");
     neighbours.readOwn();
@@ -283,7 +283,7 @@ class PeerFoldersTest {
 
   @Test
   @Shows("W-4")
-  void aThousandFilesMoreThanTheCapReadsTheNewest() throws IOException {
+  void onlyTheNewestFilesAreReadBeyondTheLimit() throws IOException {
     byte[] file = FrameFile.encode(frames("x"));
     for (int i : IntStream.rangeClosed(1, PeerFolder.LIST_FILES_MAX + 10).toArray()) {
       Files.write(peer().resolve("out/1-" + i + ".frames"), file);

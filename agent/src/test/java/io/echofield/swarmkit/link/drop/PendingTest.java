@@ -17,7 +17,7 @@ class PendingTest {
   private final Pending pending = new Pending();
 
   @Test
-  void onlyTheNewestOfARetainedPlaceWaits() {
+  void onlyTheNewestFrameOfARetainedSlotIsQueued() {
     assertThat(pending.offer(BEACON, ONE)).isTrue();
     assertThat(pending.offer(BEACON, TWO)).isTrue();
     assertThat(pending.kept()).containsOnly(java.util.Map.entry(BEACON, TWO));
@@ -43,12 +43,12 @@ class PendingTest {
 
   @Test
   @Shows("X-31")
-  void aBurstIsAQuarterOfWhatMayWait() {
+  void aBurstIsAQuarterOfTheQueueLimit() {
     assertThat(DropLink.BURST_BYTES).isEqualTo(512 * 1_024).isEqualTo(Pending.BYTES_MAX / 4);
   }
 
   @Test
-  void whatDoesNotFitIsNotTaken() {
+  void aFrameThatDoesNotFitIsRefused() {
     Bytes large = Bytes.copyOf(new byte[48 * 1024]);
     int taken = 0;
     while (pending.offer(new Frame(Channel.DELTA, large))) {

@@ -44,7 +44,7 @@ class SharedRightsTest {
   }
 
   @Test
-  void whoMayReadTheSharedFolderMayReadANodesFiles() throws IOException {
+  void readersOfTheSharedFolderMayReadANodesFiles() throws IOException {
     setMode(folder, "0775");
     OwnFolder own = open(folder);
     Path node = folder.resolve("swarm/node-a");

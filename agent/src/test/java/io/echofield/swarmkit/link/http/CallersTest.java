@@ -41,7 +41,7 @@ class CallersTest {
   }
 
   @Test
-  void whoFallsSilentIsMissedOnceAndForgottenLater() {
+  void aSilentCallerIsReportedOnceAndForgottenLater() {
     Caller caller = caller(1, "hq");
     assertThat(callers.add(caller)).isTrue();
     callers.look(START + Callers.MISSED_MILLIS);
@@ -68,7 +68,7 @@ class CallersTest {
   }
 
   @Test
-  void aCallerThatListensToLessLosesWhatItNoLongerWants() {
+  void aCallerThatUnsubscribesLosesTheQueuedFramesOfThoseChannels() {
     Caller caller = caller(1, "hq", Optional.of(Listening.ALL));
     callers.add(caller);
     Author self = new Author(Bytes.ofHex("ff".repeat(6)));
@@ -88,7 +88,7 @@ class CallersTest {
   }
 
   @Test
-  void whoMayNotStayIsGoneAtTheNextLook() {
+  void aCallerThatIsNoLongerAdmittedIsDroppedAtTheNextCheck() {
     Caller caller = caller(1, "hq");
     callers.add(caller);
     door.open = false;

@@ -34,7 +34,7 @@ class HttpFaultTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void eachFailedCallSaysWhereAndWhatNext(IOException failure) {
+  void eachFailedCallNamesTheAddressAndTheNextStep(IOException failure) {
     HttpFault fault = HttpFault.ofCall(failure, HUB, "");
     assertThat(fault.reason()).contains(HUB);
     assertThat(fault.next()).isNotEmpty();
@@ -42,7 +42,7 @@ class HttpFaultTest {
 
   @ParameterizedTest
   @ValueSource(ints = {301, 401, 403, 404, 407, 413, 500, 502, 504})
-  void soDoesEachStatusOfAServerOrProxyOnTheWay(int status) {
+  void eachServerOrProxyStatusNamesTheAddressAndTheNextStep(int status) {
     HttpFault fault = HttpFault.ofStatus(status, Optional.of("https://there"), HUB);
     assertThat(fault.reason()).contains(HUB);
     assertThat(fault.next()).isNotEmpty();
@@ -80,7 +80,7 @@ class HttpFaultTest {
   }
 
   @Test
-  void whatStrangersSendIsShortAndWithoutControlCharacters() {
+  void textFromStrangersIsShortenedAndFreedOfControlCharacters() {
     IOException strange = new IOException("Invalid header \u001b[31m" + "x".repeat(5_000));
     assertThat(HttpFault.ofCall(strange, HUB, "").reason())
         .contains("Invalid header ?[31m")

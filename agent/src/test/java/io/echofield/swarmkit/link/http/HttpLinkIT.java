@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpLinkIT extends HttpEnds {
   @Test
   @Shows({"L-4", "L-5"})
-  void whatOneSaysReachesTheHubAndAllOthersButNotItself() {
+  void aFrameReachesTheHubAndAllOtherCallersButNotItsSender() {
     Hub hub = new Hub(0);
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     End b = new End("b", hub.link.port(), TestKeys.SWARM).awaitUp();
@@ -64,7 +64,7 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
-  void manyFramesArriveOnceAndInOrderBothWaysAtOnce() {
+  void manyFramesArriveOnceAndInOrderInBothDirectionsTogether() {
     Hub hub = new Hub(0);
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     int count = 5_000;
@@ -104,7 +104,7 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
-  void aStrangerLearnsNothingAndIsToldWhy() {
+  void aStrangerGetsOnlyTheReasonForItsRefusal() {
     Hub hub = new Hub(0);
     hub.link.offer(out(Channel.BEACON, 0, "beacon"));
     End stranger = new End("x", hub.link.port(), "another swarm");
@@ -117,7 +117,7 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
-  void aHubThatRestartsIsFoundAndLearnsAgainWhatItRetained() {
+  void aRestartedHubIsFoundAndGetsItsRetainedFramesAgain() {
     Hub first = new Hub(0);
     End a = new End("a", first.link.port(), TestKeys.SWARM).awaitUp();
     say(a.link, "before");
@@ -146,7 +146,7 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
-  void whoTricklesOrNeverReadsKeepsNobodyElseWaiting() throws IOException {
+  void aSlowOrNonReadingCallerBlocksNoOther() throws IOException {
     Hub hub = new Hub(0);
     List<Socket> slow = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
@@ -164,7 +164,7 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
-  void aMemberThatNeverReadsItsAnswerHoldsUpNobody() throws Exception {
+  void aMemberThatNeverReadsItsAnswerBlocksNoOther() throws Exception {
     Hub hub = new Hub(0);
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     Bytes id = session(hub, "deaf", Optional.empty());
@@ -229,8 +229,8 @@ class HttpLinkIT extends HttpEnds {
     "POST, a form with words, 200, EFH1",
     "POST, EFH1, 200, EFH1",
   })
-  void whoeverSendsSomethingElseGetsAShortAnswer(
-      String method, String body, int status, String answer) throws Exception {
+  void anInvalidRequestGetsAShortAnswer(String method, String body, int status, String answer)
+      throws Exception {
     Hub hub = new Hub(0);
     HttpResponse<String> response =
         HttpClient.newHttpClient()

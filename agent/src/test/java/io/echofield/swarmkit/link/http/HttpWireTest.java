@@ -67,7 +67,7 @@ class HttpWireTest {
   @ParameterizedTest
   @CsvSource({"FEED, 02", "TAILS, 03", "ALL, 04"})
   @Shows("L-6")
-  void aMeteredCallerSaysWhatItWantsWhereReleasedHubsReadItsLastCall(Listening wish, String code)
+  void aMeteredCallerSendsItsSubscriptionInTheLastCallFieldOfOldHubs(Listening wish, String code)
       throws IOException {
     Call call =
         new Call(Bytes.ofHex("11".repeat(16)), false, Optional.of(wish), 240, 48, 65_536, 7, 3);
@@ -81,7 +81,7 @@ class HttpWireTest {
   }
 
   @Test
-  void aFrameThatIsCutShortOrTooLongIsNone() {
+  void aTruncatedOrOversizedFrameIsRefused() {
     assertThatThrownBy(() -> HttpFrame.read(in("00000003050f0100c0ff")))
         .isInstanceOf(EOFException.class);
     assertThatThrownBy(() -> HttpFrame.read(in("ffffffff0100000000")))

@@ -43,7 +43,7 @@ class MeteredHttpIT extends HttpEnds {
 
   @Test
   @Shows("L-6")
-  void aMeteredCallerReceivesTheFeedAndWhatElseItAsksFor() {
+  void aMeteredCallerReceivesTheFeedAndTheChannelsThatItRequests() {
     Hub hub = new Hub(0);
     End base = new End("base", hub.link.port(), TestKeys.SWARM).awaitUp();
     for (Channel channel : new Channel[] {Channel.BEACON, Channel.HEAD, Channel.TAIL}) {

@@ -32,7 +32,7 @@ class OutboundTest {
 
   @Test
   @Shows("L-3")
-  void whatWasNotAcknowledgedIsSentAgainUnderTheSameNumbers() {
+  void unacknowledgedFramesAreResentUnderTheSameNumbers() {
     for (String text : List.of("1", "2", "3")) {
       offer(Channel.DELTA, text);
     }
@@ -62,7 +62,7 @@ class OutboundTest {
   }
 
   @Test
-  void whatDoesNotFitIsNotTaken() {
+  void aFrameThatDoesNotFitIsRefused() {
     String large = "x".repeat(40_000);
     int taken = 0;
     while (offer(Channel.DELTA, large)) {

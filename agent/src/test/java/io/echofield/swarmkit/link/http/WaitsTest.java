@@ -13,7 +13,7 @@ class WaitsTest {
   }
 
   @Test
-  void aProxyThatEndsSilentCallsGetsSomethingToPassOn() {
+  void aProxyThatEndsSilentCallsGetsKeepAlives() {
     waits.hubAllows(240, true);
     expect(240, 0);
     waits.broke(60_100);
@@ -39,7 +39,7 @@ class WaitsTest {
   }
 
   @Test
-  void breaksByChanceChangeNothing() {
+  void randomConnectionLossesChangeNothing() {
     waits.hubAllows(240, true);
     waits.broke(20_000);
     waits.broke(100_000);
@@ -50,7 +50,7 @@ class WaitsTest {
   }
 
   @Test
-  void aNetworkThatForgetsSilentCallsGetsSomethingToPassOn() {
+  void aNetworkThatDropsSilentCallsGetsKeepAlives() {
     waits.hubAllows(240, true);
     waits.broke(255_000);
     waits.broke(255_000);

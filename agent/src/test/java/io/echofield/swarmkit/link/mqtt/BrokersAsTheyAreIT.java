@@ -130,7 +130,7 @@ class BrokersAsTheyAreIT {
   }
 
   @Test
-  void aBrokerThatKeepsNothingIsUsedForWhatIsLive() {
+  void aBrokerThatRetainsNothingIsUsedForLiveMessages() {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "retain_available false")) {
       End a = new End("node-a", settings(broker.port())).awaitUp();
       End b = new End("node-b", settings(broker.port())).awaitUp();
@@ -230,7 +230,7 @@ class BrokersAsTheyAreIT {
   }
 
   @Test
-  void whatABrokerSaysWhenItRefusesIsPassedOn() throws IOException {
+  void theRefusalReasonOfABrokerIsPassedOn() throws IOException {
     // "Server moved", with the reason "tidy up" and the address mast-2:8883.
     byte[] moved = refusal(0x9d, "\u001f\u0000\u0007tidy up\u001c\u0000\u000bmast-2:8883");
     try (ServerSocket broker = refusing(moved)) {

@@ -85,7 +85,7 @@ class ClientCertificateIT {
   }
 
   @Test
-  void aChainMayStandInAnyOrderWithTheKeyInTheSameFile() throws IOException {
+  void aChainMayBeInAnyOrderWithTheKeyInTheSameFile() throws IOException {
     openssl(
         "req -x509 -newkey rsa:2048 -nodes -keyout site.key -out site.pem -subj /CN=site"
             + " -CA ca.pem -CAkey ca.key");

@@ -16,7 +16,7 @@ class ConcessionsTest {
   }
 
   @Test
-  void aWrongPasswordIsNoReasonToDoWithoutAnything() {
+  void aWrongPasswordDisablesNoFeature() {
     assertThat(made.refused(MqttFault.NOT_AUTHORIZED)).isFalse();
     assertThat(made.wills()).isTrue();
   }

@@ -9,7 +9,7 @@ class DenialsTest {
   private final Denials denials = new Denials();
 
   @Test
-  void aTopicDiesAfterSeveralDenialsAndIsTriedAgainLater() {
+  void aTopicIsDisabledAfterSeveralDenialsAndRetriedLater() {
     assertThat(denials.denied(TOPIC, 0)).isFalse();
     assertThat(denials.denied(TOPIC, 1)).isFalse();
     assertThat(denials.isDead(TOPIC, 1)).isFalse();
@@ -22,7 +22,7 @@ class DenialsTest {
   }
 
   @Test
-  void oneSuccessForgetsAll() {
+  void oneSuccessClearsAllDenials() {
     denials.denied(TOPIC, 0);
     denials.denied(TOPIC, 0);
     denials.taken(TOPIC);
@@ -31,7 +31,7 @@ class DenialsTest {
   }
 
   @Test
-  void suspicionNeedsMoreAndIsNotShownBefore() {
+  void suspectedDenialsHaveAHigherThresholdAndAreHiddenBelowIt() {
     for (int i = 1; i < Denials.SUSPICIONS_MAX; i++) {
       assertThat(denials.suspected(TOPIC, i)).isFalse();
     }

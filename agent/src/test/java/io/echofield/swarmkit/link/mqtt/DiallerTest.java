@@ -50,7 +50,7 @@ class DiallerTest {
   }
 
   @Test
-  void soIsWhatANameStandsFor() throws IOException {
+  void theLostIpAddressOfAHostNameIsTriedLast() throws IOException {
     InetAddress one = InetAddress.getByName("192.0.2.1");
     InetAddress two = InetAddress.getByName("192.0.2.2");
     InetAddress three = InetAddress.getByName("192.0.2.3");

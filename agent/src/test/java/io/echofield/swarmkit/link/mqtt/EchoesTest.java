@@ -10,7 +10,7 @@ class EchoesTest {
   private final Echoes echoes = new Echoes();
 
   @Test
-  void whatWasSentLatelyIsKnown() {
+  void recentlySentPayloadsAreRecognised() {
     for (int i = 0; i <= Echoes.PAYLOADS_MAX; i++) {
       echoes.sent(payload(i));
     }

@@ -13,13 +13,13 @@ class IdleLimitTest {
   private long nowSeconds;
 
   @Test
-  void longerTimesAreTriedAsLongAsTheyWork() {
+  void longerIdleTimesAreTriedAsLongAsTheyWork() {
     assertThat(idle(100_000, 1_000)).isEqualTo(290);
     assertThat(idleLimit.keepAliveSeconds(now())).isEqualTo(300);
   }
 
   @Test
-  void aLineThatForgetsSoonerIsRememberedForADay() {
+  void aShorterIdleLimitIsRememberedForADay() {
     int deaths = 0;
     for (int ping = 0; ping < 100; ping++) {
       deaths += survives(150) ? 0 : 1;
@@ -33,7 +33,7 @@ class IdleLimitTest {
   }
 
   @Test
-  void theFirstTimeMayBeTooLongAlready() {
+  void theLimitIsLoweredIfTheFirstIdleTimeIsTooLong() {
     assertThat(survives(70)).isFalse();
     assertThat(limitSeconds()).isEqualTo(55);
     assertThat(idle(70, 10_000)).isEqualTo(55);
@@ -44,7 +44,7 @@ class IdleLimitTest {
   }
 
   @Test
-  void oneLostConnectionSaysNothingAboutATimeThatWorked() {
+  void oneLostConnectionDoesNotLowerALimitThatWorked() {
     assertThat(idle(100_000, 2_000)).isEqualTo(290);
     assertThat(survives(0)).isFalse();
     assertThat(survives(100_000)).isTrue();
@@ -55,7 +55,7 @@ class IdleLimitTest {
   }
 
   @Test
-  void aConnectionThatEndsInUseSaysNothing() {
+  void aConnectionLostWhileInUseDoesNotChangeTheLimit() {
     for (int i = 0; i < 10; i++) {
       idleLimit.died(5_000, now());
     }
@@ -92,7 +92,7 @@ class IdleLimitTest {
   }
 
   @Test
-  void theWaitForAnAnswerDoesNotCount() {
+  void theWaitForAnAnswerDoesNotCountAsIdleTime() {
     Line line = new Line(new Traffic(), 0);
     PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
     line.sent(20_000);

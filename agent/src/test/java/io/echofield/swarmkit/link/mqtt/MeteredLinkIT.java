@@ -110,14 +110,14 @@ class MeteredLinkIT {
   }
 
   @Test
-  void itReceivesWhatTheNodeWants() {
+  void aMeteredLinkReceivesTheChannelsThatTheNodeWants() {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       receivesWhatTheNodeWants(broker, broker.port());
     }
   }
 
   @Test
-  void soItDoesFromABrokerOfMqtt311() throws IOException {
+  void aMeteredLinkReceivesTheWantedChannelsOverMqtt311() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
         BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
       receivesWhatTheNodeWants(broker, door.port());
@@ -173,7 +173,7 @@ class MeteredLinkIT {
   }
 
   @Test
-  void whatABrokerRefusesIsMissingAndTheRestWorks() throws IOException {
+  void refusedSubscriptionsAreMissingAndTheRestWorks() throws IOException {
     Path rights = Files.writeString(folder.resolve("rights"), NO_FEED_AND_NO_BEACONS);
     try (Mosquitto broker =
         Mosquitto.start(

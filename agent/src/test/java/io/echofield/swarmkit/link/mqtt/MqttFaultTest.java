@@ -36,7 +36,7 @@ class MqttFaultTest {
 
   @ParameterizedTest
   @MethodSource("dialFailures")
-  void eachWayNotToReachABrokerSaysWhereAndWhatNext(IOException failure) {
+  void eachConnectionFailureNamesTheAddressAndTheNextStep(IOException failure) {
     MqttFault fault = MqttFault.ofDial(failure, NAMED);
     assertThat(fault.reason()).contains("mast:1883");
     assertThat(fault.next()).isNotEmpty();
@@ -53,7 +53,7 @@ class MqttFaultTest {
   }
 
   @Test
-  void aRefusedMemberIsAskedWhetherItWasRemoved() {
+  void aRefusedMemberIsAdvisedToCheckItsMembership() {
     MqttFault.Parties member =
         new MqttFault.Parties(
             "base:8883", "van-2~1", "van-2", MqttFault.Login.MEMBER, Optional.of(() -> NOTHING));
@@ -73,7 +73,7 @@ class MqttFaultTest {
   }
 
   @Test
-  void aPortIsDoubtedOnlyWhereNoBrokerEverAnswered() {
+  void aWrongPortIsSuggestedOnlyIfNoBrokerEverAnswered() {
     BrokerConnection.ConnectException silence =
         new BrokerConnection.ConnectException(32_000, "timed out", null);
     assertThat(MqttFault.ofConnect(32_000, silence, Optional.empty(), NAMED).next())
@@ -85,7 +85,7 @@ class MqttFaultTest {
   }
 
   @Test
-  void theSearchGoesOnWhereAddressesAreLeft() {
+  void aFaultSaysThatTheOtherAddressesAreTried() {
     MqttFault lost = MqttFault.ofLoss(-1, "closed", NAMED);
     Address mast = new Address("mast", 1883);
     assertThat(lost.among(List.of(mast))).isEqualTo(lost);

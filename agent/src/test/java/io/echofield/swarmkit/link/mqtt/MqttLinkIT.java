@@ -90,7 +90,7 @@ class MqttLinkIT {
 
   @Test
   @Shows("T-3")
-  void aBrokerOfMqtt311OnlyDoesToo() throws IOException {
+  void twoLinksExchangeAllChannelsOverMqtt311() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
         BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
       exchangeAll(door.port());
@@ -99,7 +99,7 @@ class MqttLinkIT {
   }
 
   @Test
-  void soDoesOneThatClosesOnVersion5WithoutAWord() throws IOException {
+  void aBrokerThatSilentlyClosesOnVersion5StillWorks() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
         BrokerDoor door = new BrokerDoor(broker.port(), Version5.CLOSED)) {
       exchangeAll(door.port());
@@ -107,7 +107,7 @@ class MqttLinkIT {
   }
 
   @Test
-  void aBrokerForgetsWhatItRetainsOfANodeThatIsGone() {
+  void retainedMessagesOfADepartedNodeAreCleared() {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End gone = new End(NODE_A, settings(broker.port())).awaitUp();
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
@@ -162,7 +162,7 @@ class MqttLinkIT {
   }
 
   @Test
-  void aLateJoinerAndTheWriterItselfSeeWhatTheBrokerKept() {
+  void aLateJoinerAndTheWriterItselfReceiveRetainedMessages() {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
       for (int slot = 0; slot < 16; slot++) {
@@ -281,7 +281,7 @@ class MqttLinkIT {
   }
 
   @Test
-  void theBrokerPublishesTheWillOfANodeThatHangsUntilItGoesOn() throws Exception {
+  void theBrokerPublishesTheWillOfAHungNodeUntilItResumes() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
@@ -294,7 +294,7 @@ class MqttLinkIT {
   }
 
   @Test
-  void stopSendsWhatWasTakenAndLeavesNoWill() throws Exception {
+  void stopSendsQueuedFramesAndLeavesNoWill() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       End a = new End(NODE_A, settings(broker.port())).awaitUp();

@@ -29,7 +29,7 @@ class PacketLimiterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {LIMIT + 1, 2 * 1024 * 1024, 5 * 1024 * 1024})
-  void aLargePublishIsCutAndTheNextPacketIsWhole(int length) throws IOException {
+  void aLargePublishIsCutAndTheNextPacketIsIntact(int length) throws IOException {
     byte[] large = packet(PUBLISH, length);
     byte[] next = packet(PUBACK, 2);
     byte[] cut = packet(PUBLISH, LIMIT);

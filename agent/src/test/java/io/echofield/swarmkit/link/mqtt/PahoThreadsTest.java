@@ -12,7 +12,7 @@ class PahoThreadsTest {
   private static final String SENDER = "MQTT Snd: node-a~swarm-mast";
 
   @Test
-  void aSenderThatNobodyWakesAnyMoreEnds() throws Exception {
+  void anOrphanedSenderThreadEnds() throws Exception {
     Waiting sender = Waiting.start(new ThreadGroup("link-a"), SENDER);
 
     endSendersIn(sender.thread.getThreadGroup());
@@ -38,7 +38,7 @@ class PahoThreadsTest {
   }
 
   @Test
-  void aConnectorDoesNotSleepOn() {
+  void aSleepingConnectorThreadIsWoken() {
     Thread connector = new Thread(PahoThreadsTest::sleepLong, "MQTT Con: node-a~swarm-mast");
     connector.setDaemon(true);
     connector.start();

@@ -17,7 +17,7 @@ class PeerHealthRightTest {
   private final PeerHealthRight places = new PeerHealthRight();
 
   @Test
-  void aBrokerThatSaysNoIsNotAskedAgain() {
+  void aBrokerThatRefusesIsNotAskedAgain() {
     places.denied();
     places.taken();
     assertThat(places.open()).isFalse();
@@ -37,7 +37,8 @@ class PeerHealthRightTest {
 
   @ParameterizedTest(name = "a broker with the property {0}")
   @CsvSource({GatewayRight.PROPERTY + ", true", "region, false"})
-  void aBrokerOfTheSwarmSaysThatItTakesThem(String property, boolean takes) throws IOException {
+  void aBrokerOfTheSwarmAnnouncesThatItAcceptsPeerHealth(String property, boolean takes)
+      throws IOException {
     ByteArrayOutputStream properties = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(properties);
     out.writeByte(0x26); // user property

@@ -11,7 +11,7 @@ class ProtocolChoiceTest {
   private final ProtocolChoice choice = new ProtocolChoice();
 
   @Test
-  void startsWithVersion5AndFallsBackAtOnceWhenTheBrokerDoesNotKnowIt() {
+  void startsWithVersion5AndFallsBackImmediatelyIfUnsupported() {
     assertThat(choice.next()).isInstanceOf(Mqtt5Connection.class);
     assertThat(choice.failed(ProtocolChoice.MALFORMED_PACKET)).isTrue();
     assertThat(choice.next()).isInstanceOf(Mqtt3Connection.class);

@@ -16,13 +16,13 @@ class PulseTest {
   }
 
   @Test
-  void anUnansweredPingEndsItBeforeTheNextOne() {
+  void anUnansweredPingEndsTheConnectionBeforeTheNextPing() {
     pulse.asked();
     assertThat(silentSeconds(0, 100)).isEqualTo(8);
   }
 
   @Test
-  void soDoesAnUnansweredPublish() {
+  void anUnansweredPublishEndsTheConnection() {
     assertThat(silentSeconds(300, 100)).isEqualTo(9);
   }
 
@@ -38,7 +38,7 @@ class PulseTest {
   }
 
   @Test
-  void aNodeThatHungItselfListensFirst() {
+  void aNodeThatWasItselfHungDoesNotBlameTheBroker() {
     pulse.asked();
     nowMillis += 60_000;
     assertThat(pulse.isGone(0, KEEP_ALIVE_MILLIS, nowMillis)).isFalse();

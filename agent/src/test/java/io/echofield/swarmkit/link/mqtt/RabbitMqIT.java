@@ -32,7 +32,7 @@ class RabbitMqIT {
   private static final Duration SOON = Duration.ofSeconds(15);
 
   @Test
-  void linksWorkAndTheTestOfTheBrokerSaysSo(@TempDir Path folder)
+  void linksWorkAndTheBrokerTestPasses(@TempDir Path folder)
       throws IOException, InterruptedException {
     BrokerKeys keys = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
     int tlsPort = FreePort.find();

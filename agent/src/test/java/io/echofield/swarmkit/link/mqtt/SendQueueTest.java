@@ -33,7 +33,7 @@ class SendQueueTest {
   }
 
   @Test
-  void whatIsInFlightIsNotReplaced() {
+  void aPayloadInFlightIsNotReplaced() {
     offer("beacon", true, 1);
     SendQueue.Item first = queue.take(1).orElseThrow();
     offer("beacon", true, 2);
@@ -44,12 +44,12 @@ class SendQueueTest {
 
   @Test
   @Shows("X-31")
-  void aBurstIsAnEighthOfWhatMayWait() {
+  void aBurstIsAnEighthOfTheQueueLimit() {
     assertThat(MqttLink.BURST_BYTES).isEqualTo(256 * 1_024).isEqualTo(SendQueue.BYTES_MAX / 8);
   }
 
   @Test
-  void refusesWhatDoesNotFitByCount() {
+  void refusesPayloadsBeyondTheCountLimit() {
     for (int i = 0; i < SendQueue.FRAMES_MAX; i++) {
       assertThat(offer("delta", false, 1)).isTrue();
     }
@@ -61,7 +61,7 @@ class SendQueueTest {
   }
 
   @Test
-  void refusesWhatDoesNotFitByBytesButReplacesInPlace() {
+  void refusesPayloadsBeyondTheByteLimitButReplacesInPlace() {
     Bytes half = Bytes.copyOf(new byte[SendQueue.BYTES_MAX / 2]);
     assertThat(queue.offer("tail/0", true, false, half)).isTrue();
     assertThat(queue.offer("tail/1", true, false, half)).isTrue();
@@ -86,7 +86,7 @@ class SendQueueTest {
   }
 
   @Test
-  void twoOfOneTopicInFlightComeBackAsTheNewer() {
+  void ofTwoPayloadsInFlightForOneTopicOnlyTheNewerIsRequeued() {
     offer("beacon", true, 1);
     assertThat(queue.take(WIDE)).isPresent();
     offer("beacon", true, 2);

@@ -75,7 +75,7 @@ class SideConnectionIT {
   }
 
   @Test
-  void whatIsRetainedComesAgainAfterEachConnection() {
+  void retainedMessagesArriveAgainAfterEachConnection() {
     Talk talk = new Talk();
     String kept = folder + "/";
     try (Mosquitto broker =

@@ -27,7 +27,7 @@ class TopicsTest {
     "DELTA, 0, swarm/ledger/delta/rover-07",
     "SYNC, 0, swarm/sync/all",
   })
-  void eachPlaceHasOneTopicAndBack(Channel channel, int slot, String topic) {
+  void slotsAndTopicsMapOneToOne(Channel channel, int slot, String topic) {
     assertThat(topics.topic(channel, slot, NODE)).isEqualTo(topic);
     Optional<NodeId> writer = channel == Channel.SYNC ? Optional.empty() : Optional.of(NODE);
     assertThat(topics.parse(topic)).contains(new Topics.Place(channel, writer, slot));
@@ -71,13 +71,13 @@ class TopicsTest {
         "$SYS/broker/version",
         "swarm/beacon/a23456789-123456789-123456789-123",
       })
-  void everyOtherTopicIsNobodys(String topic) {
+  void otherTopicsAreNotRecognised(String topic) {
     assertThat(topics.parse(topic)).isEmpty();
   }
 
   @Test
   @Shows("T-8")
-  void aSharedBrokersPrefixStandsBeforeAllTopics() {
+  void aSharedBrokersPrefixPrecedesAllTopics() {
     Topics shared = new Topics("fleet/alpha", "swarm", "all");
     String topic = shared.topic(Channel.HEAD, 0, NODE);
     assertThat(topic).isEqualTo("fleet/alpha/swarm/ledger/head/" + NODE);

@@ -85,7 +85,7 @@ class BeaconProbeTest {
   }
 
   @Test
-  void withoutABeaconItIsNoBrokerOfTheSwarm() throws Exception {
+  void aBrokerWithoutABeaconIsNotOfTheSwarm() throws Exception {
     assertThat(hearsFrom(WELCOME, publish("other"))).isFalse();
     assertThat(hearsFrom(REFUSAL, publish("beacon"))).isFalse();
     assertThat(hearsFrom()).isFalse();
@@ -93,7 +93,7 @@ class BeaconProbeTest {
 
   @Test
   @Shows("N-6")
-  void whatIsNoMqttEndsTheProbe() {
+  void aNonMqttAnswerEndsTheProbe() {
     byte[] endless = {0x30, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 0x7F};
     byte[] cut = {0x30, 3, 0, 99, 1};
     assertThat(hearsFrom(WELCOME, endless)).isFalse();

@@ -36,7 +36,7 @@ class ClaimTest {
 
   @Test
   @Shows("N-2")
-  void aProofHoldsForOneKeyPinNodeAndPort() {
+  void aProofIsValidForOneKeyPinNodeAndPort() {
     assertThat(CLAIM.isBy(KEY, PORT)).isTrue();
     assertThat(CLAIM.isBy(filled(3), PORT)).isFalse();
     assertThat(CLAIM.isBy(KEY, 1_883)).isFalse();
@@ -59,7 +59,7 @@ class ClaimTest {
     "proof,"
   })
   @Shows("N-6")
-  void whatIsNotExactlyAClaimIsNone(String name, String value) {
+  void aMalformedClaimIsRefused(String name, String value) {
     Map<String, String> text = new TreeMap<>(CLAIM.text());
     text.put(name, value);
     assertThat(Claim.read(text::get)).isEmpty();

@@ -31,8 +31,8 @@ class NetworkTest {
     "fd00::1, 0, ::1, false"
   })
   @Shows("N-3")
-  void onlyNeighboursAreDialled(String own, int prefix, String other, boolean neighbour)
-      throws UnknownHostException {
+  void onlyAddressesInTheLocalSubnetAreDialled(
+      String own, int prefix, String other, boolean neighbour) throws UnknownHostException {
     Network network = new Network(InetAddress.getByName(own), prefix);
     assertThat(network.hasNeighbour(InetAddress.getByName(other))).isEqualTo(neighbour);
   }

@@ -43,7 +43,8 @@ class DirectHostsTest {
     "0.0.0.0/0, 2001:db8::7, 1, false",
     "10.0.0.0/33, 10.0.0.1, 1, false",
   })
-  void anEntryCoversWhatCurlAndGoSay(String entry, String host, int port, boolean covered) {
+  void anEntryMatchesTheSameHostsAsInCurlAndGo(
+      String entry, String host, int port, boolean covered) {
     assertThat(DirectHosts.of("a.test, " + entry + ",b.test").contains(host, port))
         .isEqualTo(covered);
   }
@@ -57,7 +58,7 @@ class DirectHostsTest {
   /** Compares with arithmetic on whole numbers. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4})
-  void networksAreThoseOfArithmetic(long seed) throws UnknownHostException {
+  void networkMatchingAgreesWithPrefixArithmetic(long seed) throws UnknownHostException {
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
       byte[] network = new byte[random.nextBoolean() ? 4 : 16];

@@ -52,7 +52,7 @@ class TunnelTest {
   }
 
   @Test
-  void connectNamesTheHostAndLeavesWhatFollowsTheAnswer() throws IOException {
+  void connectNamesTheHostAndLeavesBytesAfterTheAnswerUnread() throws IOException {
     Answering socket =
         open("http://me:secret@web", "2001:db8::7", ascii("HTTP/1.0 200 OK\r\nVia: x\r\n\r\nTLS"));
     assertThat(socket.asked.toString(StandardCharsets.US_ASCII).split("\r\n", -1))

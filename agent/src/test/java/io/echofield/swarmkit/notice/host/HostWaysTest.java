@@ -180,7 +180,7 @@ class HostWaysTest {
     "500, false",
     "503, false"
   })
-  void aRefusalPassesOrNeedsAPerson(int status, boolean lasting) {
+  void aRefusalIsTemporaryOrPermanentByItsStatus(int status, boolean lasting) {
     server.answer(status, "");
     WayException e = refused("http://HOST/");
     assertThat(e).hasMessage("webhook at 127.0.0.1 answered " + status);
@@ -188,7 +188,7 @@ class HostWaysTest {
   }
 
   @Test
-  void theServersReasonIsToldWithoutSecrets() {
+  void theServersReasonIsReportedWithoutSecrets() {
     server.answer(400, "{\"ok\":false,\"description\":\"Bad Request: chat not found\"}");
     assertThat(refused("telegram://1:AB/@c?server=http://HOST"))
         .hasMessage("Telegram at 127.0.0.1 answered 400: Bad Request: chat not found");
@@ -211,7 +211,7 @@ class HostWaysTest {
   }
 
   @Test
-  void aSilentServerIsLeftAtTheDeadline() throws Exception {
+  void aSilentServerIsAbandonedAtTheDeadline() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "http://127.0.0.1:" + silent.getLocalPort() + "/";
       long start = System.nanoTime();
@@ -256,7 +256,7 @@ class HostWaysTest {
   }
 
   @Test
-  void onlyAServerThatIsThereIsOpen() {
+  void aDestinationIsOpenOnlyIfItsServerIsReachable() {
     Way way = ways.to(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
     assertThat(way.name()).isEqualTo("ntfy at 127.0.0.1");
     assertThat(way.isOpen(soon())).isTrue();

@@ -106,7 +106,7 @@ class MailWayIT {
   }
 
   @Test
-  void aCertificateThatNobodyVouchesForGetsNoPassword() {
+  void aServerWithAnUntrustedCertificateGetsNoPassword() {
     for (String address :
         new String[] {
           "smtp://" + LOGIN + at(starttls) + "&tls=yes", "smtps://" + LOGIN + at(tls)
@@ -138,7 +138,7 @@ class MailWayIT {
         "ops@example.org:right%20one@ | to=no@b.c | refuses the mail: 550 5.1.1 | true",
         "ops@example.org:right%20one@ | to=busy@b.c | refuses the mail: 451 4.7.1 Greylisted | false"
       })
-  void aRefusalIsToldWithoutSecrets(String login, String to, String message, boolean lasting) {
+  void aRefusalIsReportedWithoutSecrets(String login, String to, String message, boolean lasting) {
     WayException e = refused("smtps://" + login + "127.0.0.1:" + tls.port() + "/?" + to);
     assertThat(e).hasMessageStartingWith("mail by 127.0.0.1 " + message);
     assertThat(e.getMessage()).doesNotContain("@", "wrong", "right");
@@ -146,7 +146,7 @@ class MailWayIT {
   }
 
   @Test
-  void whoeverGotAMailDoesNotGetItAgain() throws Exception {
+  void aRecipientThatGotAMailDoesNotGetItAgain() throws Exception {
     String address = "smtp://127.0.0.1:" + plain.port() + "/?from=a@b.c&to=no@b.c,yes@b.c";
     int before = plain.mails().size();
     assertThat(send(address, Tls.system()))

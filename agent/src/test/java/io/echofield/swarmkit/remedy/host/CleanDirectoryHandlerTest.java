@@ -55,7 +55,7 @@ class CleanDirectoryHandlerTest {
   }
 
   @Test
-  void oldFilesGoYoungOnesAndFoldersStay() throws Exception {
+  void oldFilesAreDeletedAndYoungOnesAndFoldersStay() throws Exception {
     file("old", 8, 1_000);
     file("older", 80, 500);
     file("young", 6, 10);
@@ -82,7 +82,7 @@ class CleanDirectoryHandlerTest {
 
   /** Otherwise, its program would continue to write to the deleted file. */
   @Test
-  void aFileThatSomebodyWritesStays() throws Exception {
+  void aFileThatIsBeingWrittenStays() throws Exception {
     file("gate.log", 8, 1_000);
     file("small.log", 8, 10);
     file("read", 8, 0);
@@ -121,7 +121,7 @@ class CleanDirectoryHandlerTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(ints = {1, 2, 3})
-  void itAgreesWithAPlainListOfWhatIsOld(int seed) throws Exception {
+  void theDeletedFilesMatchAPlainListOfOldFiles(int seed) throws Exception {
     Random random = new Random(seed);
     SortedSet<String> expected = new TreeSet<>();
     for (int i = 0; i < 80; i++) {
@@ -178,7 +178,7 @@ class CleanDirectoryHandlerTest {
 
   /** Nothing there is old enough, should it delete all the same. */
   @Test
-  void whereDataStaysItMustBeSure() throws Exception {
+  void aFolderForPermanentDataNeedsTheSureParameter() throws Exception {
     TreeMap<String, String> parameters =
         new TreeMap<>(Map.of("path", "/var/local", "older_than", "100000d"));
     assertThat(handler.run(parameters, true, Long.MAX_VALUE)).startsWith("would delete 0 files");
@@ -238,7 +238,7 @@ class CleanDirectoryHandlerTest {
   }
 
   @Test
-  void theAgeAndThePathMustBeSaid() {
+  void ageAndPathAreRequired() {
     assertThatThrownBy(() -> run(false)).hasMessage("parameter older_than is missing");
     assertThatThrownBy(
             () -> handler.run(new TreeMap<>(Map.of("older_than", "1d")), false, Long.MAX_VALUE))

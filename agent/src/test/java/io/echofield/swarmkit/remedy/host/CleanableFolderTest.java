@@ -33,7 +33,7 @@ class CleanableFolderTest {
         "/data/rover",
         "/var/lib/echofield/tmp"
       })
-  void whereDataComesAndGoesNothingMoreIsNeeded(String path) {
+  void aFolderForTemporaryDataNeedsNoConfirmation(String path) {
     assertThat(rehearsal(path, "false")).isEmpty();
     assertThat(CleanableFolder.ban(Path.of(path), DATA, Path.of("/home/me"))).isEmpty();
   }
@@ -41,7 +41,7 @@ class CleanableFolderTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(
       strings = {"/opt/rover", "/var/lib/rover", "/var/spool", "/root/x", "/srvx/y", "/var/www/x"})
-  void elsewhereOnlyAnActionThatIsSureDeletes(String path) {
+  void otherFoldersNeedTheSureParameter(String path) {
     assertThat(rehearsal(path, "false"))
         .contains(
             path
@@ -51,7 +51,7 @@ class CleanableFolderTest {
   }
 
   @Test
-  void aLinkCountsAsWhereItLeads(@TempDir Path folder) throws IOException {
+  void aSymbolicLinkIsJudgedByItsTarget(@TempDir Path folder) throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("/var/lib"));
     Path misc = CleanableFolder.realOrNamed(link.resolve("misc"));
     assertThat(CleanableFolder.rehearsal(new TreeMap<>(), misc, DATA).orElseThrow())

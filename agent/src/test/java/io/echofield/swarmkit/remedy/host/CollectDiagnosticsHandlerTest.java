@@ -21,7 +21,7 @@ class CollectDiagnosticsHandlerTest {
   private Instant now = START;
 
   @Test
-  void itWritesDownMachineAndNode() throws Exception {
+  void theFileDescribesMachineAndNode() throws Exception {
     Path file = data.resolve("diagnostics/diagnostics-20261123T080000.000Z.txt");
     assertThat(run(true)).isEqualTo("would write " + file);
     assertThat(data.resolve("diagnostics")).doesNotExist();

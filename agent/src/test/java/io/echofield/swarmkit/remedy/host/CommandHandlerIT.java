@@ -18,7 +18,7 @@ class CommandHandlerIT {
   @TempDir Path folder;
 
   @Test
-  void theLastLineAndTheExitCodeAreToldBack() throws Exception {
+  void theLastLineAndTheExitCodeAreReported() throws Exception {
     Path good = program("good", "echo one; echo \"<$1>\"");
     assertThat(run(false, Map.of("command", good + " {x}", "x", "; rm -rf / $(id)")))
         .isEqualTo(good + " is done: <; rm -rf / $(id)>");
@@ -29,7 +29,7 @@ class CommandHandlerIT {
   }
 
   @Test
-  void whatItLeavesIsEndedAndToldUnlessItIsADaemon() throws Exception {
+  void leftoverProcessesAreEndedAndReportedUnlessTheyAreDaemons() throws Exception {
     Path leaves = program("leaves", "sleep 50 & echo $! >" + folder.resolve("pid"));
     assertThat(run(false, Map.of("command", leaves.toString())))
         .endsWith("ended what it left running, write `daemon: true` if that is to live on");
@@ -39,7 +39,7 @@ class CommandHandlerIT {
   }
 
   @Test
-  void aServiceThatWasStartedByCommandLivesOn() throws Exception {
+  void aServiceStartedByACommandKeepsRunning() throws Exception {
     Path service = program("service", "sleep 50 & echo $! >" + folder.resolve("pid"));
     assertThat(run(false, Map.of("command", service + " web restart")))
         .isEqualTo(service + " is done");
@@ -60,13 +60,13 @@ class CommandHandlerIT {
   }
 
   @Test
-  void parametersAndPlacesMustBeTheSame() {
+  void parametersMustMatchThePlaceholders() {
     assertThatThrownBy(() -> run(false, Map.of("command", "/bin/true {a}", "b", "c")))
         .hasMessage("the command needs the parameters [a] but has [b]");
   }
 
   @Test
-  void aRebootIsAskedOfTheFirstProgramThatIsThere() throws Exception {
+  void aRebootUsesTheFirstAvailableProgram() throws Exception {
     Path asked = folder.resolve("asked");
     PowerHandler reboot = PowerHandler.reboot(folder);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);

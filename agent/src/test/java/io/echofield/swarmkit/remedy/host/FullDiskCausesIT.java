@@ -46,7 +46,7 @@ class FullDiskCausesIT {
   }
 
   @Test
-  void whoWritesTheGrowingFileIsNamed() throws Exception {
+  void theWriterOfTheGrowingFileIsNamed() throws Exception {
     Path log = spool.resolve("now.log");
     start(
         "exec python3 -c 'import time\nf = open(\""
@@ -64,7 +64,7 @@ class FullDiskCausesIT {
 
   /** A recorder closes each file before it opens the next, and the last one is empty. */
   @Test
-  void whoFilledTheFolderIsNamedByItsFilesAndNotByAnEmptyOne() throws Exception {
+  void theProcessThatFilledTheFolderIsFoundByItsNonEmptyFiles() throws Exception {
     recorder("if i == 7: time.sleep(60)", HUGE);
     Awaitility.await().until(() -> Files.exists(spool.resolve("video-7")));
     assertThatThrownBy(() -> clean(InstantSource.system()))
@@ -87,7 +87,7 @@ class FullDiskCausesIT {
   }
 
   @Test
-  void aFileWithAnotherNameHasNotGrown() throws Exception {
+  void aRenamedFileDoesNotCountAsGrowth() throws Exception {
     try (RandomAccessFile log = new RandomAccessFile(spool.resolve("now.log").toFile(), "rw")) {
       log.setLength(HUGE);
     }
@@ -121,7 +121,7 @@ class FullDiskCausesIT {
   }
 
   @Test
-  void whoHoldsDeletedFilesOpenIsNamed() throws Exception {
+  void aProcessThatHoldsDeletedFilesOpenIsNamed() throws Exception {
     Path old = Files.write(spool.resolve("old"), new byte[4_000_000]);
     start("exec 5<" + old + "; echo >" + root.resolve("open") + "; exec sleep 60");
     Awaitility.await().until(() -> Files.exists(root.resolve("open")));

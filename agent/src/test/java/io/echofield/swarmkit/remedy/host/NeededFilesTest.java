@@ -140,7 +140,7 @@ class NeededFilesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void nothingInOrBelowSuchAFolderGoesAndAllElseDoes(long seed) throws Exception {
+  void filesInOrBelowAProtectedFolderStayAndAllOthersAreDeleted(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> layouts = layouts().toList();
     SortedSet<Path> stay = new TreeSet<>();
@@ -207,7 +207,8 @@ class NeededFilesTest {
     "1, 9a5713, true",
     "0, ffd8ffe0, false"
   })
-  void firstBytesShowADatabaseWithoutAName(int at, String hex, boolean isOne) throws Exception {
+  void aDatabaseIsRecognisedByItsFirstBytesWhateverItsName(int at, String hex, boolean isOne)
+      throws Exception {
     byte[] bytes = new byte[4_096];
     byte[] head = HexFormat.of().parseHex(hex);
     System.arraycopy(head, 0, bytes, at, head.length);
@@ -257,14 +258,14 @@ class NeededFilesTest {
   }
 
   @Test
-  void picturesOfWindowsAreNoDatabase() throws Exception {
+  void windowsThumbnailsAreNotADatabase() throws Exception {
     write(spool.resolve("Thumbs.db"));
     write(spool.resolve("a.jpg"));
     assertThat(clean(spool)).startsWith("deleted 2 files,");
   }
 
   @Test
-  void whereEveryProgramHasFilesOnlyTheDatabaseStays() throws Exception {
+  void inASharedTempFolderOnlyTheDatabaseStays() throws Exception {
     for (String name : List.of("x.db", "x.db-wal", "old", "app/old", "app2/y.db", "app2/old")) {
       write(spool.resolve(name));
     }
@@ -277,7 +278,7 @@ class NeededFilesTest {
   }
 
   @Test
-  void whatGitTracksStays() throws Exception {
+  void filesTrackedByGitStay() throws Exception {
     for (String name :
         List.of("src/a", "logs/.gitkeep", "logs/old", "logs/kept/é", "logs/x/old", "out/old")) {
       write(spool.resolve(name));
@@ -304,7 +305,7 @@ class NeededFilesTest {
     "add -N new,",
     "worktree add -q --orphan more,"
   })
-  void aGitIndexIsUnderstoodOrNothingGoes(String command, String fault) throws Exception {
+  void nothingIsDeletedIfAGitIndexCannotBeRead(String command, String fault) throws Exception {
     boolean isNew = command.startsWith("init");
     git(isNew ? command.split(" ") : new String[] {"init", "-q"});
     for (String name : List.of("src/a", "src/b", "new", "logs/old")) {

@@ -75,7 +75,7 @@ class NotifyHandlerTest {
   }
 
   @Test
-  void whatItDoesNotUnderstandItRefuses() {
+  void missingAndUnknownParametersAreRefused() {
     assertThatThrownBy(() -> handler.run(new TreeMap<>(), false, Long.MAX_VALUE))
         .isInstanceOf(RemedyException.class)
         .hasMessage("parameter text is missing");
@@ -114,7 +114,7 @@ class NotifyHandlerTest {
   }
 
   @Test
-  void whatAPersonMustCorrectIsAFailure() throws Exception {
+  void aFaultThatAPersonMustCorrectIsAFailure() throws Exception {
     assertThatThrownBy(() -> run(Map.of("text", "a", "topic", "wrong")))
         .isInstanceOf(RemedyException.class)
         .hasMessage("logged, but it is refused");

@@ -31,7 +31,7 @@ class RestartHandlerIT {
   }
 
   @Test
-  void aStartThatDoesNotReturnIsTold(@TempDir Path root) throws Exception {
+  void aStartThatDoesNotReturnIsReported(@TempDir Path root) throws Exception {
     try (TestMachine machine = new TestMachine(root)) {
       machine.plain("", machine.kill());
       assertThat(run(root, "ef-web", false, 14))
@@ -43,7 +43,7 @@ class RestartHandlerIT {
   }
 
   @Test
-  void whatIsUnknownAndTheLoopbackAreRefused(@TempDir Path root) {
+  void unknownTargetsAndTheLoopbackAreRefused(@TempDir Path root) {
     assertThatThrownBy(() -> run(root, "ef-none", true))
         .isInstanceOf(RemedyException.class)
         .hasMessage(

@@ -50,7 +50,7 @@ class ScriptTextsTest {
   }
 
   @Test
-  void outputKeepsItsLinesAndLosesWhatATerminalWouldObey() {
+  void outputKeepsItsLinesAndLosesTerminalControlCodes() {
     assertThat(ScriptOutput.end("\n\033[1;31mred\033[0m\r\n50%\r100%\ta\007\u202e\n\n"))
         .isEqualTo("red\n50%\n100% a??");
     assertThat(ScriptOutput.end(" \n")).isEqualTo(ScriptOutput.NOTHING);
@@ -67,7 +67,7 @@ class ScriptTextsTest {
   }
 
   @Test
-  void junkGivesAHeaderOrALineAndOutputThatFits() {
+  void junkGivesAHeaderOrALineErrorAndBoundedOutput() {
     Random random = new Random(SEED);
     List<String> parts =
         List.of(

@@ -38,7 +38,7 @@ final class CollidingIdsTest {
   @TempDir private Path folder;
 
   @Test
-  void idsThatBeginAlikeAreToldApart() throws Exception {
+  void idsWithTheSamePrefixAreDistinguished() throws Exception {
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       entries.add(entry("00112233445566778899" + "0123456789".charAt(i) + "0"));
@@ -77,7 +77,7 @@ final class CollidingIdsTest {
   }
 
   @Test
-  void listsOfArrivalsSurviveTheirBytes() throws Exception {
+  void arrivalListsSurviveEncodingAndDecoding() throws Exception {
     SplittableRandom random = new SplittableRandom(1);
     for (int length = 0; length < 20; length++) {
       long[] arrivals =

@@ -73,7 +73,7 @@ final class JournalTest {
   }
 
   @Test
-  void noiseAtTheEndIsCutAndTold() throws Exception {
+  void noiseAtTheEndIsTruncatedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 4);
     Path segment = Folders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
@@ -88,7 +88,7 @@ final class JournalTest {
   }
 
   @Test
-  void anyFlippedBitIsMendedAndTold() throws Exception {
+  void anyFlippedBitIsRepairedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
     Path segment = Folders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
@@ -128,7 +128,7 @@ final class JournalTest {
   }
 
   @Test
-  void aDamagedLastBatchIsCutAndTold() throws Exception {
+  void aDamagedLastBatchIsTruncatedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
     Path segment = Folders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
@@ -143,7 +143,7 @@ final class JournalTest {
   }
 
   @Test
-  void aMendedPayloadMustMakeSense() throws Exception {
+  void aRepairedPayloadMustBeDecodable() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
     Path segment = Folders.only(folder(), ".log");
     Folders.flip(segment, Files.size(segment) - 1, 3);
@@ -154,7 +154,7 @@ final class JournalTest {
   }
 
   @Test
-  void whatIsReadAroundDamageIsAllThatIsGood() throws Exception {
+  void readingAroundDamageGivesAllIntactBatches() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 5);
     Path segment = Folders.only(folder(), ".log");
     int[] ends = ends(written);
@@ -199,7 +199,7 @@ final class JournalTest {
   }
 
   @Test
-  void aSegmentThatACrashLeftWithoutAHeaderIsBegunAnew() throws Exception {
+  void aSegmentThatACrashLeftWithoutAHeaderIsStartedAgain() throws Exception {
     List<byte[]> written = write(MANY_SEGMENTS, 20);
     Files.write(folder().resolve(StoreFolder.digits(21) + ".log"), new byte[40]);
     try (Journal journal = open(0, MANY_SEGMENTS)) {
@@ -252,7 +252,7 @@ final class JournalTest {
   }
 
   @Test
-  void aJournalBehindTheLedgerGoesOnInANewSegment() throws Exception {
+  void aJournalBehindTheLedgerContinuesInANewSegment() throws Exception {
     write(ONE_SEGMENT, 3);
     try (Journal journal = open(10, ONE_SEGMENT)) {
       assertThat(read).isEmpty();
@@ -281,7 +281,7 @@ final class JournalTest {
   }
 
   @Test
-  void whatIsOwedIsKeptUpToABound() throws Exception {
+  void segmentsWithPendingEntriesAreKeptUpToALimit() throws Exception {
     write(MANY_SEGMENTS, 40);
     // Batch n brought arrival n.
     for (long delivered : new long[] {0, 11, 25}) {

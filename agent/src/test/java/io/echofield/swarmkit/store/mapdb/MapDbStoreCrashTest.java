@@ -117,7 +117,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
-  void aDamagedMergedRunGivesWayToThoseThatItWasMadeOf() throws Exception {
+  void aDamagedMergedRunIsReplacedByItsSourceRuns() throws Exception {
     RandomWrites source = fill(6);
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
     List<Span> before = files.sealed();
@@ -131,7 +131,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
-  void aMergedRunTakesThePlaceOfThoseThatItWasMadeOf() throws Exception {
+  void aMergedRunReplacesItsSourceRuns() throws Exception {
     RandomWrites source = fill(7);
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
     Span merged = merge(files);
@@ -140,7 +140,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
-  void fromADamagedOldRunEveryGoodEntryComesBack() throws Exception {
+  void everyIntactEntryOfADamagedOldRunIsRecovered() throws Exception {
     fill(8);
     Path node = root.resolve("node");
     Path oldest = Disk.real().list(runs(), ".db").get(0);
@@ -182,7 +182,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
-  void aLossThatWasNotSettledIsSettledByTheNextOpen() throws Exception {
+  void anInterruptedRecoveryFromALossIsCompletedByTheNextOpen() throws Exception {
     fill(9);
     Path oldest = Disk.real().list(runs(), ".db").get(0);
     damage(oldest, first().entry().canonical().toArray());

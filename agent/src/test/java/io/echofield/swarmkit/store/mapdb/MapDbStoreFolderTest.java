@@ -19,7 +19,7 @@ final class MapDbStoreFolderTest {
   @TempDir private Path root;
 
   @Test
-  void theSecondOpenerIsToldWhoHoldsTheFolder() throws Exception {
+  void aSecondOpenFailsAndNamesTheHolderOfTheFolder() throws Exception {
     Path folder = root.resolve("data");
     try (MapDbStore first = store(folder, "alpha")) {
       first.open();
@@ -92,7 +92,7 @@ final class MapDbStoreFolderTest {
   }
 
   @Test
-  void whatIsUsedWithoutBeingOpenIsAMistake() throws Exception {
+  void usingAStoreThatIsNotOpenIsAnError() throws Exception {
     MapDbStore store = store(root.resolve("data"), "alpha");
     assertThatThrownBy(() -> store.commit(List.of())).isInstanceOf(IllegalStateException.class);
     store.open();

@@ -27,7 +27,7 @@ final class MapDbStoreIT {
   @TempDir private Path root;
 
   @Test
-  void anotherProcessIsToldWhoHoldsTheFolder() throws Exception {
+  void anOpenByAnotherProcessFailsAndNamesTheHolderOfTheFolder() throws Exception {
     Path folder = root.resolve("node");
     try (MapDbStore store = store(folder)) {
       store.open();

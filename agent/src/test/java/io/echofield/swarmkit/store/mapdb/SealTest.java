@@ -42,7 +42,7 @@ final class SealTest {
   }
 
   @Test
-  void aSealSaysWhatItSaid() {
+  void aSealIsReadAsItWasWritten() {
     String text = new String(seal, StandardCharsets.US_ASCII);
     assertThat(Seal.parse(text).orElseThrow().text()).isEqualTo(text);
     assertThat(Seal.parse(text).orElseThrow().span()).isEqualTo(SPAN);
@@ -52,7 +52,7 @@ final class SealTest {
   }
 
   @Test
-  void anyFlippedBitOfASealIsSeenAndMended() throws Exception {
+  void anyFlippedBitOfASealIsDetectedAndRepaired() throws Exception {
     for (int at = 0; at < seal.length; at++) {
       byte[] flipped = seal.clone();
       flipped[at] ^= (byte) (1 << (at % 8));
@@ -66,7 +66,7 @@ final class SealTest {
   }
 
   @Test
-  void aFlippedBitOfTheFileIsSeenAndMended() throws Exception {
+  void aFlippedBitOfTheFileIsDetectedAndRepaired() throws Exception {
     SplittableRandom random = new SplittableRandom(2);
     for (int i = 0; i < 12; i++) {
       int at = i == 0 ? 0 : i == 1 ? BYTES - 1 : random.nextInt(BYTES);
@@ -80,7 +80,7 @@ final class SealTest {
   }
 
   @Test
-  void moreDamageIsToldWithItsPlace() throws Exception {
+  void greaterDamageIsReportedWithItsPosition() throws Exception {
     Folders.flip(files.data(SPAN), Seal.PIECE_BYTES + 77, 0);
     Folders.flip(files.data(SPAN), Seal.PIECE_BYTES + 78, 0);
     assertThat(look(true)).isEqualTo("its content changed after byte " + Seal.PIECE_BYTES);

@@ -43,7 +43,7 @@ final class StoreCareTest {
   @TempDir private Path root;
 
   @Test
-  void aGoodStoreHasNoFaultsAlsoWhileItIsWritten() throws Exception {
+  void anIntactStoreHasNoFaultsEvenWhileItIsWritten() throws Exception {
     try (MapDbStore store = store(SMALL)) {
       store.open();
       for (int round = 0; round < 5; round++) {
@@ -78,7 +78,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void whatIsToldOfLogsTasksAndLiveIsCompared() throws Exception {
+  void storedLogStatesAndLiveSetsAreCheckedAgainstTheEntries() throws Exception {
     try (MapDbStore store = store(NO_RUNS)) {
       store.open();
       write(store, 20);
@@ -118,7 +118,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void filesThatAreNotGoodAreToldWithTheirPlace() throws Exception {
+  void damagedFilesAreReportedWithThePosition() throws Exception {
     try (MapDbStore store = store(SMALL)) {
       store.open();
       write(store, 200);
@@ -143,7 +143,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void thereIsNothingToLookAtWhereNoStoreIs() {
+  void checkingAMissingStoreFails() {
     assertThatThrownBy(() -> check())
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("there is no ledger");
@@ -171,7 +171,7 @@ final class StoreCareTest {
 
   /** Uses segments so large that only the settlement of the loss can cause a flush. */
   @Test
-  void aLossThatWasSettledStaysSettled() throws Exception {
+  void aHandledLossIsNotReportedAgain() throws Exception {
     StoreSettings large = StoreSettings.of("test");
     StoreSettings small = new StoreSettings("test", 8_192, 4_096, 1);
     try (MapDbStore store = store(small)) {
@@ -200,7 +200,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void aCompactionWhoseStoreWasClosedAndOpenedAgainTakesNothing() throws Exception {
+  void aCompactionFailsWithoutLossIfItsStoreIsReopened() throws Exception {
     try (MapDbStore store = store(SMALL)) {
       store.open();
       writeUntilRuns(store, Tiers.WIDTH - 1);
@@ -244,7 +244,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void aSegmentThatIsMissingIsAHole() throws Exception {
+  void aMissingSegmentIsReportedAsALoss() throws Exception {
     StoreSettings segments = new StoreSettings("test", 2_000, 500, 1L << 40);
     int flushed;
     try (MapDbStore store = store(segments)) {
@@ -278,7 +278,7 @@ final class StoreCareTest {
   }
 
   @Test
-  void compactingGivesBytesBackAndDropsNothing() throws Exception {
+  void compactingFreesSpaceAndDropsNothing() throws Exception {
     try (MapDbStore store = store(SMALL)) {
       store.open();
       writeUntilRuns(store, Tiers.WIDTH - 1);

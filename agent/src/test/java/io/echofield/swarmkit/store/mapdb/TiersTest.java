@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TiersTest {
   @Test
-  void fourOfASizeAreMerged() {
+  void fourRunsOfSimilarSizeAreMerged() {
     assertThat(Tiers.firstToMerge(List.of(), 10)).isZero();
     assertThat(Tiers.firstToMerge(List.of(10L, 10L, 10L), 10)).isEqualTo(3);
     assertThat(Tiers.firstToMerge(List.of(10L, 10L, 10L, 10L), 10)).isZero();

@@ -149,7 +149,7 @@ class AccessIT {
   }
 
   @Test
-  void boundsAreToldAtConnectAndKept() throws Exception {
+  void limitsAreAnnouncedAtConnectAndEnforced() throws Exception {
     try (Client node = Client.node(port, "n1")) {
       assertThat(node.told().getReceiveMaximum()).isEqualTo(BrokerLimits.RECEIVE_MAXIMUM);
       assertThat(node.told().getTopicAliasMaximum()).isEqualTo(BrokerLimits.TOPIC_ALIASES_MAX);

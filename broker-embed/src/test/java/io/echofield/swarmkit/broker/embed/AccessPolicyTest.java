@@ -60,7 +60,7 @@ class AccessPolicyTest {
     "$SYS/n1/n1, false",
     "homeassistant/sensor/n1, false",
   })
-  void publish(String topic, boolean allowed) {
+  void onlyNodesPublishAndOnlyToAllowedTopics(String topic, boolean allowed) {
     assertThat(policy.mayPublish(N1, topic)).isEqualTo(allowed);
     assertThat(policy.mayPublish(Account.ANONYMOUS, topic)).isFalse();
   }
@@ -77,13 +77,14 @@ class AccessPolicyTest {
     "swarm/health, n2, n1, ok, false",
     "other/health/n2, n2, n1, ok, false",
   })
-  void showAnotherNode(String topic, String node, String via, String state, boolean allowed) {
+  void aNodeReportsAnotherNodeOnlyWithAnAllowedDocument(
+      String topic, String node, String via, String state, boolean allowed) {
     assertThat(policy.mayShow(N1, topic, document(node, via, state, 0))).isEqualTo(allowed);
     assertThat(policy.mayShow(Account.ANONYMOUS, topic, document(node, via, state, 0))).isFalse();
   }
 
   @Test
-  void aGatewaySpeaksNoWillForAnotherNode() {
+  void aGatewayPublishesNoWillForAnotherNode() {
     assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "offline", 7))).isFalse();
     assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "ok", 7))).isTrue();
   }
@@ -117,7 +118,7 @@ class AccessPolicyTest {
     "swarm2/#, false, false",
     "/swarm/#, false, false",
   })
-  void subscribe(String filter, boolean node, boolean anonymous) {
+  void subscriptionsAreAllowedByAccountAndFilter(String filter, boolean node, boolean anonymous) {
     assertThat(policy.maySubscribe(N1, filter)).isEqualTo(node);
     assertThat(policy.maySubscribe(Account.ANONYMOUS, filter)).isEqualTo(anonymous);
   }
@@ -137,7 +138,7 @@ class AccessPolicyTest {
     "_n1, false",
     "'', false",
   })
-  void clientIdOfANode(String clientId, boolean allowed) {
+  void aNodeIsAdmittedOnlyWithAMatchingClientId(String clientId, boolean allowed) {
     Admission admission = policy.admit(node(clientId, "n1", PASSWORD, null));
     if (allowed) {
       assertThat(admission).isEqualTo(new Admitted(N1));
@@ -157,7 +158,7 @@ class AccessPolicyTest {
   }
 
   @Test
-  void aMachineWhoseInvitationIsOverLearnsWhy() {
+  void aMachineWhoseInvitationHasEndedLearnsWhy() {
     Bytes invitation = Bytes.ofHex("0badcafe");
     BrokerAccess.Invited over =
         new BrokerAccess.Invited(Optional.empty(), invitation, "this code was withdrawn");
@@ -250,7 +251,7 @@ class AccessPolicyTest {
   }
 
   @Test
-  void accountsSurviveTheirText() {
+  void accountsAreReadAsTheyWereWritten() {
     assertThat(Account.parse(N1.text())).isEqualTo(N1);
     assertThat(Account.parse(Account.ANONYMOUS.text())).isEqualTo(Account.ANONYMOUS);
   }

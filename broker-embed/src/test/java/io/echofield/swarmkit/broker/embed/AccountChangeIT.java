@@ -166,7 +166,7 @@ class AccountChangeIT {
   }
 
   @Test
-  void whatWasRemovedWhileTheBrokerWasDownIsGoneAfterItsStart() throws Exception {
+  void messagesOfAMemberRemovedDuringDowntimeAreClearedAtTheStart() throws Exception {
     try (Client van = member("van-1", "van-1")) {
       assertThat(van.publish("swarm/health/van-1", "kept", true)).isZero();
     }

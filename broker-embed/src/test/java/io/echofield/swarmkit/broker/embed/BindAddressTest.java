@@ -16,13 +16,13 @@ class BindAddressTest {
     "127.1.2.3, 127.1.2.3",
     "::1, 0:0:0:0:0:0:0:1",
   })
-  void loopbackIsTaken(String text, String address) throws Exception {
+  void loopbackIsAccepted(String text, String address) throws Exception {
     assertThat(BindAddress.parsePlain(text, false).text()).isEqualTo(address);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "192.168.1.4"})
-  void otherMachinesNeedTlsOrTheOwnersWord(String text) throws Exception {
+  void otherMachinesNeedTlsOrTheOwnersConsent(String text) throws Exception {
     assertThatThrownBy(() -> BindAddress.parsePlain(text, false))
         .isInstanceOf(BrokerException.class)
         .hasMessageContaining("loopback only")

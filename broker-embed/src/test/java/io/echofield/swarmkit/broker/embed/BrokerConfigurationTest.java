@@ -21,7 +21,7 @@ class BrokerConfigurationTest {
   @TempDir Path folder;
 
   @Test
-  void whatIsWrittenReadsBackTheSame() throws Exception {
+  void theConfigurationIsReadAsItWasWritten() throws Exception {
     Path file = folder.resolve("config.xml");
     BrokerConfiguration.write(file, values);
     BrokerConfiguration.requireSame(file, values);
@@ -73,7 +73,7 @@ class BrokerConfigurationTest {
   }
 
   @Test
-  void aFolderInTheWayOfTheFileIsToldAsNotWritable() throws Exception {
+  void aFolderInPlaceOfTheFileIsReportedAsNotWritable() throws Exception {
     Path file = Files.createDirectory(folder.resolve("config.xml"));
     assertThatThrownBy(() -> BrokerConfiguration.write(file, values))
         .isInstanceOfSatisfying(

@@ -24,7 +24,7 @@ class BrokerFoldersTest {
   }
 
   @Test
-  void aFileInTheWayIsToldInOneLine() throws Exception {
+  void aFileInPlaceOfAFolderIsReportedInOneLine() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     assertThatThrownBy(() -> BrokerFolders.below(file.resolve("broker")).prepare())
         .isInstanceOfSatisfying(

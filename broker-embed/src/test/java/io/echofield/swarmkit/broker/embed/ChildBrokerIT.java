@@ -76,7 +76,7 @@ class ChildBrokerIT {
   }
 
   @Test
-  void aKilledAgentTakesTheChildAlongAndTheNextOneStartsAtOnce() throws Exception {
+  void theChildEndsWithAKilledAgentAndTheNextOneStartsImmediately() throws Exception {
     Process parent =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -106,7 +106,7 @@ class ChildBrokerIT {
   }
 
   @Test
-  void portInUseIsToldInOneLineAndNoChildStays() throws Exception {
+  void portInUseIsReportedInOneLineAndNoChildStays() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       BrokerException failure =
           failureOf(new ChildBroker(Swarm.settings(folder, taken.getLocalPort())));
@@ -118,7 +118,7 @@ class ChildBrokerIT {
   }
 
   @Test
-  void unwritableFolderIsTold() throws Exception {
+  void unwritableFolderIsReported() throws Exception {
     Path below = Files.createFile(folder.resolve("file")).resolve("broker");
     BrokerException failure = failureOf(new ChildBroker(Swarm.settings(below, 0)));
     assertThat(failure.reason()).isEqualTo(Reason.FOLDER_NOT_WRITABLE);

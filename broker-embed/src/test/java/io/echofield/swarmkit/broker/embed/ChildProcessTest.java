@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 class ChildProcessTest {
   @Test
-  void theLogTellsWhatASlowStartIsWaitingFor() throws Exception {
+  void theLogShowsWhatASlowStartIsWaitingFor() throws Exception {
     String slow =
         "echo swarmkit-broker awaits its files; sleep 0.5;"
             + " echo swarmkit-broker ready 127.0.0.1 1 2 -; cat >/dev/null";

@@ -49,7 +49,7 @@ class ChildProtocolTest {
           ACCESS);
 
   @Test
-  void settingsArriveWholeAndNoByteMoreIsRead() throws Exception {
+  void settingsArriveIntactAndNoFurtherByteIsRead() throws Exception {
     byte[] sent = ChildProtocol.encode(SETTINGS);
     byte[] followed = Arrays.copyOf(sent, sent.length + 1);
     followed[sent.length] = ChildProtocol.STOP;
@@ -59,7 +59,7 @@ class ChildProtocolTest {
   }
 
   @Test
-  void aNewTableFollowsItsOrder() throws Exception {
+  void aNewAccessTableFollowsTheAdmitCommand() throws Exception {
     ByteArrayInputStream stream = new ByteArrayInputStream(ChildProtocol.admit(ACCESS));
     assertThat(stream.read()).isEqualTo(ChildProtocol.ADMIT);
     assertThat(ChildProtocol.decodeAccess(stream)).isEqualTo(ACCESS);
@@ -72,7 +72,7 @@ class ChildProtocolTest {
   }
 
   @Test
-  void aCutStreamIsAnEndNotASetting() {
+  void aTruncatedStreamThrowsEndOfFile() {
     byte[] sent = ChildProtocol.encode(SETTINGS);
     for (int length = 0; length < sent.length; length++) {
       ByteArrayInputStream cut = new ByteArrayInputStream(sent, 0, length);
@@ -104,7 +104,7 @@ class ChildProtocolTest {
   }
 
   @Test
-  void aStepIsNotTheEndOfTheStart() {
+  void aProgressLineIsNeitherReadyNorFailed() {
     String line = new String(ChildProtocol.awaits("its ready files"), UTF_8).strip();
     assertThat(ChildProtocol.parseAwaits(line)).contains("its ready files");
     assertThat(ChildProtocol.parseReady(line)).isEmpty();
@@ -112,7 +112,7 @@ class ChildProtocolTest {
   }
 
   @Test
-  void otherLinesSayNothing() {
+  void otherLinesAreIgnored() {
     assertThat(ChildProtocol.parseAwaits("WARN awaits")).isEmpty();
     assertThat(ChildProtocol.parseReady("WARN something ready")).isEmpty();
     assertThat(ChildProtocol.parseFailed("ERROR failed")).isEmpty();

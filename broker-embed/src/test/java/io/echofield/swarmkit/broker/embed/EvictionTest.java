@@ -37,7 +37,7 @@ class EvictionTest {
   }
 
   @Test
-  void afterLoginsWereForgottenTheBrokerTellsWhoIsConnected() {
+  void afterLoginsWereForgottenTheBrokerIsAskedForConnectedClients() {
     for (int i = 0; i <= Logins.IDS_MAX; i++) {
       logins.put("_" + i, Account.ANONYMOUS);
     }

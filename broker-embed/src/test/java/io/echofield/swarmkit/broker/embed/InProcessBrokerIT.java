@@ -96,7 +96,7 @@ class InProcessBrokerIT {
   }
 
   @Test
-  void portInUseIsToldInOneLineAndLeavesNoThread() throws Exception {
+  void portInUseIsReportedInOneLineAndLeavesNoThread() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Set<Thread> before = liveThreads();
       BrokerException failure = failureOf(Swarm.settings(folder, taken.getLocalPort()));
@@ -117,7 +117,7 @@ class InProcessBrokerIT {
   }
 
   @Test
-  void unwritableFolderIsTold() throws Exception {
+  void unwritableFolderIsReported() throws Exception {
     Path below = Files.createFile(folder.resolve("file")).resolve("broker");
     assertThat(failureOf(Swarm.settings(below, 0)).reason()).isEqualTo(Reason.FOLDER_NOT_WRITABLE);
   }
@@ -130,7 +130,7 @@ class InProcessBrokerIT {
   }
 
   @Test
-  void aListenerNobodyAskedForClosesTheBroker() throws Exception {
+  void anUnrequestedListenerClosesTheBroker() throws Exception {
     int port = FreePort.find();
     InProcessBroker broker =
         new InProcessBroker(Swarm.settings(folder, port), InProcessBrokerIT::withWebSocket);

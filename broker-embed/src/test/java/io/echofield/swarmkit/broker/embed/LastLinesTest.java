@@ -8,12 +8,12 @@ class LastLinesTest {
   private final LastLines lines = new LastLines();
 
   @Test
-  void nothingIsEmpty() {
+  void noLinesGiveAnEmptyText() {
     assertThat(lines.joined()).isEmpty();
   }
 
   @Test
-  void onlyTheLastStayAndLongOnesAreCut() {
+  void onlyTheLastLinesStayAndLongOnesAreCut() {
     for (int i = 0; i < LastLines.LINES_MAX + 1; i++) {
       lines.add("line " + i);
     }

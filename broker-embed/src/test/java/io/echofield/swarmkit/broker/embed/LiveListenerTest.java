@@ -13,7 +13,7 @@ class LiveListenerTest {
   private static final LiveListener TLS = new LiveListener("TLS_TCP_LISTENER", "0.0.0.0", 8883);
 
   @Test
-  void theOneAskedForIsTaken() throws Exception {
+  void theRequestedListenerIsAccepted() throws Exception {
     assertThat(LiveListener.requireOnly(List.of(ASKED), List.of(ASKED))).containsExactly(1884);
     assertThat(LiveListener.requireOnly(List.of(ASKED), List.of(ANY))).containsExactly(1884);
   }
@@ -35,7 +35,7 @@ class LiveListenerTest {
   }
 
   @Test
-  void aFreePortMustHaveBecomeARealOne() {
+  void aListenerWithoutAnAssignedPortIsRefused() {
     assertThatThrownBy(() -> LiveListener.requireOnly(List.of(ANY), List.of(ANY)))
         .isInstanceOf(BrokerException.class);
   }

@@ -88,7 +88,7 @@ class NodeLinkIT {
   }
 
   @Test
-  void linksOfTheSwarmMeetAndOthersAreToldWhyNot() {
+  void linksOfTheSwarmConnectAndOthersGetTheReasonForRefusal() {
     Recorder heardByA = new Recorder();
     MqttLink a = start("node-a", account("node-a", "swarm"), heardByA);
     await().atMost(SOON).until(() -> heardByA.states.contains("up"));

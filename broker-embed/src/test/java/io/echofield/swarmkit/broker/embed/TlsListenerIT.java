@@ -83,7 +83,7 @@ class TlsListenerIT {
   }
 
   @Test
-  void anUnreadableKeyIsToldBeforeAnythingStarts() throws Exception {
+  void anUnreadableKeyIsReportedBeforeAnythingStarts() throws Exception {
     TlsListener good = fleet.listener(0);
     Path missing = folder.resolve("missing.p12");
     assertThat(failureOf(with(new TlsListener("0.0.0.0", 0, missing, "x"))))

@@ -27,7 +27,7 @@ class InvitationsTest {
   }
 
   @Test
-  void itLetsNobodyInAfterItsTimeOrItsMachines() throws Exception {
+  void anExpiredOrUsedUpInvitationAdmitsNoMachine() throws Exception {
     Invitation made = invitations.make(ANY, 1, NOW);
     assertThat(invitations.open(NOW)).containsExactly(made);
     long over = made.expiresWallMillis();
@@ -41,7 +41,7 @@ class InvitationsTest {
   }
 
   @Test
-  void oneForSeveralMachinesIsWithdrawnWithTheMachineThatUsedIt() throws Exception {
+  void aSharedInvitationIsWithdrawnWithAMachineThatUsedIt() throws Exception {
     Invitation shared = invitations.make(ANY, 10, NOW);
     Invitation other = invitations.make(ANY, 1, NOW);
     invitations.joined(shared, VAN);
@@ -53,7 +53,7 @@ class InvitationsTest {
   }
 
   @Test
-  void aNewOneForTheSameNameReplacesTheOldOne() throws Exception {
+  void aNewInvitationForTheSameNameReplacesTheOldOne() throws Exception {
     Optional<NodeId> van = Optional.of(new NodeId("van-2"));
     Invitation lost = invitations.make(van, 1, NOW);
     Invitation made = invitations.make(van, 1, NOW);
@@ -62,7 +62,7 @@ class InvitationsTest {
   }
 
   @Test
-  void onlyTheLatestOfThoseThatAreOverAreKept() throws Exception {
+  void onlyTheLatestEndedInvitationsAreKept() throws Exception {
     Invitation first = invitations.make(ANY, 1, NOW);
     for (int i = 0; i < Invitations.OVER_MAX; i++) {
       invitations.make(ANY, 1, NOW);

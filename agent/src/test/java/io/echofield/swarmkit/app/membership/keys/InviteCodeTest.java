@@ -23,7 +23,7 @@ class InviteCodeTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void itIsReadAsItWasMadeHoweverItIsTyped(long seed) {
+  void aCodeIsReadCorrectlyHoweverItIsTyped(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < CODES; i++) {
       InviteCode code = code(random);
@@ -37,7 +37,7 @@ class InviteCodeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\"%s\"", "'%s'", "“%s”", "„%s“", "« %s »", "`%s`", "\u200b%s\ufeff"})
-  void quotesAroundItDoNotMatter(String quoted) {
+  void quotesAroundACodeDoNotMatter(String quoted) {
     InviteCode code = code(new Random(5));
     assertThat(InviteCode.parse(quoted.formatted(code.text()))).isEqualTo(code);
     assertThat(InviteCode.parse(quoted.formatted(code.text().replace('-', '–')))).isEqualTo(code);
@@ -45,7 +45,7 @@ class InviteCodeTest {
 
   /** The list of addresses that people see is the one in the code. */
   @Test
-  void moreAddressesThanFitAreLeftOutAtOnce() {
+  void addressesThatDoNotFitAreOmittedFromTheStart() {
     List<Endpoint> many = new ArrayList<>();
     for (int i = 1; i < 12; i++) {
       many.add(new Endpoint("10.0.0." + i, 8883));

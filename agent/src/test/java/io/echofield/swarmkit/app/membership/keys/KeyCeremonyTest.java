@@ -131,7 +131,7 @@ class KeyCeremonyTest {
   }
 
   @Test
-  void badNamesAndDoublesAreRefused() {
+  void invalidAndDuplicateNamesAreRefused() {
     Ed25519Signer signer = Ed25519Signer.generate(new Random(3));
     Ed25519Signer other = Ed25519Signer.generate(new Random(4));
     Member member = member("a", signer);

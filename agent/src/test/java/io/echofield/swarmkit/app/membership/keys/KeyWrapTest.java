@@ -51,7 +51,7 @@ class KeyWrapTest {
         + "de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f,"
         + "4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742"
   })
-  void bothSidesAgreeAsTheStandardSays(String scalar, String point, String shared)
+  void bothSidesDeriveTheSecretOfTheStandard(String scalar, String point, String shared)
       throws Exception {
     assertThat(X25519Keys.agree(Bytes.ofHex(scalar), Bytes.ofHex(point))).hasToString(shared);
   }
@@ -63,13 +63,13 @@ class KeyWrapTest {
         "edffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", // y = p
         "01"
       })
-  void someKeysAreNone(String publicKey) {
+  void invalidPublicKeysAreRefused(String publicKey) {
     assertThatThrownBy(() -> X25519Keys.ofEd25519(Bytes.ofHex(publicKey)))
         .isInstanceOf(InvalidKeyException.class);
   }
 
   @Test
-  void aKeyOfSmallOrderGetsNothing() {
+  void nothingIsWrappedForAKeyOfSmallOrder() {
     Bytes minusOne = // y = -1, of order 2; its X25519 key is 0
         Bytes.ofHex("ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f");
     assertThatThrownBy(() -> KeyWrap.wrap(SWARM, 2, KEY, minusOne, new Random(1)))
@@ -78,7 +78,7 @@ class KeyWrapTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-  void theMemberUnwrapsWhatWasWrappedForIt(int seed) throws Exception {
+  void aMemberUnwrapsTheKeyWrappedForIt(int seed) throws Exception {
     Ed25519Signer member = Ed25519Signer.generate(new Random(seed));
     Bytes wrapped = KeyWrap.wrap(SWARM, seed, KEY, member.publicKey(), new Random(-seed));
     assertThat(wrapped.size()).isEqualTo(KeyWrap.BYTES).isLessThanOrEqualTo(256);
@@ -87,7 +87,7 @@ class KeyWrapTest {
 
   /** Encrypted with this code, and decrypted by another implementation (Python's cryptography). */
   @Test
-  void theFormStaysAsItIs() {
+  void theWrappedFormatIsStable() {
     Bytes wrapped =
         Bytes.ofHex(
             "a5404436a7bdbd39040c63bb6f5faafafbd466cdaaa6feddf910633fac4a1464fc2f490a59371dcc01769fe1542b1144073d9c3100d189e7b610b6fe56d7d5cc2a195239c930f820b4c983891ed1dc73");
@@ -95,7 +95,7 @@ class KeyWrapTest {
   }
 
   @Test
-  void nobodyElseUnwrapsItAndNothingIsLeftOfItWhenAnyByteChanges() throws Exception {
+  void unwrappingFailsForOtherKeysAndAfterAnyChangedByte() throws Exception {
     Bytes wrapped = KeyWrap.wrap(SWARM, 2, KEY, MEMBER.publicKey(), new Random(1));
     Ed25519Signer other = Ed25519Signer.generate(new Random(2));
     SwarmId elsewhere = new SwarmId(Bytes.ofHex("ff".repeat(16)));

@@ -29,7 +29,7 @@ class MembershipTextTest {
           List.of());
 
   @Test
-  void itComesBackAsItWas() throws Exception {
+  void aMembershipIsReadAsItWasWritten() throws Exception {
     String text = TEXT.text();
     MembershipText read = MembershipText.parse(text, EntryWire::new);
     assertThat(MembershipText.isOne(text)).isTrue();
@@ -40,7 +40,7 @@ class MembershipTextTest {
   }
 
   @Test
-  void aDamagedOneIsRefusedWithoutItsSecrets() throws Exception {
+  void aDamagedMembershipIsRefusedWithoutShowingSecrets() throws Exception {
     String text = TEXT.text();
     for (String damaged :
         List.of(

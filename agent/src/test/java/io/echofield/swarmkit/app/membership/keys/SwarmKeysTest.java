@@ -60,7 +60,7 @@ class SwarmKeysTest {
 
   @Test
   @Shows("K-5")
-  void aNewKeyIsReadAtOnceAndWrittenAfterTwoSeconds() throws Exception {
+  void aNewKeyIsAcceptedImmediatelyAndUsedForSendingAfterTwoSeconds() throws Exception {
     SwarmKeys keys = keys(base);
     Bytes old = keys.get().current();
     AtomicInteger changes = new AtomicInteger();
@@ -86,7 +86,7 @@ class SwarmKeysTest {
 
   @Test
   @Shows("K-5")
-  void onceSomebodyWritesWithTheNewKeyNothingIsWrittenWithTheOldOne() throws Exception {
+  void theOldKeyIsNotUsedOnceAnyNodeSendsWithTheNewOne() throws Exception {
     SwarmKeys keys = keys(base);
     keys.acceptedHeard();
     Bytes old = keys.get().current();
@@ -103,7 +103,7 @@ class SwarmKeysTest {
 
   @Test
   @Shows("K-5")
-  void whoIsRemovedGetsNoKeyAndWhoIsAddedGetsTheCurrentOne() throws Exception {
+  void removedMembersGetNoKeyAndAddedOnesGetTheCurrentKey() throws Exception {
     RosterComposer composer = composer(5);
     RosterItem.Revoke revoke = new RosterItem.Revoke(van.author(), List.of());
     List<Entry> second = composer.compose(start(keys(base)), RosterChange.remove(revoke), NOW);
@@ -127,7 +127,7 @@ class SwarmKeysTest {
   }
 
   @Test
-  void ofTwoKeysOfOneVersionAllTakeTheOneOfTheGreaterEpoch() throws Exception {
+  void ofTwoKeysWithTheSameVersionTheGreaterEpochWins() throws Exception {
     RosterComposer.Base start = start(keys(base));
     List<Entry> one = composer(5).compose(start, RosterChange.rotate(), NOW);
     List<Entry> two = composer(6).compose(start, RosterChange.rotate(), NOW);

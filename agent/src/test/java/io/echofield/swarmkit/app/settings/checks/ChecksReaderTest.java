@@ -92,7 +92,7 @@ class ChecksReaderTest {
         "service: {a: {log: /x}} | service.a: give url, or log and within, or none of them",
         "{disk: {a: /x}, reach: {a: h}} | reach.a: line 1 has a check of this name; choose another",
       })
-  void aSlipIsToldWithWhatToDo(String checks, String fault) {
+  void aMistakeIsReportedWithTheNextStep(String checks, String fault) {
     String inner = checks.startsWith("{") ? checks : "{" + checks + "}";
     machine.file("health: {checks: " + inner + "}");
     assertThat(machine.faults(AgentFlags.none())).singleElement().asString().contains(fault);

@@ -29,7 +29,7 @@ class CleaningRehearsalTest {
   }
 
   @Test
-  void theFilesAreCountedAndStay() throws Exception {
+  void filesAreCountedButNotDeleted() throws Exception {
     Path video = Files.createDirectory(folder.resolve("video"));
     for (int i = 0; i < 3; i++) {
       Files.write(video.resolve(i + ".mp4"), new byte[1_000]);
@@ -63,7 +63,7 @@ class CleaningRehearsalTest {
   }
 
   @Test
-  void otherActionsHaveNoAnswer() {
+  void otherActionsAreNotRehearsed() {
     Settings settings =
         new SettingsFixture(folder)
             .settings("remediation: {rules: [{when: web down, do: {restart: web}}]}");

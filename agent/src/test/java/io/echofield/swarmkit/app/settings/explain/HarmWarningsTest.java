@@ -54,7 +54,8 @@ class HarmWarningsTest {
         "{when: web up and wan up, do: [collect-diagnostics, reboot]}"
             + " | reboot | web up and wan up | web down"
       })
-  void aRuleThatIsTrueWhileAllIsWell(String rule, String deed, String when, String meant) {
+  void warnsOfARuleThatIsTrueOnAHealthyMachine(
+      String rule, String deed, String when, String meant) {
     assertThat(danger(rule))
         .isEqualTo(
             "this rule would %s while all is well, because `%s` is then true; did you mean `%s`?"
@@ -126,7 +127,7 @@ class HarmWarningsTest {
     "3 per week, 0",
     "0 per day, 0"
   })
-  void limitsThatPermitARebootLoop(String limit, int permitted) {
+  void warnsOfLimitsThatPermitARebootLoop(String limit, int permitted) {
     List<String> dangers =
         dangers("reboot: " + limit, "{when: wan down for 1h, do: [{restart: wwan0}, reboot]}")
             .get(0);
@@ -142,7 +143,7 @@ class HarmWarningsTest {
   }
 
   @Test
-  void aRebootThatForestallsTheMilderRepairOfAnotherRule() {
+  void warnsOfARebootThatPreemptsAMilderRepairOfAnotherRule() {
     String mild = "{when: web down for 5 cycles, do: {restart: web}}";
     List<List<String>> both = dangers("", mild, "{when: web down, do: reboot}");
     assertThat(both.get(0)).isEmpty();

@@ -18,7 +18,7 @@ class ObstaclesTest {
   @TempDir Path folder;
 
   @Test
-  void aPasswordFileThatIsNotHereIsTold() {
+  void aMissingPasswordFileIsReported() {
     SettingsFixture machine = new SettingsFixture(folder);
     SettingsFixture.write(machine.work.resolve("there"), "secret");
     machine.file(
@@ -36,7 +36,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aFolderWithoutRightsIsToldUnlessThatIsAllowed() {
+  void aFolderWithoutPermissionsIsReportedUnlessThatIsAllowed() {
     SettingsFixture machine = new SettingsFixture(folder);
     Obstacles onCard = new Obstacles(machine.work::equals, services(), folder);
     SettingsResult.Loaded card = machine.file("data_dir: new/node").loaded(AgentFlags.none());
@@ -61,7 +61,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aServiceThatIsNotHereIsToldOnceWithTheNearest() {
+  void aMissingServiceIsReportedOnceWithTheNearestName() {
     SettingsFixture machine = new SettingsFixture(folder);
     machine.file(
         """
@@ -90,7 +90,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aServiceWhoseStopLooksLikeACrashIsToldOnceIfARuleRestartsIt() {
+  void aServiceWhoseStopLooksLikeACrashIsReportedOnceIfARuleRestartsIt() {
     ServiceObstacles services = services();
     String start = "start-stop-daemon -S -b -m -p /run/ef-none.pid -x /bin/none\n";
     String stop = "start-stop-daemon -K -p /run/ef-none.pid --retry 10";
@@ -117,7 +117,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void noScriptIsRunAndWhatItCouldTellIsNoObstacle() {
+  void aScriptWithAStatusCommandIsNotRunAndIsNoObstacle() {
     ServiceObstacles services = services();
     String script = "#!/bin/sh\necho $1 >>$0.runs\ncase $1 in status) echo runs ;; esac\n";
     Path scripts = folder.resolve("machine/etc/init.d");
@@ -136,7 +136,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aScriptThatTellsNothingIsNamedOnceIfACheckLooksAtIt() {
+  void aScriptWithoutStatusIsReportedOnceIfACheckUsesIt() {
     ServiceObstacles services = services();
     String script = "#!/bin/sh\ncase $1 in start) /bin/none & ;; stop) killall none ;; esac";
     Path scripts = folder.resolve("machine/etc/init.d");
@@ -161,7 +161,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aSensorThatIsNotHereIsToldWithThoseThatAre() {
+  void aMissingSensorIsReportedWithTheAvailableOnes() {
     SettingsFixture machine = new SettingsFixture(folder);
     machine.file("health: {checks: {temperature: {ignore: [cpu-thermal, gpu]}}}");
     Obstacles obstacles = new Obstacles(path -> false, services(), folder);
@@ -175,7 +175,7 @@ class ObstaclesTest {
   }
 
   @Test
-  void aFolderThatCannotBeCleanedHereIsTold() {
+  void aFolderThatCannotBeCleanedIsReported() {
     SettingsFixture machine = new SettingsFixture(folder);
     machine.file(
         """

@@ -65,7 +65,7 @@ class RuleNowTest {
         "clock_offset > 5 | Not known now: the check clock failed: no such program.",
         "vpn down and web down | Not known now: there is no reading vpn_up."
       })
-  void aConditionIsTrueOrAsFarAsItIs(String when, String sentence) {
+  void describesWhetherAndHowFarAConditionIsTrue(String when, String sentence) {
     Settings settings = new SettingsFixture(folder).settings(YAML.formatted(when));
     RuleNow now =
         new RuleNow(settings.checks().named(), FOUND, Map.of("clock", "failed: no such program"));

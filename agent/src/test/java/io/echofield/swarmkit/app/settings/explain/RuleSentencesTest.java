@@ -64,7 +64,7 @@ class RuleSentencesTest {
             + "| When mem_pct has been 90 or more in 2 of 5 checks (10 s): collect diagnostics,"
             + " then tell \"full\". Once, until it is well again."
       })
-  void aRuleIsASentence(String rule, String text) {
+  void aRuleIsDescribedInASentence(String rule, String text) {
     RuleSentences told = told(rule);
     assertThat(told.rules())
         .singleElement()
@@ -81,7 +81,7 @@ class RuleSentencesTest {
   }
 
   @Test
-  void aReadingThatNoCheckGivesIsNamedWithTheNearest() {
+  void anUnknownReadingIsReportedWithTheNearestName() {
     assertThat(told("{when: wbe down, do: {restart: web}}").rules().get(0).warnings())
         .singleElement()
         .asString()
@@ -99,7 +99,7 @@ class RuleSentencesTest {
     "disk_pct >= 90, 20, false",
     "mem_pct >= 90, 5, false"
   })
-  void cleaningThatEndsTooEarlyIsTold(String when, int until, boolean isTold) {
+  void cleaningThatEndsTooEarlyIsReported(String when, int until, boolean isTold) {
     String rule = "{when: %s, do: {clean-directory: /srv/v, older_than: 3d, until: %d}}";
     List<String> warnings = told(rule.formatted(when, until)).rules().get(0).warnings();
     assertThat(warnings)
@@ -115,7 +115,7 @@ class RuleSentencesTest {
   }
 
   @Test
-  void theLimitOfAllRulesTogetherIsTheOneThatHolds() {
+  void theDescribedLimitOfAllRulesIsTheOneEnforced() {
     String rules = "{when: web down, do: {restart: web}}, {when: wan down, do: reboot}";
     assertThat(told(rules).together())
         .contains(
@@ -129,7 +129,7 @@ class RuleSentencesTest {
   }
 
   @Test
-  void aRuleMayHaveItsOwnModeAndAllTheirOwnLimit() {
+  void aRuleMayHaveItsOwnModeAndAllRulesACommonLimit() {
     assertThat(told("{when: web down, do: {restart: web}, mode: dry-run}").rules().get(0).text())
         .contains("restart web. This rule only says what it would do.");
     String limited =

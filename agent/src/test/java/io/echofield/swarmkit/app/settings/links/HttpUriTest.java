@@ -39,7 +39,7 @@ class HttpUriTest {
   }
 
   @Test
-  void optionsSayByWhatTheNodeIsKnownAndWhoLogsInAtAProxy() {
+  void optionsSetHowTheNodeIsVerifiedAndTheProxyLogin() {
     HttpLinkSetting link = link("https://me@hq:8480?name=base&password_file=secret");
     assertThat(link.name().text()).isEqualTo("base");
     assertThat(link.userName()).contains("me");
@@ -50,7 +50,7 @@ class HttpUriTest {
   }
 
   @Test
-  void aCertificateOfTheNodeMayStandBesideEachWayToKnowTheOther() {
+  void aClientCertificateCombinesWithEachWayToVerifyTheServer() {
     Security.Client client =
         new Security.Client(
             Optional.of(HERE.resolve("van.pem")),

@@ -8,7 +8,7 @@ class KeptLinkTest {
   private static final String PIN = "?pin=MwI5BiIBxRkioL6v_zUgxhz9nxvbxuyOTgfkYJouArw";
 
   @Test
-  void aBrokerThatMovedKeepsItsNameAndWhatItCosts() {
+  void aBrokerThatMovedKeepsItsNameAndTariff() {
     KeptLink earlier = new KeptLink("mqtts://192.0.2.2:8883" + PIN + "&name=base&metered=50MB");
     KeptLink newer = new KeptLink("mqtts://192.0.2.9:8883" + PIN);
     assertThat(newer.replaces(earlier)).isTrue();
@@ -17,7 +17,7 @@ class KeptLinkTest {
   }
 
   @Test
-  void whatTheNewLinkSaysItselfStays() {
+  void explicitOptionsOfTheNewLinkAreKept() {
     KeptLink earlier = new KeptLink("mqtts://192.0.2.2:8883" + PIN + "&name=base&metered=50MB");
     KeptLink newer = new KeptLink("mqtts://192.0.2.9:8883" + PIN + "&name=mast&metered=false");
     assertThat(newer.inPlaceOf(earlier)).isEqualTo(newer);

@@ -23,7 +23,7 @@ class InlineActionTest {
   private final SortedMap<String, Optional<Action>> known = new TreeMap<>();
 
   @Test
-  void aFreeValueStaysBelowTheFolderBeforeIt() {
+  void aVariableValueStaysBelowTheFolderThatPrecedesIt() {
     Action action =
         read("{command: '/bin/show {a} /srv/{b} /srv/{c}', a: {default: x}, b: {default: x},"
                 + " c: {one_of: [x, ../y], default: ../y}}")
@@ -66,7 +66,7 @@ class InlineActionTest {
   }
 
   @Test
-  void equalActionsAreOneAndOthersGetANumber() {
+  void equalActionsAreMergedAndOthersGetANumber() {
     Action first = read("{command: /usr/local/sbin/a-very-long-name-of-a-program x}").orElseThrow();
     assertThat(first.name().text()).isEqualTo("a-very-long-name-of-a-program-x");
     known.put(first.name().text(), Optional.of(first));
@@ -76,7 +76,7 @@ class InlineActionTest {
   }
 
   @Test
-  void aCommandHasPlacesForValuesWithALimit() {
+  void aCommandHasPlaceholdersForRestrictedValues() {
     Action action =
         read("{command: '/bin/reset {port} {n}', port: {one_of: [a, --b], default: a}, n: {min: 1, max: 3, default: 2}}")
             .orElseThrow();
@@ -110,14 +110,14 @@ class InlineActionTest {
         "[reboot] | do: must be keys with values",
         "shutdown | do: must be keys with values"
       })
-  void whatIsWrongIsTold(String yaml, String fault) {
+  void mistakesAreReported(String yaml, String fault) {
     assertThat(read(yaml)).isEmpty();
     assertThat(faults.inOrder()).hasSize(1);
     assertThat(faults.inOrder().get(0).line()).contains(fault);
   }
 
   @Test
-  void aKeyThatIsNotKnownIsTold() {
+  void anUnknownKeyIsReported() {
     read("{restart: web, now: yes}");
     assertThat(faults.inOrder().get(0).line()).contains("unknown key `rules[0].do.now`");
   }

@@ -128,7 +128,8 @@ class SharedLayersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{when: web down, do: {restart: web}}", "{when: mem > 50%, do: flush}"})
-  void aSharedRuleIsNoBolderThanAnOwnOneWithItsReadingOrAction(String rule) throws IOException {
+  void aSharedRuleHasNoHigherModeThanALocalOneWithItsReadingOrAction(String rule)
+      throws IOException {
     String own =
         OWN.replace("mode: approve", "mode: auto")
             .replace("do: {notify: web}}", "do: flush, mode: approve}");
@@ -175,7 +176,7 @@ class SharedLayersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"links", "health.check", "remediation.rules.restart-web"})
-  void keepRefusesWhatIsNoSetting(String key) throws IOException {
+  void keepRefusesUnknownSettings(String key) throws IOException {
     assertThat(load(OWN + "keep: [" + key + "]\n"))
         .isInstanceOfSatisfying(
             SettingsResult.Faulty.class,
@@ -202,7 +203,7 @@ class SharedLayersTest {
         "cool | false | false",
         "of-another-machine | false | false"
       })
-  void aRuleCountsOnlyWithTheOwnersConsent(String action, boolean always, boolean allowed)
+  void aRuleIsAcceptedOnlyWithTheOwnersConsent(String action, boolean always, boolean allowed)
       throws IOException {
     String text =
         "health: {checks: {service: {ssh: running}}}\nremediation: {rules: [{when: ssh down, do: "
@@ -224,7 +225,7 @@ class SharedLayersTest {
   }
 
   @Test
-  void aRuleIsNeverBolderThanItsMachine() throws IOException {
+  void aRuleNeverHasAHigherModeThanItsMachine() throws IOException {
     String text =
         """
         remediation:
@@ -238,7 +239,7 @@ class SharedLayersTest {
   }
 
   @Test
-  void rootKnowsASharedRestartFromTheOwnFileAlone() throws IOException {
+  void rootDerivesASharedRestartFromTheLocalFileAlone() throws IOException {
     String own =
         """
         health: {checks: {service: {web: running}}}

@@ -47,7 +47,7 @@ final class FingerprintTreeTest {
     "10, 10, 0",
   })
   @Shows("D-5")
-  void aBoundSortsBeforeWhatItBegins(String from, String to, long sum) {
+  void aBoundSortsBeforeTheRecordsThatItPrefixes(String from, String to, long sum) {
     fill();
     FingerprintTree.Summary summary = tree.summary(Bytes.ofHex(from), Bytes.ofHex(to));
     assertThat(summary).isEqualTo(new FingerprintTree.Summary(Long.bitCount(sum), number(sum)));
@@ -114,7 +114,7 @@ final class FingerprintTreeTest {
   }
 
   @Test
-  void aRecordHasItsLength() {
+  void aRecordMustHaveTheExactLength() {
     assertThatThrownBy(() -> tree.add(Bytes.ofHex("00".repeat(33))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("34 bytes but there were 33");

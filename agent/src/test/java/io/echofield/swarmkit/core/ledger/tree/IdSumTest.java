@@ -48,7 +48,7 @@ class IdSumTest {
   }
 
   @Test
-  void only32BytesAreASum() {
+  void aSumMustHave32Bytes() {
     assertThatThrownBy(() -> IdSum.of(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
   }
 

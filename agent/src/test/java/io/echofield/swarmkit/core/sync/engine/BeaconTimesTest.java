@@ -34,7 +34,7 @@ class BeaconTimesTest {
   private long brought;
 
   @Test
-  void everyIntervalMinusUpToATenth() {
+  void beaconsAreSentEveryIntervalMinusUpToATenth() {
     begin(10 * SECOND, 0);
     swarm.run(60 * MINUTE);
     List<Long> times = said.times(Channel.BEACON);
@@ -45,7 +45,7 @@ class BeaconTimesTest {
   }
 
   @Test
-  void inASmallGroupWithinASecondAfterAnyChange() {
+  void aSmallGroupSendsABeaconWithinASecondOfAnyChange() {
     begin(SELDOM_MILLIS, LinkSession.SMALL_GROUP);
     for (int i = 0; i < 20; i++) {
       assertThat(untilBeacon(this::bring)).isBetween(0L, SECOND);
@@ -54,7 +54,7 @@ class BeaconTimesTest {
   }
 
   @Test
-  void inALargeGroupWithinThreeSecondsAfterAChangeThatAllReceived() {
+  void aLargeGroupSendsABeaconWithinThreeSecondsOfAChangeThatAllReceived() {
     begin(SELDOM_MILLIS, LinkSession.SMALL_GROUP + 1);
     List<Long> waits = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -65,7 +65,7 @@ class BeaconTimesTest {
   }
 
   @Test
-  void inALargeGroupWithinASecondAfterAChangeThatOnlyThisNodeKnows() {
+  void aLargeGroupSendsABeaconWithinASecondOfALocalOnlyChange() {
     begin(SELDOM_MILLIS, LinkSession.SMALL_GROUP + 1);
     for (int i = 0; i < 20; i++) {
       assertThat(untilBeacon(this::write)).isBetween(0L, SECOND);
@@ -73,7 +73,7 @@ class BeaconTimesTest {
   }
 
   @Test
-  void inALargeGroupNotAtAllAfterTwoEqualBeacons() {
+  void aLargeGroupSkipsTheBeaconAfterTwoEqualOnes() {
     begin(SELDOM_MILLIS, LinkSession.SMALL_GROUP + 1);
     assertThat(untilBeacon(() -> bringAndHear(Stranger::agrees, Stranger::agrees))).isNegative();
     assertThat(untilBeacon(() -> bringAndHear(Stranger::agrees, Stranger::differs)))

@@ -32,7 +32,7 @@ class BurstsTest {
 
   @Test
   @Shows("X-30")
-  void aHeadIsSignedATenthOfASecondAfterTheFirstThatItCovers() {
+  void aHeadIsSignedATenthOfASecondAfterTheFirstEntryThatItCovers() {
     begin(LinkSessions.KEEPS_NOTHING);
     for (int i = 0; i < 5; i++) {
       write();

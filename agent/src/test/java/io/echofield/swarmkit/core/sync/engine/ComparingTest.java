@@ -127,7 +127,7 @@ class ComparingTest {
 
   @Test
   @Shows("X-9")
-  void headsAreAnsweredWithLogsMissingThereAndARequestForThoseMissingHere() {
+  void headsAreAnsweredWithLogsThatThePeerLacksAndARequestForMissingOnes() {
     Message.Heads.Item less = restsWithMoreThan();
     Message.Heads.Item more =
         new Message.Heads.Item(Cancels.log(3), 5, 5, IdSum.ZERO.plus(held(3).id()), 0);
@@ -141,7 +141,7 @@ class ComparingTest {
 
   @Test
   @Shows({"F-13", "X-9"})
-  void aLogMissingInCompleteHeadsIsNotHeldThere() {
+  void aLogAbsentFromCompleteHeadsCountsAsMissingAtThePeer() {
     begin(LinkSessions.KEEPS_NOTHING, MANY);
     stranger.agrees();
     swarm.run(MINUTE);
@@ -201,7 +201,7 @@ class ComparingTest {
 
   @Test
   @Shows("X-10")
-  void notForARetainedBeacon() {
+  void aRetainedBeaconTriggersNoRanges() {
     begin(LinkSessions.KEEPS_NOTHING, MANY);
     stranger.said(Channel.BEACON, stranger.beacon(false, false, false));
     swarm.run(MINUTE);
@@ -210,7 +210,7 @@ class ComparingTest {
 
   @Test
   @Shows("X-10")
-  void notIfItsSenderHoldsTheSameMeanwhile() {
+  void noRangesAreSentIfThePeerHasConvergedMeanwhile() {
     begin(LinkSessions.KEEPS_NOTHING, MANY);
     stranger.differs();
     swarm.run(SECOND);
@@ -221,7 +221,7 @@ class ComparingTest {
 
   @Test
   @Shows("X-10")
-  void notIfRangesOfThatSpaceArrived() {
+  void noRangesAreSentIfRangesOfThatSpaceArrived() {
     begin(LinkSessions.KEEPS_NOTHING, MANY);
     Stranger another = new Stranger(node, cell, "another");
     stranger.differs();
@@ -273,7 +273,7 @@ class ComparingTest {
 
   @Test
   @Shows("D-6")
-  void equalLiveSufficesForALiveOnlyNode() {
+  void equalLiveSetsSufficeForALiveOnlyNode() {
     swarm = VirtualSwarm.closed(1);
     cell = swarm.cell("lan", LinkSessions.KEEPS_NOTHING);
     node = swarm.node(cell);

@@ -48,7 +48,7 @@ class ConversationsTest {
   }
 
   @Test
-  void inALargeGroupItWaitsIfAnotherBeaconHadThatCounterToo() {
+  void inALargeGroupTheSenderWaitsIfAnotherBeaconHadTheSameCounter() {
     long counter = begin(MANY);
     saysBeacon(others.get(1), counter);
     assertThat(answer(counter)).isBetween(1L, 750L);
@@ -56,14 +56,14 @@ class ConversationsTest {
   }
 
   @Test
-  void inASmallGroupItDoesNot() {
+  void inASmallGroupTheSenderAnswersImmediatelyDespiteAnEqualCounter() {
     long counter = begin(FEW);
     saysBeacon(others.get(1), counter);
     assertThat(answer(counter)).isZero();
   }
 
   @Test
-  void entriesAreImmediateTooAndHeadsWait() {
+  void entriesAreSentImmediatelyAndHeadsAreDelayed() {
     long counter = begin(MANY);
     node.core().ledger().liveIndex().want();
     node.core().ledger().liveIndex().build();

@@ -18,7 +18,7 @@ class ForkedLogsTest {
 
   @Test
   @Shows("X-26")
-  void oneBranchDoesNotStandForTheOther() {
+  void overhearingOneBranchDoesNotCancelSendingTheOther() {
     Entry one = cancel(1, "one");
     Entry other = cancel(1, "other");
     link.context.ledger().merge(one);

@@ -88,7 +88,7 @@ class HandingOverTest {
 
   @Test
   @Shows("X-17")
-  void orTenSecondsAfterANewPeerThatRequestsNothing() {
+  void aBacklogIsReplayedTenSecondsAfterANewPeerThatRequestsNothing() {
     comeBackWithABacklog(LinkSessions.KEEPS_NOTHING);
     swarm.run(2 * SECOND);
     stranger.differs();
@@ -98,7 +98,7 @@ class HandingOverTest {
 
   @Test
   @Shows("X-17")
-  void notBeforeTenSecondsAfterARequest() {
+  void aBacklogIsNotReplayedWithinTenSecondsOfARequest() {
     comeBackWithABacklog(LinkSessions.KEEPS_NOTHING);
     stranger.differs();
     for (int i = 0; i < 4; i++) {
@@ -111,7 +111,7 @@ class HandingOverTest {
 
   @Test
   @Shows({"X-2", "X-17"})
-  void notBeforeTenSecondsAfterAPeerConfirmedMoreAndThenOnlyTheRest() {
+  void aConfirmationDelaysTheReplayByTenSecondsAndOnlyTheRestIsSent() {
     comeBackWithABacklog(LinkSessions.KEEPS_NOTHING);
     stranger.differs();
     swarm.run(5 * SECOND);
@@ -125,7 +125,7 @@ class HandingOverTest {
 
   @Test
   @Shows("X-17")
-  void notAtAllIfAPeerHoldsTheSame() {
+  void aBacklogIsNotReplayedIfAPeerHoldsTheSameEntries() {
     comeBackWithABacklog(LinkSessions.KEEPS_NOTHING);
     stranger.agrees();
     swarm.run(MINUTE);
@@ -135,7 +135,7 @@ class HandingOverTest {
 
   @Test
   @Shows("X-17")
-  void byRadioASecondAfterANewPeerOrARequest() {
+  void byRadioABacklogIsReplayedASecondAfterANewPeerOrARequest() {
     comeBackWithABacklog(LinkLimits.radio(200, 200));
     swarm.run(10 * MINUTE);
     begin();

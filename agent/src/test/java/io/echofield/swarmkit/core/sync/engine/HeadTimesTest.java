@@ -43,7 +43,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-32")
-  void immediatelyWhenTheLinkComesUp() {
+  void aHeadIsSentImmediatelyWhenTheLinkComesUp() {
     begin(MANY);
     node.cut(cell);
     swarm.run(MINUTE);
@@ -58,7 +58,7 @@ class HeadTimesTest {
   @ParameterizedTest(name = "{0} others")
   @ValueSource(ints = {0, FEW, MANY})
   @Shows("X-32")
-  void immediatelyAfterAChangeThatOnlyThisNodeKnows(int heard) {
+  void aHeadIsSentImmediatelyAfterALocalOnlyChange(int heard) {
     begin(heard);
     write();
     swarm.run(20 * SECOND);
@@ -67,7 +67,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-32")
-  void inASmallGroupImmediatelyAfterAChangeThatAllReceived() {
+  void aSmallGroupSendsAHeadImmediatelyAfterAChangeThatAllReceived() {
     begin(FEW);
     bring();
     swarm.run(200);
@@ -78,7 +78,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-32")
-  void inALargeGroupLaterAndRarelyAfterAChangeThatAllReceived() {
+  void aLargeGroupSendsAHeadLaterAndRarelyAfterAChangeThatAllReceived() {
     begin(MANY);
     List<Long> waits = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -101,7 +101,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-32")
-  void inASmallGroupAsAnAnswerWithinHalfASecondAndTwoSecondsAfterTheLast() {
+  void inASmallGroupHeadAnswersComeWithinHalfASecondButTwoSecondsApart() {
     begin(FEW);
     for (int i = 0; i < 20; i++) {
       assertThat(untilAnswer()).isBetween(0L, 500L);
@@ -112,7 +112,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-32")
-  void inALargeGroupAsAnAnswerHalfASecondLater() {
+  void aLargeGroupAnswersWithAHeadHalfASecondLater() {
     begin(MANY);
     for (int i = 0; i < 20; i++) {
       assertThat(untilAnswer()).isBetween(500L, 1_250L);
@@ -123,7 +123,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-33")
-  void inALargeGroupNotIfAnotherMemberAnswered() {
+  void inALargeGroupNoHeadIsSentIfAnotherMemberAnswered() {
     begin(MANY);
     others.get(0).differs();
     others.get(1).says(Channel.SYNC, allThatIsHeld());
@@ -137,7 +137,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-33")
-  void exceptIfThatMemberReportedLess() {
+  void aHeadIsStillSentIfTheAnsweringMemberReportedLess() {
     begin(MANY);
     others.get(0).differs();
     Message.Heads all = allThatIsHeld();
@@ -149,7 +149,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-33")
-  void exceptIfOnlyThisNodeKnowsAChange() {
+  void aHeadIsStillSentIfOnlyThisNodeKnowsAChange() {
     begin(MANY);
     write();
     swarm.run(200);
@@ -170,7 +170,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-34")
-  void itHasAtMostFourSignaturesOfOwnLogs() {
+  void aHeadHasAtMostFourSignaturesOfOwnLogs() {
     Message.Head head = headOfOwnLogs(VirtualSwarm.LAN, 6);
     assertThat(head.heads().items()).as("and the roster").hasSize(7);
     assertThat(head.signatures()).hasSize(4);
@@ -183,7 +183,7 @@ class HeadTimesTest {
 
   @Test
   @Shows("X-34")
-  void inASmallFrameItHasAsManyAsFit() {
+  void aHeadInASmallFrameHasAsManySignaturesAsFit() {
     Message.Head head = headOfOwnLogs(new LinkLimits(600, true, 262_144), 3);
     assertThat(head.heads().items()).as("and the roster").hasSize(4);
     assertThat(head.signatures()).hasSize(1);

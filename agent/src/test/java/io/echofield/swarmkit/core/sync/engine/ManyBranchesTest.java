@@ -22,7 +22,7 @@ class ManyBranchesTest {
 
   @Test
   @Shows("X-26")
-  void aLaterReaderGetsAllOfThem() {
+  void aLateJoinerGetsAllBranches() {
     VirtualSwarm swarm = VirtualSwarm.closed(1);
     VirtualCell cell = swarm.cell("lan", LinkSessions.KEEPS_NOTHING);
     VirtualNode one = swarm.node(cell);

@@ -45,7 +45,7 @@ class OwnFramesTest {
   }
 
   @Test
-  void itsEntriesAreAcceptedAndPendingThereToo() {
+  void entriesInOwnFramesAreAcceptedAndPendingOnThatLink() {
     Entry byAnother = Cancels.at(LOG, 1, "by another");
     Entry kept = Cancels.at(LOG, 2, "kept");
     stranger.brings(List.of(byAnother));
@@ -57,7 +57,7 @@ class OwnFramesTest {
   }
 
   @Test
-  void itsHeadsAndRequestsAreIgnored() {
+  void headsAndRequestsInOwnFramesAreIgnored() {
     stranger.brings(List.of(Cancels.at(LOG, 1, "x"), Cancels.at(LOG, 2, "x")));
     stranger.agrees();
     swarm.run(20_000);

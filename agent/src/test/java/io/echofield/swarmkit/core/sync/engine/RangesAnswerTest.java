@@ -82,7 +82,7 @@ class RangesAnswerTest {
   @ParameterizedTest
   @EnumSource(Space.class)
   @Shows("X-11")
-  void skippedAndEqualRangesAreSkippedAndGiveNoAnswerAlone(Space space) {
+  void skippedAndEqualRangesAreSkippedAndAloneCauseNoAnswer(Space space) {
     FingerprintTree own = tree(space, 100);
     assertSilent(answer(space, own, new Content.Skip(), LAN));
     assertSilent(answer(space, own, fingerprint(space, own), LAN));

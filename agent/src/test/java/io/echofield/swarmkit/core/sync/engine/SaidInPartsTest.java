@@ -21,7 +21,7 @@ class SaidInPartsTest {
 
   @Test
   @Shows({"X-14", "X-39", "X-40"})
-  void anEntryInPieces() {
+  void fragmentsOfAnEntryAreNotRepeatedByEveryHolder() {
     Overheard said =
         said(
             1,
@@ -38,7 +38,7 @@ class SaidInPartsTest {
 
   @Test
   @Shows({"X-14", "X-39", "X-40"})
-  void headsOfManyLogs() {
+  void headsOfManyLogsAreNotRepeatedByEveryHolder() {
     Overheard said =
         said(3, holders -> holders.subList(0, 8).forEach(holder -> holder.add(holder, "noop")));
     assertThat(said.of(Message.Heads.class))

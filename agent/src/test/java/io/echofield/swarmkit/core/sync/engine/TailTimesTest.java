@@ -36,7 +36,7 @@ class TailTimesTest {
   }
 
   @Test
-  void withoutPeersTwoSecondsAfterTheFirstChange() {
+  void withoutPeersTheTailIsWrittenTwoSecondsAfterTheFirstChange() {
     begin();
     for (int i = 0; i < 5; i++) {
       write();
@@ -47,7 +47,7 @@ class TailTimesTest {
   }
 
   @Test
-  void withPeersTwoSecondsAfterTheLastChange() {
+  void withPeersTheTailIsWrittenTwoSecondsAfterTheLastChange() {
     meet();
     begin();
     write();
@@ -58,7 +58,7 @@ class TailTimesTest {
   }
 
   @Test
-  void withPeersAtMostTenSecondsAfterAChange() {
+  void withPeersTheTailIsWrittenAtMostTenSecondsAfterAChange() {
     meet();
     begin();
     for (int i = 0; i <= 30; i++) {
@@ -72,7 +72,7 @@ class TailTimesTest {
   }
 
   @Test
-  void tenSecondsAfterTheLastReceivedEntry() {
+  void theTailIsWrittenTenSecondsAfterTheLastReceivedEntry() {
     comeBackWithSomethingNew();
     swarm.run(SECOND);
     stranger.differs();
@@ -83,7 +83,7 @@ class TailTimesTest {
   }
 
   @Test
-  void atMostTwoMinutesAfterTheFirstReceivedEntry() {
+  void theTailIsWrittenAtMostTwoMinutesAfterTheFirstReceivedEntry() {
     comeBackWithSomethingNew();
     swarm.run(SECOND);
     stranger.differs();
@@ -96,7 +96,7 @@ class TailTimesTest {
   }
 
   @Test
-  void immediatelyWhenTheNodeStops() {
+  void theTailIsWrittenImmediatelyWhenTheNodeStops() {
     meet();
     begin();
     write();

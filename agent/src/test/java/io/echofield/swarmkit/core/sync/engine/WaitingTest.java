@@ -27,7 +27,7 @@ class WaitingTest {
 
   @Test
   @Shows("X-14")
-  void inASmallGroupAnyTimeIsEquallyLikely() {
+  void inASmallGroupWaitsAreUniformlyDistributed() {
     for (int heard : new int[] {2, LinkSession.SMALL_GROUP}) {
       reached(LAN, heard);
       List<Long> waits = drawn();
@@ -40,7 +40,7 @@ class WaitingTest {
 
   @Test
   @Shows("X-14")
-  void inALargeGroupFewAreEarly() {
+  void inALargeGroupFewWaitsAreShort() {
     reached(LAN, LinkSession.SMALL_GROUP + 1);
     List<Long> waits = drawn();
     assertThat(waits).allMatch(wait -> wait >= 0 && wait <= 750);
@@ -50,7 +50,7 @@ class WaitingTest {
 
   @Test
   @Shows("X-27")
-  void theLongestWait() {
+  void theLongestWaitDependsOnGroupSizeAndLink() {
     reached(LAN, LinkSession.SMALL_GROUP);
     assertThat(link.backoffMaxMillis()).isEqualTo(250);
     reached(LAN, LinkSession.SMALL_GROUP + 1);

@@ -116,7 +116,7 @@ class WhileWaitingTest {
 
   @Test
   @Shows("X-40")
-  void eachPartThatAnotherReportedIsOneOfEight() {
+  void eachPartThatAnotherMemberReportedCountsTowardsTheEightFrames() {
     begin(SMALL_FRAMES, "x");
     asker.describes(Space.HEADS, List.of(new Range(Bytes.EMPTY, new Content.Empty())));
     List<LogId> logs = logs(Bytes.EMPTY);
@@ -129,7 +129,7 @@ class WhileWaitingTest {
 
   @Test
   @Shows("X-39")
-  void aFragmentStandsForItselfAndAllAfterIt() {
+  void anOverheardFragmentCancelsItselfAndAllLaterFragments() {
     begin(RADIO, "x".repeat(250));
     Entry large = held(1);
     asker.asks(new Message.Want.LogRange(LOG, 1, 1));

@@ -115,7 +115,7 @@ class FragmentsTest {
   }
 
   @Test
-  void anotherTotalIsAnotherEntry() {
+  void fragmentsWithAnotherTotalLengthBelongToAnotherEntry() {
     take(piece(1, 4, 0, "0001"));
     assertThat(take(piece(1, 3, 0, "ffff"))).isEmpty();
     assertThat(take(piece(1, 3, 2, "ff"))).contains(Bytes.ofHex("ffffff"));

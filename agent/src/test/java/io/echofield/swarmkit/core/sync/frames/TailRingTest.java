@@ -72,7 +72,7 @@ class TailRingTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void withoutPeersTheySpanBothRings(long seed) {
+  void withoutPeersPendingEntriesSpanBothRings(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     assertThat(store.open().arrivals()).isZero();
     add(random, 1 + random.nextInt(5));

@@ -15,13 +15,13 @@ class BeaconPaceTest {
 
   @ParameterizedTest(name = "{0} nodes: {1} s")
   @CsvSource({"1, 10", "2, 10", "3, 10.8", "10, 36", "30, 108", "83, 298.8", "1000, 300"})
-  void allTogetherSendAboutAsManyBeaconsHoweverManyTheyAre(int nodes, double seconds) {
+  void theTotalBeaconRateIsAboutTheSameForAnyNumberOfNodes(int nodes, double seconds) {
     assertThat(BeaconPace.millis(USUAL, MAX_AGE, nodes, false))
         .isEqualTo((long) (seconds * SECOND));
   }
 
   @Test
-  void nodesOfEarlierReleasesStillHearEverybodyInTime() {
+  void nodesOfEarlierReleasesStillReceiveAllBeaconsInTime() {
     assertThat(BeaconPace.millis(USUAL, MAX_AGE, 30, true)).isEqualTo(36 * SECOND);
     assertThat(BeaconPace.millis(USUAL, MAX_AGE, 5, true)).isEqualTo(18 * SECOND);
   }

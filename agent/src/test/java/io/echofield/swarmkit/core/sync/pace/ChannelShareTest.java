@@ -82,7 +82,7 @@ class ChannelShareTest {
   }
 
   @Test
-  void aFrameWithoutPermissionLeavesADebt() {
+  void aFrameBeyondTheShareDelaysLaterFrames() {
     ChannelShare share = new ChannelShare(100, 200, 0);
     share.take(500, 0);
     assertThat(share.whenAllowed(1, 0)).isEqualTo(3_010);

@@ -31,7 +31,7 @@ class RepairBackoffTest {
 
   @ParameterizedTest(name = "{0} members taken for {1}")
   @CsvSource({"10, 10, 2.0", "100, 100, 2.0", "200, 1000, 2.0", "10, 1000, 2.0", "1, 1, 1.0"})
-  void anOverestimatedGroupAnswersAsRarely(int members, int group, double most) {
+  void anOverestimatedGroupStillSendsFewAnswers(int members, int group, double most) {
     SplittableRandom random = new SplittableRandom(17);
     assertThat(meanAnswers(random, group, members)).isBetween(1.0, most);
   }

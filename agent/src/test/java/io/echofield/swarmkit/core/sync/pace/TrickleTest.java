@@ -23,7 +23,7 @@ class TrickleTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void itIsSentOnceInTheSecondHalfOfEachIntervalAndTheIntervalsDouble(long seed) {
+  void aDigestIsSentOnceInTheSecondHalfOfEachDoublingInterval(long seed) {
     Trickle trickle = new Trickle(new SplittableRandom(seed), SHORTEST, DOUBLINGS, 1, 500);
     long begin = 500;
     for (int i = 0; i < 10; i++) {
@@ -77,7 +77,7 @@ class TrickleTest {
   }
 
   @Test
-  void aLongSleepIsNotMadeUpFor() {
+  void intervalsMissedInALongSleepAreSkipped() {
     Trickle trickle = new Trickle(new SplittableRandom(1), SHORTEST, DOUBLINGS, 1, 0);
     long late = 1_000_000_000_000L;
     assertThat(trickle.fire(late)).isTrue();
@@ -87,7 +87,7 @@ class TrickleTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void ofAHundredNodesKSendIt(long seed) {
+  void onlyKOfAHundredNodesSendTheDigestInEachInterval(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Trickle> swarm = new ArrayList<>();
     for (int i = 0; i < 100; i++) {

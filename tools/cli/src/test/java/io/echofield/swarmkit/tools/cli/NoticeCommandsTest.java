@@ -34,7 +34,7 @@ class NoticeCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"notices", "notices list"})
-  void listsWhereMessagesGoAndWhatKeepsThem(String words) throws IOException {
+  void listsDestinationsAndTheirDeliveryFaults(String words) throws IOException {
     agent.answers("notices.list", LIST.formatted("", GOOD + "," + BAD));
     assertThat(agent.run(words.split(" "))).isZero();
     assertThat(agent.out().lines())
@@ -85,7 +85,7 @@ class NoticeCommandsTest {
   }
 
   @Test
-  void anAbsenceLastsSevenDaysUnlessSomebodySaysMore() throws IOException {
+  void anAbsenceLastsSevenDaysByDefault() throws IOException {
     Instant week = Instant.now().plus(Duration.ofDays(7));
     agent.answers("node.away", "{\"node\":\"van-2\",\"until\":\"%s\"}".formatted(week));
     assertThat(agent.run("node", "away", "van-2")).isZero();
@@ -124,7 +124,7 @@ class NoticeCommandsTest {
     "true, van-2 is not away any more; people are told if it falls silent",
     "false, van-2 was not away"
   })
-  void backEndsAnAbsence(boolean changed, String told) throws IOException {
+  void theBackCommandEndsAnAbsence(boolean changed, String told) throws IOException {
     agent.answers("node.back", "{\"node\":\"van-2\",\"changed\":%s}".formatted(changed));
     assertThat(agent.run("node", "back", "van-2")).isZero();
     assertThat(agent.out()).isEqualTo(told + "\n");

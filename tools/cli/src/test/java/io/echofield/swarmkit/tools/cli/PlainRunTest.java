@@ -41,7 +41,7 @@ class PlainRunTest {
         "-n a --link mqtt://127.0.0.1:1883?swarm=true --link file:/srv/x --sync-interval 2s",
         "-n a --data-dir /tmp/x --unprotected-data --http 127.0.0.1:0 --http-page 0.0.0.0:8443"
       })
-  void plainCommandsGiveTheSameFlags(String command) {
+  void plainCommandsGiveTheSameOptions(String command) {
     String[] words = command.isEmpty() ? new String[0] : command.split(" ");
     assertThat(PlainRun.flags(words)).contains(byLibrary(words));
   }

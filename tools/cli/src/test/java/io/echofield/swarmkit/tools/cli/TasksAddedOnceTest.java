@@ -79,7 +79,7 @@ class TasksAddedOnceTest {
   }
 
   @Test
-  void theSameCommandTypedAgainAddsNothingTwiceAndAThirdOneAddsAnotherTask() {
+  void aRetypedCommandAddsNoDuplicateButAThirdOneAddsAnotherTask() {
     ApiAnswer unanswered = addToFrozenAgent("pump");
     assertThat(unanswered.exit()).isEqualTo(Exit.UNAVAILABLE);
     assertThat(unanswered.text("error")).endsWith("the task may have been added");

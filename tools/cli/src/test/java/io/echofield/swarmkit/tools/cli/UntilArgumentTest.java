@@ -79,7 +79,7 @@ class UntilArgumentTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(ints = {1, 2, 3})
-  void aDayAndAnHourAreTheNextOnesWhateverTheClockSays(int seed) {
+  void aWeekdayOrTimeMeansItsNextOccurrence(int seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
       ZonedDateTime now = moment(random);

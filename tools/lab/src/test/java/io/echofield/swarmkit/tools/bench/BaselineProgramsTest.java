@@ -20,7 +20,7 @@ class BaselineProgramsTest {
   @TempDir private Path folder;
 
   @Test
-  void whatIsFetchedIsTheSameEverywhereAndForEver() throws IOException {
+  void dependenciesArePinnedByVersionAndHash() throws IOException {
     Map<String, Object> wanted = new Doc(json("package.json")).doc("dependencies").fields();
     Map<String, Object> locked = new Doc(json("package-lock.json")).doc("packages").fields();
     assertThat(wanted).hasSize(3);
@@ -52,7 +52,7 @@ class BaselineProgramsTest {
   }
 
   @Test
-  void programsThatAreNotThereAreMissing() {
+  void programsThatAreNotInstalledAreReportedMissing() {
     BaselinePrograms programs = new BaselinePrograms(folder, folder.resolve("cache"), "npm");
     assertThatThrownBy(programs::ready)
         .isInstanceOf(BaselinePrograms.MissingException.class)
@@ -60,7 +60,7 @@ class BaselineProgramsTest {
   }
 
   @Test
-  void withoutNodeOrNpmEveryPeerIsMissingWithTheNextStep() throws Exception {
+  void withoutNodeOrNpmEveryBaselineIsMissingWithTheNextStep() throws Exception {
     Path cache = folder.resolve("cache");
     BaselinePrograms programs = new BaselinePrograms(SOURCE, cache, "no-such-npm");
     Baselines peers = Baselines.start(programs, List.of(Baselines.YJS, Baselines.LORO), "size");

@@ -11,19 +11,19 @@ class CorrectnessTest {
   private static final long SEEDS = 200;
 
   @Test
-  void theNewestWriteDisplacesADoneAndTheLawNever() {
+  void lastWriteWinsLosesDoneStatesAndTheTaskFoldNeverDoes() {
     assertThat(lost(seed -> DoneSchedule.loses(new NewestWriteWins(), seed))).isPositive();
     assertThat(lost(seed -> DoneSchedule.loses(new LawKeeper(), seed))).isZero();
   }
 
   @Test
-  void aCounterThatIsUsedAgainLosesWritesAndAHashNever() {
+  void reusedCountersLoseWritesAndContentHashesNeverDo() {
     assertThat(lost(seed -> RestoreSchedule.loses(new DotKeeper(), seed))).isPositive();
     assertThat(lost(seed -> RestoreSchedule.loses(new HashKeeper(), seed))).isZero();
   }
 
   @Test
-  void schedulesDoEndTasks() {
+  void manySchedulesCompleteTheirTask() {
     long ended =
         LongStream.range(0, SEEDS)
             .filter(

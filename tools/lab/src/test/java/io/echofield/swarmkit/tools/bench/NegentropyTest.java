@@ -72,7 +72,7 @@ class NegentropyTest {
    * 16 timestamps.
    */
   @Test
-  void whatIsInSyncCostsAsMuchAsWithThePeerItself() {
+  void equalSetsCostAsMuchAsInTheBaselineItself() {
     NegentropySet all = new NegentropySet(items(new SplittableRandom(1), 100_000, SECONDS_APART));
     Negentropy.Cost cost = Negentropy.reconcile(all, all);
     assertThat(cost.messages()).isEqualTo(2);
@@ -81,7 +81,7 @@ class NegentropyTest {
 
   /** Measured once with the original program: 117,026 bytes in 4 messages. */
   @Test
-  void whatIsScatteredCostsNearlyAsMuchAsWithThePeerItself() {
+  void scatteredDifferencesCostNearlyAsMuchAsInTheBaselineItself() {
     SplittableRandom random = new SplittableRandom(1);
     List<NegentropySet.Item> all = items(random, 100_000, SECONDS_APART);
     List<NegentropySet.Item> fewer = new ArrayList<>(all);

@@ -25,7 +25,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  void aNodeThatIsSetBackLacksTheNewsAndGetsExactlyThem() {
+  void aRestoredNodeLacksTheNewEntriesAndGetsExactlyThose() {
     SyncPair pair = new SyncPair(1, SyncPair.LAN);
     LogLoad load = new LogLoad(pair.codec(), 3, 1);
     List<Entry> common = new ArrayList<>(load.anywhere(50));
@@ -53,7 +53,7 @@ class SyncBenchmarksTest {
 
   @ParameterizedTest(name = "scattered: {0}")
   @ValueSource(booleans = {true, false})
-  void whatDiffersIsFoundWithFewMessages(boolean scattered) {
+  void differencesAreFoundWithFewMessages(boolean scattered) {
     List<Measurement> read = ReconcileRanges.run(3, 500, 5, scattered);
     double bytes = of(ReconcileRanges.BYTES, read);
     assertThat(bytes).isPositive();
@@ -71,7 +71,7 @@ class SyncBenchmarksTest {
 
   @Test
   @Shows("D-4")
-  void twoNodesInSyncSayDigestsAndNothingElse() {
+  void twoNodesInSyncSendOnlyDigests() {
     List<Measurement> radio = InSync.run(5, LinkLimits.radio(200, 60), 20, 14_400_000);
     assertThat(of(InSync.FRAMES, radio)).isEqualTo(1);
     List<Measurement> lan = InSync.run(6, SyncPair.LAN, 20, 600_000);
@@ -80,7 +80,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  void whatWasLostComesBackOverABadRadioTwice() {
+  void lostEntriesAreRecoveredOverABadRadio() {
     List<Measurement> read = RadioFrames.run(7, 200, 10, 2);
     assertThat(of(RadioFrames.PAYLOAD, read)).isEqualTo(2);
     assertThat(of(RadioFrames.COMPARING, read)).isPositive();
@@ -88,7 +88,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  void anIdleRadioCellSaysStatusAndDigests() {
+  void anIdleRadioCellSendsStatusAndDigests() {
     List<Measurement> read = RadioIdle.run(8, 3, 4);
     assertThat(of(RadioIdle.STATUS, read)).isPositive();
     assertThat(of(RadioIdle.STATUS, read) + of(RadioIdle.DIGESTS, read))
@@ -96,7 +96,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  void anIdleNodeSaysAtMostTenKilobytesADayByRadio() {
+  void anIdleNodeSendsAtMostTenKilobytesADayByRadio() {
     assertThat(of(RadioIdle.BYTES, RadioIdle.run(9, 3, 24))).isLessThanOrEqualTo(10_000);
   }
 
@@ -109,7 +109,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  void bothSidesOfACutBecomeEqual() {
+  void bothSidesOfAPartitionConverge() {
     List<Measurement> read = PartitionSync.run(9, 200, 10);
     double all = of(PartitionSync.BYTES, read);
     assertThat(all).isGreaterThan(of(PartitionSync.WITHOUT_BEACONS, read));
@@ -119,12 +119,12 @@ class SyncBenchmarksTest {
 
   @ParameterizedTest(name = "nodes in a cell: {0}")
   @ValueSource(ints = {5, 24})
-  void halvesOfASwarmHealAlsoWithLoss(int cell) {
+  void halvesOfASwarmConvergeDespiteLoss(int cell) {
     assertThat(of(HealRounds.ROUNDS, HealRounds.run(10, 24, cell, 3, true))).isPositive();
   }
 
   @Test
-  void whoAsksIsAnswered() {
+  void aRequestGetsAtLeastOneReply() {
     List<Measurement> read = Suppression.run(11, 20, 2);
     assertThat(of(Suppression.REPLIES, read)).isGreaterThanOrEqualTo(1);
   }

@@ -48,7 +48,7 @@ class TaskLoadTest {
   }
 
   @Test
-  void peersGetWhatTheEntriesSay() throws IOException {
+  void baselinesGetTheSameDataAsTheEntries() throws IOException {
     List<Signer> signers = TaskLoad.unsigned(WRITERS);
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(ran.steps());
     List<String> lines = TaskLoad.json(ran.steps());
@@ -63,7 +63,7 @@ class TaskLoadTest {
   }
 
   @Test
-  void aLedgerThatTakesAllHasAllTasksDone() {
+  void aLedgerWithAllEntriesHasAllTasksDone() {
     List<Signer> signers = TaskLoad.unsigned(WRITERS);
     List<Entry> entries = new TaskLoad.Writers(SampleEntries.CODEC, signers).write(ran.steps());
     MergeRun run =
@@ -80,7 +80,7 @@ class TaskLoadTest {
   }
 
   @Test
-  void realKeysSignWhatCountsAsProven() {
+  void entriesSignedWithRealKeysAreVerified() {
     List<Signer> keys = TaskLoad.keys(WRITERS);
     TaskLoad few = new TaskLoad(1, 3, WRITERS, false);
     List<Bytes> signed =
@@ -96,7 +96,7 @@ class TaskLoadTest {
   }
 
   @Test
-  void aWriterStartsOnlyWhatIsBoundToIt() {
+  void aWriterStartsOnlyTasksTargetedAtIt() {
     TaskLoad open = new TaskLoad(3, TASKS, WRITERS, false);
     assertThat(open.started(2, open.tasksOf(2)))
         .hasSizeGreaterThan(TASKS / 10)

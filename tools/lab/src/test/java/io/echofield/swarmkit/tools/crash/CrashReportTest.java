@@ -14,7 +14,7 @@ class CrashReportTest {
   private static final String REPLAY = "echofield crash-test power --count 10 --seed 7";
 
   @Test
-  void aFailureComesWithTheCommandThatDoesItAgain() {
+  void aFailureComesWithTheCommandThatReproducesIt() {
     TrialResults findings = new TrialResults();
     findings.count("before rename", 2);
     findings.opened(new Inspection(3, 1_500, List.of("cut 9 bytes of an incomplete batch")));
@@ -43,7 +43,7 @@ class CrashReportTest {
   }
 
   @Test
-  void whatDidNotRunIsNoFailureAndIsSaid() {
+  void aSkippedTestIsReportedAndIsNoFailure() {
     CrashReport report =
         new CrashReport(1, List.of(CrashReport.Result.notRun("syscall", "it needs strace")));
     assertThat(report.passed()).isTrue();

@@ -31,14 +31,14 @@ class PlantedBugsTest {
   }
 
   @Test
-  void aGoodStoreKeepsItsPromises() throws Exception {
+  void aCorrectStoreKeepsItsInvariants() throws Exception {
     TrialResults findings = power(UnaryOperator.identity(), 20);
     assertThat(findings.failures()).isEmpty();
     assertThat(findings.counts()).containsEntry("folders opened", 60L);
   }
 
   @Test
-  void theSameSeedDoesTheSame() throws Exception {
+  void theSameSeedGivesTheSameResult() throws Exception {
     UnaryOperator<Disk> flaw =
         disk -> new FlawedDisk(disk, FlawedDisk.Flaw.ACKNOWLEDGES_BEFORE_FORCE);
     TrialResults once = power(flaw, 10);

@@ -30,7 +30,7 @@ class PowerDiskTest {
   }
 
   @Test
-  void whatWasForcedIsAlwaysThere() throws IOException {
+  void forcedDataAlwaysSurvives() throws IOException {
     write("a", "forced", true);
     disk.forceFolder(top);
     assertThat(states("a")).containsExactly("forced");
@@ -51,7 +51,7 @@ class PowerDiskTest {
   }
 
   @Test
-  void sectorsHaveTheirFatesAlone() throws IOException {
+  void sectorsSurviveOrAreLostIndependently() throws IOException {
     byte[] old = new byte[4 * LostFile.SECTOR_BYTES];
     Arrays.fill(old, (byte) 'o');
     byte[] newer = old.clone();
@@ -63,7 +63,7 @@ class PowerDiskTest {
   }
 
   @Test
-  void aRenameIsThereOrNot() throws IOException {
+  void aRenameIsAtomic() throws IOException {
     write("a", "1", true);
     write("b", "2", true);
     disk.forceFolder(top);
@@ -85,7 +85,7 @@ class PowerDiskTest {
   }
 
   @Test
-  void whatCameThroughAMappingCountsFromTheForce() throws IOException {
+  void mappedWritesAreDurableOnlyAfterAForce() throws IOException {
     write("a", "....", true);
     disk.forceFolder(top);
     try (DiskFile file = disk.openToWrite(top.resolve("a"))) {

@@ -16,7 +16,7 @@ class AlarmIT extends InLab {
   private static final int INCIDENTS = Integer.getInteger("echofield.alarm.incidents", 2);
 
   @Test
-  void peopleAreToldOnceOfEachIncident() throws Exception {
+  void eachIncidentIsReportedOnce() throws Exception {
     try (AlarmPost post = new AlarmPost(lab);
         AlarmSwarm swarm = new AlarmSwarm(lab, post)) {
       AlarmIncidents incidents = new AlarmIncidents(post, swarm);

@@ -17,7 +17,7 @@ class BenchIT extends InLab {
   private static final long TRAFFIC_SECONDS_MAX = 180;
 
   @Test
-  void durableAppendMeasuresEverySideInEveryRound() throws Exception {
+  void durableAppendMeasuresEverySystemInEveryRound() throws Exception {
     Path results = folder.resolve("RESULTS.md");
     Lab.Result result =
         lab.run(
@@ -60,7 +60,7 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void taskPagesTellTheTimeOfTheNodesThread() throws Exception {
+  void taskPagesReportTheTimeSpentOnTheNodeThread() throws Exception {
     Lab.Result result =
         lab.run("bench", "list-50k", "--tasks=200", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
@@ -73,7 +73,7 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void aNewAgentKnowsAllOthersAndSerfIsMeasuredWhereItIs() throws Exception {
+  void aNewAgentKnowsAllOthersAndSerfIsMeasuredIfInstalled() throws Exception {
     Lab.Result result = lab.run("bench", "join", "--agents=2", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
     Doc benchmark = result.json().docs("benchmarks").get(0);
@@ -86,7 +86,7 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void aLinkThatReturnsReplaysWhatWaited() throws Exception {
+  void aLinkThatReturnsReplaysPendingEntries() throws Exception {
     Lab.Result result =
         lab.run("bench", "outbox-replay", "--entries=50", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
@@ -153,14 +153,14 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void mergeRateMeasuresOursAndEveryPeerThatRunsHere() throws Exception {
+  void mergeRateMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
     Doc benchmark = withPeers("merge-rate", "--tasks", "60", "--rounds", "1");
     assertThat(workloads(benchmark)).containsExactly("merge", "with signatures");
     peersAreMeasuredOrMissing(benchmark, "merged", "yjs", "automerge");
   }
 
   @Test
-  void stateSizeMeasuresOursAndEveryPeerThatRunsHere() throws Exception {
+  void stateSizeMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
     Doc benchmark = withPeers("state-size", "--tasks", "60", "--rounds", "2");
     assertThat(workloads(benchmark)).containsExactly("state", "state without signatures");
     peersAreMeasuredOrMissing(benchmark, "size", "automerge", "yjs");
@@ -169,7 +169,7 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void correctnessCountsNothingLostOnOurSide() throws Exception {
+  void correctnessCountsNoLossForEchoField() throws Exception {
     Lab.Result result =
         lab.run(
             "bench", "correctness", "--runs=100", "--tasks=6", "--rounds=1", "-q", "-o", "json");
@@ -232,7 +232,7 @@ class BenchIT extends InLab {
   }
 
   @Test
-  void peersAreOnTheClassPathOfBenchmarksAlone() throws Exception {
+  void baselinesAreOnTheClassPathOfBenchmarksOnly() throws Exception {
     assertThat(names(lab.home().resolve("lib/lab"))).anyMatch(name -> name.contains("sqlite"));
     assertThat(names(lab.home().resolve("lib/lab/peers")))
         .contains("peer.mjs", "package-lock.json", ".npmrc", "sides")

@@ -77,7 +77,7 @@ class ChosenTestsIT {
   }
 
   @Test
-  void whatChangedIsCompiledAndWhatItCanBreakIsTested() throws Exception {
+  void changedFilesAreCompiledAndAffectedTestsAreRun() throws Exception {
     git("init", "-q");
     git("add", ".");
     git("-c", "user.name=n", "-c", "user.email=e@example.org", "commit", "-qm", "first");
@@ -92,7 +92,7 @@ class ChosenTestsIT {
 
   /** The compiler copies a constant into the classes that use it. */
   @Test
-  void whatOthersSeeOfAChangeReachesTheModulesAbove() throws Exception {
+  void aVisibleChangeRecompilesDependentModules() throws Exception {
     assertThat(run("--test", "UserTest")).satisfies(ends("1 passed, 0 failed, 0 skipped"));
     write(LIMIT, limit("11", "return n * 2;"));
     assertThat(run("--test", "UserTest")).satisfies(ends("0 passed, 1 failed, 0 skipped"));
@@ -104,7 +104,7 @@ class ChosenTestsIT {
   }
 
   @Test
-  void whatIsGoneIsMissed() throws Exception {
+  void aDeletedClassBreaksTheCompilationOfItsUsers() throws Exception {
     write("core/src/main/java/p/Box.java", box("static class Lid {}"));
     write("core/src/main/java/p/User.java", "package p;\n\nclass User {}\n");
     write("core/src/main/java/p/other/User.java", "package p.other;\n\nclass User {}\n");

@@ -27,7 +27,7 @@ class ClaimIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   @Test
-  void oneOfThreeAgentsRunsATaskForAny(@TempDir Path folder) throws Exception {
+  void oneOfThreeAgentsRunsAnAnyNodeTask(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       closeSwarm(lab);
       Lab.Node a = agent(lab, "a", "--broker");

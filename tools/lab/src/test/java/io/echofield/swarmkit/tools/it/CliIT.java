@@ -25,7 +25,7 @@ class CliIT extends InLab {
   }
 
   @Test
-  void aBadDurationIsAFlagsOrAFilesFault() throws Exception {
+  void aBadDurationIsBlamedOnItsOptionOrFile() throws Exception {
     refused(lab.run("agent", "run", "--health-interval", "soon"), 64, "--health-interval", "soon");
     Path file = Files.writeString(folder.resolve("c.yaml"), "health: {interval: 5 apples}\n");
     refused(lab.run("agent", "once", "-c", file.toString()), 78, "c.yaml:1:", "5 apples");
@@ -57,7 +57,7 @@ class CliIT extends InLab {
   }
 
   @Test
-  void aSecondAgentOnOneFolderIsToldWhoHoldsIt() throws Exception {
+  void aSecondAgentOnOneFolderFailsAndNamesTheHolder() throws Exception {
     Lab.Node first = lab.agent("a");
     Lab.Result second = lab.run("agent", "run", "-n", "b", "--data-dir", lab.data("a").toString());
     refused(second, 73, lab.data("a").toString(), "" + first.process().pid());
@@ -65,7 +65,7 @@ class CliIT extends InLab {
   }
 
   @Test
-  void oneAgentIsFoundSeveralMustBeNamedNoneIsSaid() throws Exception {
+  void aSingleAgentIsFoundSeveralNeedANameAndNoneIsAnError() throws Exception {
     refused(lab.run("status"), 69, "no agent is running", "echofield agent run");
     Lab.Node a = lab.agent("a");
     assertThat(lab.run("ledger", "hash").out().strip()).isEqualTo(a.ledger());
@@ -79,7 +79,7 @@ class CliIT extends InLab {
   }
 
   @Test
-  void aStoppedNodeIsLookedAtWithoutAnAgent() throws Exception {
+  void aStoppedNodeIsInspectedWithoutAnAgent() throws Exception {
     Lab.Node a = lab.agent("a");
     String id = a.addNotify("before");
     a.stop();
@@ -111,7 +111,7 @@ class CliIT extends InLab {
   }
 
   @Test
-  void aConfigurationIsWrittenOnceAndIsRight() throws Exception {
+  void aConfigurationIsWrittenOnceAndIsValid() throws Exception {
     assertThat(lab.run("config", "init").exit()).isZero();
     assertThat(lab.run("config", "check").out()).contains("echo_config.yaml is valid");
     refused(lab.run("config", "init"), 73, "echo_config.yaml", "left as it is");

@@ -106,7 +106,7 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
-  void aFileUnderEditIsToldFromTheOneInUse() throws Exception {
+  void anEditedFileIsDistinguishedFromTheOneInUse() throws Exception {
     Path log = Files.writeString(folder.resolve("rain.log"), "dry\n");
     String rule = "- {when: rain down, do: {notify: no rain}}\n";
     String old = "plugin: {rain: /bin/true}";

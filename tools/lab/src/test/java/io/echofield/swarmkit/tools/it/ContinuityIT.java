@@ -21,7 +21,7 @@ class ContinuityIT extends InLab {
   private static final String NAME = "node-a";
 
   @Test
-  void anOldCopyPutBackIsSaidAndLosesNothing() throws Exception {
+  void aRestoredOldCopyIsReportedAndLosesNothing() throws Exception {
     Lab.Node peer = agent(lab.data("node-b"), "node-b");
     Path data = lab.data(NAME);
     Lab.Node first = agent(data, NAME);
@@ -58,7 +58,7 @@ class ContinuityIT extends InLab {
   }
 
   @Test
-  void twoThatRunWithOneIdentityAreToldWhatToDo() throws Exception {
+  void duplicateNodesReportTheNextStep() throws Exception {
     Lab.Node peer = agent(lab.data("node-b"), "node-b");
     Path data = lab.data(NAME);
     Lab.Node first = agent(data, NAME);

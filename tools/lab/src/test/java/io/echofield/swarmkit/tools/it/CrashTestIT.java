@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The crash laboratory at its small size, as its command. */
 class CrashTestIT extends InLab {
   @Test
-  void processesThatAreKilledForgetNothing() throws Exception {
+  void killedProcessesLoseNothing() throws Exception {
     Map<String, Doc> found = run(14, "kill", "syscall");
     Doc kill = found.get("kill");
     assertThat(kill.number("count")).isEqualTo(14);
@@ -33,7 +33,7 @@ class CrashTestIT extends InLab {
   }
 
   @Test
-  void powerThatGoesAndDisksThatAreFullTakeNothing() throws Exception {
+  void powerLossAndFullDisksLoseNothing() throws Exception {
     Doc power = run(12, "power").get("power");
     assertThat(power.number("count")).isEqualTo(12);
     assertThat(power.doc("found").number("folders opened")).isEqualTo(36);
@@ -62,7 +62,7 @@ class CrashTestIT extends InLab {
   }
 
   @Test
-  void rotIsMendedOrTold() throws Exception {
+  void bitRotIsRepairedOrReported() throws Exception {
     Map<String, Doc> found = run(24, "flip", "rot");
     Doc flip = found.get("flip").doc("found");
     assertThat(flip.number("mended") + flip.number("no effect")).isEqualTo(24);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The demo as programs and impatient people use it. */
 class DemoIT extends InLab {
   @Test
-  void threeNodesConvergeAfterARealCut() throws Exception {
+  void threeNodesConvergeAfterARealPartition() throws Exception {
     Path page = folder.resolve("story.html");
     Lab.Result result =
         lab.run(
@@ -59,7 +59,7 @@ class DemoIT extends InLab {
   }
 
   @Test
-  void whoHasNoTimeGetsTwo() throws Exception {
+  void aDemoThatRunsOutOfTimeExitsWithCode2() throws Exception {
     Lab.Result result = lab.run("demo", "--headless", "--seconds", "1", "-o", "json");
     assertThat(result.exit()).isEqualTo(2);
     assertThat(result.json().flag("converged")).isFalse();

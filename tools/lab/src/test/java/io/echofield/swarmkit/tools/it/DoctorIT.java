@@ -26,7 +26,7 @@ class DoctorIT extends InLab {
   private static final Pattern SECRET = Pattern.compile("(?m)^[a-z-]+: ([0-9a-f]{64})$");
 
   @Test
-  void aNodeIsLookedAtWhetherItRunsOrNot() throws Exception {
+  void aNodeIsExaminedWhetherItRunsOrNot() throws Exception {
     Path data = lab.data("a");
     Lab.Result never = doctor(data);
     assertThat(never.exit()).as("%s", never).isZero();
@@ -56,7 +56,7 @@ class DoctorIT extends InLab {
   }
 
   @Test
-  void aPortThatSomebodyHasIsNamed() throws Exception {
+  void aPortInUseIsNamed() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path config =
           Files.writeString(

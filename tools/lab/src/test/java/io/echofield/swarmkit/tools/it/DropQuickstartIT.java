@@ -14,7 +14,8 @@ class DropQuickstartIT {
   private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
 
   @Test
-  void whatOneIsToldTheOtherListsWithinTwoIntervals(@TempDir Path folder) throws Exception {
+  void aTaskAddedOnOneNodeIsListedOnTheOtherWithinTwoIntervals(@TempDir Path folder)
+      throws Exception {
     try (Lab lab = new Lab(folder)) {
       String drop = folder.resolve("swarm_sync").toString();
       String[] flags = {

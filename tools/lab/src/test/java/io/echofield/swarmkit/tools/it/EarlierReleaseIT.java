@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Going back to the first release, as docs/install.md says. */
 class EarlierReleaseIT extends InLab {
   @Test
-  void itTakesTheLedgerFromASnapshot() throws Exception {
+  void anEarlierReleaseReadsTheLedgerFromASnapshot() throws Exception {
     Path config = folder.resolve("config.yaml");
     Files.writeString(
         config,

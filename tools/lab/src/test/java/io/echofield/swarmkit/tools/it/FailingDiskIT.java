@@ -33,7 +33,7 @@ class FailingDiskIT {
   }
 
   @Test
-  void aQuietNodeTellsThatItsDiskIsReadOnlyAndGoesOnWhenItIsNot() throws Exception {
+  void anIdleNodeReportsAReadOnlyDiskAndResumesWhenItIsWritable() throws Exception {
     Lab.Node card = agent("card");
     Lab.Node peer = agent("peer");
     String before = card.addNotify("before");

@@ -61,7 +61,7 @@ class FullDiskIT {
 
   @ParameterizedTest(name = "{0}")
   @EnumSource(Kind.class)
-  void aFullDiskIsSaidAndSeenAndLeftBehindWithoutARestart(Kind kind) throws Exception {
+  void aFullDiskIsReportedAndTheNodeRecoversWithoutARestart(Kind kind) throws Exception {
     mount(kind);
     Lab.Node small = germanAgent("small");
     Lab.Node large = agent("large");
@@ -100,7 +100,7 @@ class FullDiskIT {
   }
 
   @Test
-  void onAFullDiskANodeIsLookedAtButNotStarted() throws Exception {
+  void onAFullDiskANodeCanBeInspectedButNotStarted() throws Exception {
     mount(Kind.TMPFS);
     Path data = lab.data("small");
     Lab.Node small = agent("small");

@@ -22,7 +22,8 @@ class HttpLinksIT {
   private final List<String> ids = new ArrayList<>();
 
   @Test
-  void allEndEqualAfterCutsAndARestartAndNothingCountsTwice(@TempDir Path folder) throws Exception {
+  void nodesConvergeAfterPartitionsAndARestartWithoutDuplicates(@TempDir Path folder)
+      throws Exception {
     try (Lab lab = new Lab(folder);
         ForwardProxy proxy = new ForwardProxy()) {
       int port = FreePort.find();

@@ -17,7 +17,7 @@ class JoinerIT {
   private static final double RETAINED_MEGABYTES_MAX = 0.8;
 
   @Test
-  void aJoinerGetsEveryTaskThoughTheBrokerKeepsAFewHints(@TempDir Path folder) throws Exception {
+  void aJoinerGetsEveryTaskThoughTheBrokerRetainsLittle(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       Lab.Result result =
           lab.run("bench", "joiner-100k", "--tasks=" + TASKS, "--rounds=1", "-q", "-o", "json");

@@ -7,7 +7,7 @@ class JoiningIT extends InLab {
   private static final long SECONDS_MAX = 200;
 
   @Test
-  void aLineLetsMachinesInUntilItIsWithdrawn() throws Exception {
+  void anInvitationAdmitsMachinesUntilItIsWithdrawn() throws Exception {
     runApart("joining/steps.sh", SECONDS_MAX);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node that starts alone loses nothing and sends nothing twice when a link comes up. */
 class LateLinkIT {
   @Test
-  void aTaskOfALonelyNodeReachesThePeerOnce(@TempDir Path folder) throws Exception {
+  void aTaskAddedWhileIsolatedReachesThePeerOnce(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       int port = FreePort.find();
       Lab.Node lonely =

@@ -23,7 +23,7 @@ class LedgerCareIT extends InLab {
   private static final String NAME = "node-a";
 
   @Test
-  void aLedgerIsCheckedCopiedAndCompactedBesideItsAgent() throws Exception {
+  void aLedgerIsCheckedCopiedAndCompactedWhileItsAgentRuns() throws Exception {
     Lab.Node node = lab.agent(NAME);
     String task = node.addNotify("hello");
     awaitDone(node, task);
@@ -46,7 +46,7 @@ class LedgerCareIT extends InLab {
   }
 
   @Test
-  void whatAPeerHasComesBackAfterDamage() throws Exception {
+  void damagedEntriesAreRecoveredFromAPeer() throws Exception {
     Lab.Node peer = agent("node-b");
     Lab.Node node = agent(NAME);
     List<String> tasks = new ArrayList<>();
@@ -81,7 +81,7 @@ class LedgerCareIT extends InLab {
 
   @Test
   @Shows("B-4")
-  void withoutAPeerASnapshotBringsBackWhatItHas() throws Exception {
+  void withoutAPeerEntriesAreRecoveredFromASnapshot() throws Exception {
     Lab.Node node = lab.agent(NAME);
     List<String> tasks = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
@@ -108,7 +108,7 @@ class LedgerCareIT extends InLab {
   }
 
   @Test
-  void rotIsMendedByTheNextStartAndTold() throws Exception {
+  void bitRotIsRepairedAndReportedByTheNextStart() throws Exception {
     Lab.Node node = lab.agent(NAME);
     String task = node.addNotify("pump number 1");
     awaitDone(node, task);

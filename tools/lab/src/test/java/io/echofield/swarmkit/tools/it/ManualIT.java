@@ -22,7 +22,7 @@ class ManualIT extends InLab {
   private Path script;
 
   @Test
-  void bashCompletesVerbsOptionsAndValues() throws Exception {
+  void bashCompletesCommandsOptionsAndValues() throws Exception {
     script = Files.writeString(folder.resolve("script"), lab.run("completion", "bash").out());
     Files.createFile(folder.resolve("my config.yaml"));
     Files.createDirectory(folder.resolve("my folder"));

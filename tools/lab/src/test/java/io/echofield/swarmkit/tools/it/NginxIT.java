@@ -82,7 +82,7 @@ class NginxIT extends InLab {
   }
 
   @Test
-  void eventsOfThePageAndFramesOfALinkArriveAtOnce() throws Exception {
+  void eventsOfThePageAndFramesOfALinkArriveImmediately() throws Exception {
     int links = FreePort.find();
     int port = FreePort.find();
     Lab.Node hub = lab.agent("hub", "--http-links", "127.0.0.1:" + links);

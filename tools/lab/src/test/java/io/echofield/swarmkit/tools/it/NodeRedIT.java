@@ -27,7 +27,7 @@ class NodeRedIT extends InLab {
   private static final Path FLOW = Path.of("../../docs/examples/node-red-flow.json");
 
   @Test
-  void theFlowSaysWhatIsCriticalAndWhatFailed() throws Exception {
+  void theFlowReportsCriticalStatesAndFailures() throws Exception {
     Path red = Files.createDirectory(folder.resolve("node-red"));
     Path source = Path.of("src/test/node-red");
     for (String file : List.of("package.json", "package-lock.json", ".npmrc", "settings.js")) {

@@ -7,7 +7,7 @@ class OwnNetworksIT extends InLab {
   private static final long SECONDS_MAX = 150;
 
   @Test
-  void othersAreToldTheRealNetworkAmongBridgesForContainers() throws Exception {
+  void theRealNetworkIsAdvertisedInsteadOfContainerBridges() throws Exception {
     runApart("networks/steps.sh", SECONDS_MAX);
   }
 }

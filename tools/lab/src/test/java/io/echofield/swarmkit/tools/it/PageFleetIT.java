@@ -141,7 +141,7 @@ class PageFleetIT {
   }
 
   @Test
-  void problemsStandInTheOrderOfTheNodeAndKnownOnesApart() {
+  void problemsKeepTheNodesOrderAndKnownOnesAreListedSeparately() {
     base.ask("ack", Map.of("node", "ws-03", "until", Instant.now().plusSeconds(3_600).toString()));
     String shown =
         """

@@ -139,7 +139,7 @@ class PageIT {
   }
 
   @Test
-  void theFirstPaintComesAtOnceAndNothingFromElsewhere() {
+  void theFirstPaintIsImmediateAndLoadsNothingExternal() {
     browser.open(link);
     double paint = millis("first-contentful-paint");
     double shown = millis("shown");
@@ -204,7 +204,7 @@ class PageIT {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"tasks", "node/coast-04"})
-  void whatOthersWroteStaysText(String view) {
+  void textFromPeersIsNotRenderedAsMarkup(String view) {
     browser.open(link);
     browser.show(view);
     if (view.equals("tasks")) {
@@ -273,7 +273,7 @@ class PageIT {
   }
 
   @Test
-  void thePageGoesOnAfterTheAgentWasRestarted() throws Exception {
+  void thePageResumesAfterTheAgentWasRestarted() throws Exception {
     browser.open(link);
     browser.run("window.still = 'here'");
     base.stop();

@@ -12,7 +12,7 @@ class PartitionHealIT {
   private static final int TASKS = 300;
 
   @Test
-  void bothSidesHoldAllTasksAndOneHistoryAfterACut(@TempDir Path folder) throws Exception {
+  void bothSidesHoldAllTasksAndOneHistoryAfterAPartition(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       Lab.Result result =
           lab.run("bench", "partition-heal", "--tasks=" + TASKS, "--rounds=1", "-q", "-o", "json");

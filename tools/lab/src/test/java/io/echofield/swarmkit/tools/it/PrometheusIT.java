@@ -32,7 +32,7 @@ class PrometheusIT extends InLab {
   private int port;
 
   @Test
-  void theExamplesAreRight() throws Exception {
+  void theExamplesAreValid() throws Exception {
     Lab.Result config =
         lab.runProgram(
             List.of("promtool", "check", "config", EXAMPLES.resolve("prometheus.yml").toString()));
@@ -41,7 +41,7 @@ class PrometheusIT extends InLab {
   }
 
   @Test
-  void aNodeIsReadHereAndElsewhereAndItsTroubleIsAnAlert() throws Exception {
+  void aNodeIsScrapedLocallyAndRemotelyAndItsFaultRaisesAnAlert() throws Exception {
     int here = FreePort.find();
     int elsewhere = FreePort.find();
     Path config =

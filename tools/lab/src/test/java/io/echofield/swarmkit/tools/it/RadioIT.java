@@ -53,7 +53,7 @@ class RadioIT extends InLab {
 
   @Test
   @Shows({"R-3", "K-15"})
-  void tasksArriveAfterACutAndAGatewayShowsTheNodesBeyond() throws Exception {
+  void tasksArriveAfterAPartitionAndAGatewayShowsTheNodesBeyond() throws Exception {
     List<Mosquitto> brokers = new ArrayList<>();
     for (String name : List.of("local-1", "local-2", "local-3")) {
       brokers.add(new Mosquitto(lab, name));

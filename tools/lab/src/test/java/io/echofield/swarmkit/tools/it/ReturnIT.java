@@ -26,7 +26,7 @@ class ReturnIT extends InLab {
 
   @Shows({"P-1", "P-5"})
   @Test
-  void itsPastDaysStayOnTheBase() throws Exception {
+  void theHistoryOfAReturnedNodeStaysOnTheBase() throws Exception {
     writeThreeDays(lab.data("van"));
     Lab.Node van = start("van");
     Lab.Node base = start("base");

@@ -77,7 +77,7 @@ class ServiceIT extends InLab {
   }
 
   @Test
-  void anAgentThatRootStartsOnAnotherUsersFolderEndsWithItsSignal() throws Exception {
+  void anAgentThatRootStartsOnAnotherUsersFolderEndsOnASignal() throws Exception {
     Path log = folder.resolve("run.log");
     Process agent = lab.startCommand(log, log, "agent", "run", "-n", NAME, "--data-dir", data);
     await("the agent answers")

@@ -14,7 +14,7 @@ class SimIT extends InLab {
 
   /** As many bad days as a build has time for. */
   @Test
-  void everyPromiseIsKeptOnEveryBadDay() throws Exception {
+  void everyInvariantHoldsInEveryScenario() throws Exception {
     Lab.Result result =
         lab.runLong(
             CAMPAIGN_SECONDS_MAX,
@@ -45,7 +45,7 @@ class SimIT extends InLab {
   }
 
   @Test
-  void aScenarioThatMeansNothingIsRefusedWithItsLine() throws Exception {
+  void anInvalidScenarioIsRefusedWithItsLine() throws Exception {
     Path file = folder.resolve("mine.sim");
     Files.writeString(file, "cell c\nnode a on c\nstart all\nwait 1s\nb adds noop for a\n");
     Lab.Result result = lab.run("sim", "run", file.toString());
@@ -55,7 +55,7 @@ class SimIT extends InLab {
 
   /** What was done and what came of it, with the names that the scenario gives. */
   @Test
-  void aScenarioIsToldStepByStep() throws Exception {
+  void aScenarioIsPrintedStepByStep() throws Exception {
     Lab.Result told = lab.run("sim", "replay", "any-taker");
     assertThat(told.exit()).as(told.out() + told.err()).isZero();
     assertThat(told.out())
@@ -67,7 +67,7 @@ class SimIT extends InLab {
   }
 
   @Test
-  void cellsTellWhatNewsCostsAndDrawHowItSpread() throws Exception {
+  void aCellsRunReportsTheCostOfNewEntriesAndDrawsTheirSpread() throws Exception {
     Path page = folder.resolve("cells.html");
     Lab.Result result =
         lab.run(
@@ -93,7 +93,7 @@ class SimIT extends InLab {
   }
 
   @Test
-  void aScheduleDrawsHowItsNodesCameTogether() throws Exception {
+  void aScheduleDrawsHowItsNodesConverged() throws Exception {
     Path page = folder.resolve("day.html");
     Lab.Result result = lab.run("sim", "run", "partition", "--report", page.toString());
     assertThat(result.exit()).as(result.out() + result.err()).isZero();

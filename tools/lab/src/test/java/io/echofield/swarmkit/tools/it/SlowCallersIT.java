@@ -61,7 +61,7 @@ class SlowCallersIT extends InLab {
   }
 
   @Test
-  void halfCallsDelayNeitherCommandsNorThePageNorLinks() throws Exception {
+  void incompleteCallsDelayNeitherCommandsNorThePageNorLinks() throws Exception {
     int links = FreePort.find();
     Lab.Node hub = lab.agent("hub", "--http-links", "127.0.0.1:" + links);
     Lab.Node near = lab.agent("near", "--link", "http://127.0.0.1:" + links);
@@ -90,7 +90,7 @@ class SlowCallersIT extends InLab {
   }
 
   @Test
-  void halfTlsHandshakesDelayNobody() throws Exception {
+  void incompleteTlsHandshakesDelayNothing() throws Exception {
     int broker = FreePort.find();
     Lab.Node first = lab.agent("base");
     Lab.Result made =
@@ -115,7 +115,7 @@ class SlowCallersIT extends InLab {
   }
 
   @Test
-  void aSilentNameServerDelaysNobody() throws Exception {
+  void aSilentNameServerDelaysNothing() throws Exception {
     runApart("names/steps.sh", NAMES_SECONDS_MAX);
   }
 

@@ -30,7 +30,7 @@ class StickIT extends InLab {
 
   /** From a to b and back; each of them loses the stick once while it writes. */
   @Test
-  void aStickThatIsPulledOutInMidWriteBringsBothToEqualLedgers() throws Exception {
+  void nodesConvergeThoughTheStickIsPulledOutInMidWrite() throws Exception {
     Lab.Node a = lab.agent("a");
     Lab.Node b = lab.agent("b");
     Path placeOfA = place(a);
@@ -81,7 +81,7 @@ class StickIT extends InLab {
   }
 
   @Test
-  void aMachineIsAMemberByAFileAloneAndDoesWhatAFileBrings() throws Exception {
+  void aMachineJoinsByFileAloneAndRunsTasksFromAFile() throws Exception {
     Lab.Node base = lab.agent("base");
     Lab.Node van = lab.agent("new");
     base.ask("swarm.create", Map.of("title", "Depot"));

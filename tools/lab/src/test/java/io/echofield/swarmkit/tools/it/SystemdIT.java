@@ -24,7 +24,7 @@ class SystemdIT extends InLab {
       """;
 
   @Test
-  void theManagerHearsOfStartLifeAndStop() throws Exception {
+  void systemdIsNotifiedOfStartLivenessAndStop() throws Exception {
     Path socket = folder.resolve("notify");
     Path heard = Files.createFile(folder.resolve("heard"));
     lab.start(List.of("python3", "-c", LISTENER, socket.toString()), heard, heard);
@@ -46,7 +46,7 @@ class SystemdIT extends InLab {
   }
 
   @Test
-  void anAgentThatCannotTellItsManagerRunsOnAndSaysSoOnce() throws Exception {
+  void anAgentThatCannotNotifySystemdKeepsRunningAndLogsItOnce() throws Exception {
     Path nobody = folder.resolve("nobody");
     Process agent = service(nobody);
     await("it answers").atMost(Lab.START_MAX).until(() -> lab.run("status").exit() != 69);

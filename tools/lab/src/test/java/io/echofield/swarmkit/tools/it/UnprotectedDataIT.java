@@ -34,7 +34,7 @@ class UnprotectedDataIT extends InLab {
   }
 
   @Test
-  void itIsRefusedWithTheTrueReasonUnlessAWordAllowsIt() throws Exception {
+  void anUnprotectedDataFolderIsRefusedWithTheReasonUnlessAllowed() throws Exception {
     Path data = disk.resolve("data");
     Lab.Result refused = lab.run("agent", "run", "-n", "usb", "--data-dir", data.toString());
     assertThat(refused.exit()).as(refused.toString()).isEqualTo(73);

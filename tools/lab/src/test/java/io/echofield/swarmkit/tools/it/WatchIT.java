@@ -15,7 +15,7 @@ class WatchIT extends InLab {
       "stty cols 80 rows 24; echo; stty -g; \"$WATCH\" watch -n a; echo \" exit $?\"; stty -g";
 
   @Test
-  void theTerminalIsSetBackWhenSomebodyQuits() throws Exception {
+  void theTerminalIsRestoredOnQuit() throws Exception {
     lab.agent("a");
     String watch = lab.home().resolve("bin/echofield").toString();
     String typing =

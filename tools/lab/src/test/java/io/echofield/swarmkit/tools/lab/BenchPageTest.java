@@ -13,7 +13,7 @@ class BenchPageTest {
   private static final Paint PLAIN = new Paint(false);
 
   @Test
-  void aWorkloadIsNamedOnceAndEachPeerHasItsRatio() {
+  void aWorkloadIsNamedOnceAndEachBaselineHasItsRatio() {
     Doc answer =
         new Doc(
             Map.of(

@@ -22,7 +22,7 @@ class LabVerbsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"crash-test", "sim", "sim run", "sim list", "sim replay", "bench"})
-  void everyVerbHasHelp(String verb) {
+  void everyCommandHasHelp(String verb) {
     assertThat(run((verb + " --help").split(" "))).isZero();
     assertThat(out()).startsWith("Usage: echofield " + verb).contains("echofield help");
     assertThat(out().lines()).as("a small terminal").allMatch(line -> line.length() <= 80);
@@ -64,7 +64,7 @@ class LabVerbsTest {
     "sim run partition --report day.svg, an HTML page",
     "sim replay 7 --ops -1, --ops must be 1 or more"
   })
-  void aWrongWordIsOneLineWithTheReason(String words, String expected) {
+  void aWrongArgumentIsOneLineWithTheReason(String words, String expected) {
     assertThat(run(words.split(" "))).isEqualTo(Exit.USAGE);
     assertThat(err()).startsWith("echofield: ").contains(expected);
     assertThat(err().strip().lines()).hasSize(1);
@@ -73,7 +73,7 @@ class LabVerbsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/proc/none/x.html", "/proc/x.html", "/proc"})
-  void aReportThatCannotBeWrittenIsSaidBeforeTheRun(String file) {
+  void anUnwritableReportIsRefusedBeforeTheRun(String file) {
     assertThat(run("sim", "run", "partition", "--report", file)).isEqualTo(Exit.CANNOT_CREATE);
     assertThat(err()).containsOnlyOnce(file).contains("name a file in a folder that");
     assertThat(err().strip().lines()).hasSize(1);
@@ -81,7 +81,7 @@ class LabVerbsTest {
   }
 
   @Test
-  void aScheduleIsPrintedAsTheFileThatDoesTheSame() {
+  void aScheduleIsPrintedAsAnEquivalentScenarioFile() {
     assertThat(run("sim", "replay", "7", "--nodes", "3", "--ops", "2", "--statements")).isZero();
     assertThat(out()).startsWith("seed 7\ncell c0");
     out.reset();
@@ -97,7 +97,7 @@ class LabVerbsTest {
   }
 
   @Test
-  void benchmarksAreListedWithTheirFlags() throws IOException {
+  void benchmarksAreListedWithTheirOptions() throws IOException {
     assertThat(run("bench", "--list")).isZero();
     assertThat(out()).contains("durable-append", "ledger-open", "--writers");
     assertThat(run("bench", "--list", "-o", "json")).isZero();

@@ -18,7 +18,7 @@ class BenchTargetTest {
   }
 
   @Test
-  void theBestPeerIsTheOneThatCounts() {
+  void theBestBaselineIsTheOneThatCounts() {
     Map<Series, Samples> measured = Map.of(OURS, samples(80), A, samples(100), B, samples(50));
     assertThat(BenchTarget.times(0.7, OURS, A, B).reached(measured).value()).isEqualTo(0.8);
     assertThat(BenchTarget.times(0.7, OURS, A, B).reached(measured).met()).isTrue();
@@ -26,7 +26,7 @@ class BenchTargetTest {
   }
 
   @Test
-  void whereLessIsBetterTheLeastPeerCountsAndTheGoalIsReachedFromAbove() {
+  void whereLessIsBetterTheLowestBaselineCountsAndTheGoalIsAMaximum() {
     Series ours = new Series("open", Trial.OURS, TIME);
     Series a = new Series("open", "a", TIME);
     Series b = new Series("open", "b", TIME);
@@ -38,7 +38,7 @@ class BenchTargetTest {
   }
 
   @Test
-  void aTargetSaysWhatItWants() {
+  void aTargetDescribesItsGoal() {
     Series many = new Series("many", Trial.OURS, RATE);
     assertThat(BenchTarget.times(0.7, OURS, A).text()).isEqualTo("one, rate: at least 0.7 x a");
     assertThat(BenchTarget.times(10, many, A, B).text())

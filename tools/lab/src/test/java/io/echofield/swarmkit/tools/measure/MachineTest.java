@@ -17,7 +17,7 @@ class MachineTest {
   }
 
   @Test
-  void ofTheFlagsThoseOfOneMachineAreLeftOut() {
+  void machineSpecificJvmFlagsAreOmitted() {
     assertThat(
             Machine.flags(
                 List.of("-Xmx1g", "-Dhome=/x", "-XX:SharedArchiveFile=/x/y", "-Xlog:disable")))
@@ -31,7 +31,7 @@ class MachineTest {
   }
 
   @Test
-  void theSeventhNumberOfADeviceIsWhatWasWritten() {
+  void theSeventhNumberOfADeviceIsTheAmountWritten() {
     assertThat(DiskWrites.sectors("   10  2  3 4 5  6   77 8 9 10 11\n")).isEqualTo(77);
   }
 }

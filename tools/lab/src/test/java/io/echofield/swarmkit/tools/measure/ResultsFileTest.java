@@ -14,7 +14,7 @@ class ResultsFileTest {
   @TempDir private Path folder;
 
   @Test
-  void aSectionSaysEverything() throws Exception {
+  void aSectionContainsAllDetails() throws Exception {
     Path file = folder.resolve("RESULTS.md");
     ResultsFile.record(file, answer("append", 1_234.4));
     assertThat(Files.readString(file))

@@ -21,7 +21,7 @@ class RoundsTest {
   private final List<String> said = new ArrayList<>();
 
   @Test
-  void theSidesTakeTurnsAndTheWarmUpDoesNotCount() throws Exception {
+  void theSystemsTakeTurnsAndTheWarmUpDoesNotCount() throws Exception {
     Measured measured = run(new Toy(this::read), 3);
     assertThat(turns)
         .containsExactly(
@@ -45,7 +45,7 @@ class RoundsTest {
   }
 
   @Test
-  void aSideThatBreaksIsNamedAndNothingIsLeft() {
+  void aSystemThatFailsIsNamedAndNothingIsLeft() {
     Toy broken =
         new Toy(
             (side, folder) -> {
@@ -61,7 +61,7 @@ class RoundsTest {
   }
 
   @Test
-  void theDocumentHasEveryRowWithWhatWeAreInTimesOfEachPeer() throws Exception {
+  void theDocumentHasEveryRowWithTheRatioToEachBaseline() throws Exception {
     Doc document = new Doc(run(new Toy(this::read), 3).document());
     assertThat(document.text("command")).isEqualTo("echofield bench toy --rounds 3 --size 9");
     assertThat(document.docs("rows")).hasSize(2);

@@ -12,7 +12,7 @@ class ValuesTest {
       new BenchParameter("entries", "entries", 100, 1, 1_000);
 
   @Test
-  void whatIsNotChosenHasItsDefault() {
+  void anUnsetValueHasItsDefault() {
     assertThat(new Values(List.of(ENTRIES), Map.of()).get(ENTRIES)).isEqualTo(100);
     assertThat(new Values(List.of(ENTRIES), Map.of("entries", 7L)).getInt(ENTRIES)).isEqualTo(7);
   }

@@ -25,7 +25,7 @@ class BuiltInScenariosTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  void happensAsItDidBefore(String name) throws IOException {
+  void eachScenarioRunsAsItDidBefore(String name) throws IOException {
     Scenario scenario = BuiltInScenarios.scenario(name).orElseThrow();
     BuiltInScenarios.LoggedRun run =
         BuiltInScenarios.runLogged(scenario, SimRun.earnest(Checkers::all));
@@ -35,7 +35,7 @@ class BuiltInScenariosTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
-  void aSeedDoesTheSameTwiceAndAsBefore(long seed) throws IOException {
+  void aSeedGivesTheSameRunTwiceAndAsBefore(long seed) throws IOException {
     SimRun runner = SimRun.earnest(Checkers::all);
     Scenario schedule = Schedule.of(seed, Schedule.Nodes.exactly(4), 60);
     SimRun.Result first = runner.run(schedule);
@@ -44,7 +44,7 @@ class BuiltInScenariosTest {
   }
 
   @Test
-  void otherSeedsDoOtherThings() {
+  void otherSeedsGiveOtherRuns() {
     assertThat(Schedule.of(1, Schedule.Nodes.exactly(4), 60).all())
         .isNotEqualTo(Schedule.of(2, Schedule.Nodes.exactly(4), 60).all());
   }

@@ -44,7 +44,7 @@ class ChartTest {
   }
 
   @Test
-  void aPictureSaysInWordsWhatItShows() {
+  void aChartHasATextDescription() {
     List<Chart.Point> points =
         List.of(new Chart.Point(0, 3), new Chart.Point(30_000, 2_500), new Chart.Point(60_000, 1));
     String says = "Apples: 3 at first, 2,500 at most, 1 in the end";
@@ -55,7 +55,7 @@ class ChartTest {
   }
 
   @Test
-  void oneLookIsAPictureToo() {
+  void aSinglePointIsDrawnToo() {
     assertThat(new Chart("Apples", List.of(new Chart.Point(0, 0)), "#123456").svg())
         .contains("points=\"90.0,164.0\"");
   }

@@ -31,7 +31,7 @@ class DistanceTest {
   }
 
   @Test
-  void whatIsNewInALogThatDifferedIsCountedToo() {
+  void newEntriesInALogThatDifferedAreCountedToo() {
     swarm.startAll();
     left.add(left, "noop");
     swarm.run(WORK_MILLIS);
@@ -42,7 +42,7 @@ class DistanceTest {
   }
 
   @Test
-  void nobodyMissesAnythingOnceAllIsToldToAll() {
+  void noEntriesAreMissingAfterConvergence() {
     VirtualCell cell = swarm.cell("both");
     VirtualNode one = swarm.node(cell);
     VirtualNode another = swarm.node(cell);

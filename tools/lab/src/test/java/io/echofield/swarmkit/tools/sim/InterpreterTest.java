@@ -55,14 +55,14 @@ class InterpreterTest {
   }
 
   @Test
-  void aCrashWithoutMoreIsAtOnce() {
+  void aCrashWithoutAConditionIsImmediate() {
     says("cell c", "node a on c", "start a", "wait 5s", "crash a");
     assertThat(node().running()).isFalse();
   }
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"cell c", "node a on c", "bridge b c d"})
-  void nothingIsMadeTwice(String statement) {
+  void aDuplicateDeclarationIsRefused(String statement) {
     says("cell c", "cell d", "node a on c", "bridge b c d");
     assertThatThrownBy(() -> says(statement))
         .isInstanceOf(ScenarioException.class)
@@ -70,7 +70,7 @@ class InterpreterTest {
   }
 
   @Test
-  void whatIsNotThereIsSaid() {
+  void anUnknownNodeIsReported() {
     assertThatThrownBy(() -> says("start a"))
         .isInstanceOf(ScenarioException.class)
         .hasMessage("\"start a\": there is no node \"a\"");
@@ -89,7 +89,7 @@ class InterpreterTest {
         "at 1h wait long",
         "link c loss much dup 0 delay 1s 2s"
       })
-  void wordsThatStandForNothingAreToldWithTheirStatement(String statement) {
+  void invalidWordsAreReportedWithTheirStatement(String statement) {
     says("cell c", "cell d", "node a on c", "bridge b c d", "wait 1s");
     assertThatThrownBy(() -> says(statement))
         .isInstanceOf(ScenarioException.class)

@@ -306,7 +306,7 @@ class MutationsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mutations")
-  void isFound(Mutation mutation) {
+  void aPlantedBugIsFound(Mutation mutation) {
     List<Violation> found = run(mutation, mutation.fault());
     assertThat(found).extracting(Violation::invariant).contains(mutation.checker());
   }

@@ -32,7 +32,7 @@ class PictureTest {
       new SimRun(() -> List.of(new Lingers()), Tamper.NONE, VirtualSettings::real);
 
   @Test
-  void itEndsWhereTheResultIsTaken() {
+  void thePictureEndsWhenTheResultIsTaken() {
     SimRun.Result result = runner.run(DAY);
     assertThat(Picture.of(DAY, runner, "The only one"))
         .contains("<title>Scenario day, seed 1</title>", "every invariant held")
@@ -45,7 +45,7 @@ class PictureTest {
   }
 
   @Test
-  void whoLooksOnChangesNothing() {
+  void observingARunDoesNotChangeIt() {
     SimRun.Result pictured =
         runner.run(
             DAY,
@@ -66,7 +66,7 @@ class PictureTest {
   }
 
   @Test
-  void whatCellsCarriedIsWhatTheirNodesCost() {
+  void theBytesOfAllCellsEqualTheBytesOfTheirNodes() {
     CellsRun.Options options = new CellsRun.Options(20, 5, CellsRun.Shape.RING, 4, 1);
     CellsRun run = new CellsRun(options, true);
     CellsRun.Result result = run.run();

@@ -12,7 +12,7 @@ class RandomSchedulesTest {
   private static final int SCHEDULES = 6;
 
   @Test
-  void everyPromiseIsKept() throws InterruptedException {
+  void everyInvariantHolds() throws InterruptedException {
     Campaign campaign =
         new Campaign(
             SimRun.earnest(Checkers::all),

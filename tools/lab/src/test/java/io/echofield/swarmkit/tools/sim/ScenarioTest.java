@@ -12,7 +12,7 @@ class ScenarioTest {
   private static final int SCHEDULES = 50;
 
   @Test
-  void whatIsDrawnHasTheFormsThatAreRead() {
+  void aGeneratedScheduleCanBeParsedAgain() {
     for (long seed = 1; seed <= SCHEDULES; seed++) {
       Scenario schedule = Schedule.of(seed, Schedule.Nodes.USUAL, Schedule.OPERATIONS);
       assertThat(Scenario.of("drawn", schedule.text()).all()).isEqualTo(schedule.all());
@@ -28,7 +28,7 @@ class ScenarioTest {
   }
 
   @Test
-  void whatOnlyOneMaySayIsSaidOnce() {
+  void aSecondSeedOrDuplicateTaskNameIsRefused() {
     assertThatThrownBy(() -> Scenario.of("day.sim", "seed 1\ncell c\nseed 2\n"))
         .isInstanceOf(ScenarioException.class)
         .hasMessage("day.sim:3: \"seed 2\": the seed is set above");
@@ -72,7 +72,7 @@ class ScenarioTest {
           wiat 20s;                          no statement begins like this, did you mean "wait"?
           a ads noop for b;                  no statement begins like this, did you mean "adds"?
           """)
-  void aWordWrittenWrongIsRefusedWithItsPlaceAndTheForm(String line, String why) {
+  void aMisspeltWordIsRefusedWithItsPositionAndTheExpectedForm(String line, String why) {
     assertThatThrownBy(() -> Scenario.of("day.sim", "cell c\n\n" + line + "\n"))
         .isInstanceOf(ScenarioException.class)
         .hasMessageStartingWith("day.sim:3: \"" + line + "\": ")

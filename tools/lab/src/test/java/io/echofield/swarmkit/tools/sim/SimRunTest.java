@@ -34,7 +34,7 @@ class SimRunTest {
       new SimRun(() -> List.of(new FallsOver()), Tamper.NONE, VirtualSettings::real);
 
   @Test
-  void whatFallsOverIsAFailureOfItsSeedAlone() throws InterruptedException {
+  void anExceptionFailsOnlyItsOwnSeed() throws InterruptedException {
     Map<Long, Boolean> told = new TreeMap<>();
     Campaign campaign =
         new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
@@ -56,7 +56,7 @@ class SimRunTest {
   }
 
   @Test
-  void whereNoSeedFailsTheLastIsLookedAt() throws InterruptedException {
+  void theLastSeedIsShownIfNoneFails() throws InterruptedException {
     Campaign campaign =
         new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
     Campaign.Summary summary = campaign.run(3, 4, 1, (seed, passed) -> {});
@@ -65,7 +65,7 @@ class SimRunTest {
   }
 
   @Test
-  void theLastSeedsThereAreAreRunToo() throws InterruptedException {
+  void theHighestPossibleSeedsAreRunToo() throws InterruptedException {
     Map<Long, Boolean> told = new ConcurrentSkipListMap<>();
     Campaign campaign =
         new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(2), 1));
@@ -77,7 +77,7 @@ class SimRunTest {
   }
 
   @Test
-  void aStatementThatMeansNothingIsNoFailure() {
+  void anInvalidStatementIsAScenarioErrorAndNotAFailure() {
     assertThatThrownBy(() -> runner.run(Scenario.of("day", "cell c\nbridge b c d\n")))
         .isInstanceOf(ScenarioException.class)
         .hasMessage("day:2: \"bridge b c d\": there is no cell \"d\"");

@@ -10,7 +10,7 @@ class StoryCampaignTest {
   private static final int SCHEDULES = 25;
 
   @Test
-  void aFleetRepairsItselfOneAfterTheOtherAndNotWhileMostAreUnwell() throws Exception {
+  void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
     StoryCampaign.Summary summary =
         StoryCampaign.run(
             HealingSchedule::run,
