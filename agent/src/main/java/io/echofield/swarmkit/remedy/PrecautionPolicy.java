@@ -30,7 +30,7 @@ public final class PrecautionPolicy {
     this.limits = new TreeMap<>(limits);
   }
 
-  public Precautions care(Action action) {
+  public Precautions precautions(Action action) {
     if (action.risk() == RiskClass.R0) {
       return Precautions.NONE;
     }

@@ -48,22 +48,22 @@ public final class SafetyGate implements ExecutionGate {
 
   private final ActionCatalog catalog;
   private final Supplier<Orders> orders;
-  private final PrecautionPolicy caution;
+  private final PrecautionPolicy policy;
   private final Rehearsals rehearsals;
   private final Supplier<Situation> situation;
 
   /**
-   * @param caution decides which precautions apply to an action
+   * @param policy decides which precautions apply to an action
    * @param situation called once for each decision, on the node's thread; must not block
    */
   public SafetyGate(
       ActionCatalog catalog,
-      PrecautionPolicy caution,
+      PrecautionPolicy policy,
       Rehearsals rehearsals,
       Supplier<Situation> situation) {
     this.catalog = catalog.withoutOrders();
     this.orders = catalog::orders;
-    this.caution = caution;
+    this.policy = policy;
     this.rehearsals = rehearsals;
     this.situation = situation;
   }
@@ -138,7 +138,7 @@ public final class SafetyGate implements ExecutionGate {
 
   @Override
   public Precautions precautions(ActionName action) {
-    return catalog.action(action).map(caution::care).orElse(Precautions.NONE);
+    return catalog.action(action).map(policy::precautions).orElse(Precautions.NONE);
   }
 
   @Override
@@ -287,7 +287,7 @@ public final class SafetyGate implements ExecutionGate {
     return disturbs
         ? situation
             .machine()
-            .held(caution.care(action).restarts())
+            .held(policy.precautions(action).restarts())
             .or(() -> order ? situation.machine().ordersHeld() : Optional.empty())
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();

@@ -115,18 +115,19 @@ public final class RootProcess {
     if (parameters.containsKey("program")) {
       RootFiles.checkCommand(accepted(CommandLine.read(parameters.get("program"))).words());
     }
-    Precautions care = new PrecautionPolicy(settings.remediation().repairs().limits()).care(action);
+    Precautions precautions =
+        new PrecautionPolicy(settings.remediation().repairs().limits()).precautions(action);
     Optional<String> held =
         new MachineBusy(Path.of("/"), settings.remediation().repairs().hold())
-            .held(care.restarts());
+            .held(precautions.restarts());
     if (held.isPresent()) {
       throw refused(held.get());
     }
     if (action.handler().equals(Orders.SCRIPT)) {
       lifetime.extend(ScriptHandler.extraNanos(action));
-      return script(action, care, deadline + ScriptHandler.extraNanos(action));
+      return script(action, precautions, deadline + ScriptHandler.extraNanos(action));
     }
-    count(action, care);
+    count(action, precautions);
     return handler(action, settings).run(parameters, false, deadline);
   }
 
@@ -148,7 +149,7 @@ public final class RootProcess {
   }
 
   /** Runs one script at a time, so that scripts leave connections for repairs. */
-  private String script(Action action, Precautions care, long deadlineNanos)
+  private String script(Action action, Precautions precautions, long deadlineNanos)
       throws IOException, RemedyException {
     Path file = Path.of("/", MachineBusy.SCRIPT_LOCK);
     try (FileChannel lock =
@@ -160,7 +161,7 @@ public final class RootProcess {
         throw refused("another script still runs as root");
       }
       try {
-        count(action, care);
+        count(action, precautions);
         Program.endLeftovers(); // of a process like this one that was killed
         return new ScriptHandler().run(action.fixed(), false, deadlineNanos);
       } finally {
@@ -180,16 +181,16 @@ public final class RootProcess {
     }
   }
 
-  private void count(Action action, Precautions care) throws IOException, RemedyException {
+  private void count(Action action, Precautions precautions) throws IOException, RemedyException {
     Optional<Allowance> over;
     try {
-      over = uses(STATE).add(action.name(), care.limits());
+      over = uses(STATE).add(action.name(), precautions.limits());
     } catch (IOException e) {
-      if (care.restarts()) {
+      if (precautions.restarts()) {
         throw e; // the count must outlive a restart of the machine
       }
       // A full disk must not keep repairs from a service, or from the disk itself.
-      over = uses(STATE_IN_MEMORY).add(action.name(), care.limits());
+      over = uses(STATE_IN_MEMORY).add(action.name(), precautions.limits());
     }
     if (over.isPresent()) {
       throw refused("the limit of " + action.name() + " is " + over.get().text());

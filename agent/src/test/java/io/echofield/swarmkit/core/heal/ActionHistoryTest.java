@@ -22,8 +22,10 @@ class ActionHistoryTest {
     deeds.add(new Deed(rule, new ActionName(action), run, helped));
   }
 
-  private Optional<String> held(String rule, String action, Precautions care, long run) {
-    return deeds.held(rule, new ActionName(action), care, false, run).map(ActionHistory.Held::what);
+  private Optional<String> held(String rule, String action, Precautions precautions, long run) {
+    return deeds
+        .held(rule, new ActionName(action), precautions, false, run)
+        .map(ActionHistory.Held::what);
   }
 
   @Test

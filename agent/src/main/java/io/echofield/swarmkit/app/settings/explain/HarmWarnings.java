@@ -47,7 +47,7 @@ final class HarmWarnings {
   private final Settings settings;
   private final HealthyReadings healthy;
   private final Function<ActionName, Optional<Action>> actions;
-  private final PrecautionPolicy caution;
+  private final PrecautionPolicy policy;
 
   /**
    * Prepares the warnings.
@@ -58,11 +58,11 @@ final class HarmWarnings {
       Settings settings,
       HealthyReadings healthy,
       Function<ActionName, Optional<Action>> actions,
-      PrecautionPolicy caution) {
+      PrecautionPolicy policy) {
     this.settings = settings;
     this.healthy = healthy;
     this.actions = actions;
-    this.caution = caution;
+    this.policy = policy;
   }
 
   /** Returns one line for each problem, the worst last. */
@@ -91,7 +91,7 @@ final class HarmWarnings {
   private List<Action> repairs(Rule rule) {
     return rule.steps().stream()
         .flatMap(step -> actions.apply(step).stream())
-        .filter(action -> caution.care(action).changes())
+        .filter(action -> policy.precautions(action).changes())
         .toList();
   }
 
@@ -223,7 +223,7 @@ final class HarmWarnings {
   /** Limits of the configuration that permit a reboot loop. */
   private Optional<String> loop(Action reboot) {
     long most =
-        caution.care(reboot).limits().stream()
+        policy.precautions(reboot).limits().stream()
             .mapToLong(HarmWarnings::perDay)
             .min()
             .orElse(REBOOTS_A_DAY_MAX);

@@ -30,17 +30,17 @@ public final class RuleSentences {
   private static final long HOUR = 3_600_000;
 
   private final Settings settings;
-  private final PrecautionPolicy caution;
+  private final PrecautionPolicy policy;
   private final Plugins plugins = Plugins.find();
   private final RuleWarnings warnings;
   private final HarmWarnings harm;
 
   public RuleSentences(Settings settings) {
     this.settings = settings;
-    this.caution = new PrecautionPolicy(settings.remediation().repairs().limits());
+    this.policy = new PrecautionPolicy(settings.remediation().repairs().limits());
     HealthyReadings healthy = new HealthyReadings(settings.checks().named());
     this.warnings = new RuleWarnings(settings.checks().named(), healthy, plugins);
-    this.harm = new HarmWarnings(settings, healthy, this::action, caution);
+    this.harm = new HarmWarnings(settings, healthy, this::action, policy);
   }
 
   /**
@@ -115,11 +115,11 @@ public final class RuleSentences {
     Map<List<Allowance>, Set<String>> byLimit = new LinkedHashMap<>();
     settings.remediation().rules().stream()
         .flatMap(rule -> rule.steps().stream())
-        .filter(step -> care(step).changes())
+        .filter(step -> precautions(step).changes())
         .forEach(
             step ->
                 byLimit
-                    .computeIfAbsent(care(step).limits(), limit -> new LinkedHashSet<>())
+                    .computeIfAbsent(precautions(step).limits(), limit -> new LinkedHashSet<>())
                     .add(action(step).map(RuleSentences::name).orElse(step.text())));
     Set<String> usual = byLimit.remove(Precautions.USUAL);
     List<String> parts = new ArrayList<>();
@@ -144,7 +144,7 @@ public final class RuleSentences {
     boolean repairs =
         settings.remediation().rules().stream()
             .flatMap(rule -> rule.steps().stream())
-            .anyMatch(step -> care(step).changes());
+            .anyMatch(step -> precautions(step).changes());
     Allowance all = settings.remediation().repairs().all();
     String most =
         all.times() == 0
@@ -232,11 +232,11 @@ public final class RuleSentences {
   }
 
   private String between(Rule rule, ActionName before, ActionName after) {
-    if (!care(before).changes()) {
+    if (!precautions(before).changes()) {
       return ", then ";
     }
     long verify = settings.remediation().repairs().verifyMillis();
-    long hold = care(after).changes() ? rule.trouble().hold().millis() : 0;
+    long hold = precautions(after).changes() ? rule.trouble().hold().millis() : 0;
     return "; if that does not help within " + Spans.exact(Math.max(verify, hold)) + ": ";
   }
 
@@ -244,10 +244,10 @@ public final class RuleSentences {
   private String limits(Rule rule) {
     Map<List<Allowance>, List<String>> byLimit = new LinkedHashMap<>();
     for (ActionName step : rule.steps().stream().distinct().toList()) {
-      Precautions care = care(step);
-      if (care.changes()) {
+      Precautions precautions = precautions(step);
+      if (precautions.changes()) {
         String what = action(step).map(ActionText::of).orElse(step.text());
-        byLimit.computeIfAbsent(care.limits(), limit -> new ArrayList<>()).add(what);
+        byLimit.computeIfAbsent(precautions.limits(), limit -> new ArrayList<>()).add(what);
       }
     }
     if (byLimit.isEmpty()) {
@@ -283,8 +283,8 @@ public final class RuleSentences {
     return millis == 24 * HOUR ? " a day" : " in " + Spans.exact(millis);
   }
 
-  private Precautions care(ActionName name) {
-    return action(name).map(caution::care).orElse(Precautions.NONE);
+  private Precautions precautions(ActionName name) {
+    return action(name).map(policy::precautions).orElse(Precautions.NONE);
   }
 
   private Optional<Action> action(ActionName name) {
