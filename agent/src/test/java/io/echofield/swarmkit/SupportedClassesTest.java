@@ -78,6 +78,7 @@ class SupportedClassesTest {
   private static final Set<Class<?>> INTERNAL =
       Set.of(
           AgentNode.class,
+          NodeHost.class,
           NodeHost.Change.class,
           HttpDoors.class,
           ClosedService.class,

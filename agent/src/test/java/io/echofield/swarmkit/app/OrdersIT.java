@@ -189,7 +189,8 @@ class OrdersIT {
   }
 
   private static String add(Agent creator, String action) {
-    return ok(creator, "task.add", Map.of("action", action, "on", "van")).text("id");
+    Map<String, Object> task = Map.of("action", action, "on", "van", "unchecked", true);
+    return ok(creator, "task.add", task).text("id");
   }
 
   /** Adds a task as the command does. */

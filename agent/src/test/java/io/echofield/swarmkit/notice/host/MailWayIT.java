@@ -14,6 +14,7 @@ import io.echofield.swarmkit.testkit.SmtpServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,8 +102,13 @@ class MailWayIT {
 
   @Test
   void aServerOnThisMachineNeedsNeitherAccountNorTls() throws Exception {
+    List<String> before = plain.mails();
     send("smtp://" + at(plain) + "&from=base@example.org", Tls.system());
-    assertThat(plain.mails()).singleElement().asString().contains("X-Tls: False\n");
+    assertThat(plain.mails())
+        .filteredOn(mail -> !before.contains(mail))
+        .singleElement()
+        .asString()
+        .contains("X-Tls: False\n");
   }
 
   @Test
