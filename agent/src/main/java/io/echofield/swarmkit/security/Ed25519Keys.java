@@ -2,15 +2,12 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.interfaces.EdECPrivateKey;
-import java.security.spec.InvalidKeySpecException;
 import java.security.spec.NamedParameterSpec;
-import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
 /**
@@ -28,19 +25,6 @@ public final class Ed25519Keys {
   private static final Bytes X509_PREFIX = Bytes.ofHex("302a300506032b6570032100");
 
   private Ed25519Keys() {}
-
-  /**
-   * Reads a raw public key.
-   *
-   * @throws InvalidKeySpecException if it has another length or is no key
-   */
-  static PublicKey publicKey(Bytes raw) throws InvalidKeySpecException {
-    if (raw.size() != PUBLIC_KEY_BYTES) {
-      throw new InvalidKeySpecException("a public key has " + PUBLIC_KEY_BYTES + " bytes");
-    }
-    byte[] encoded = X509_PREFIX.concat(raw).toArray();
-    return factory().generatePublic(new X509EncodedKeySpec(encoded));
-  }
 
   static Bytes raw(PublicKey key) {
     byte[] encoded = key.getEncoded();
@@ -69,14 +53,6 @@ public final class Ed25519Keys {
             "this JDK's Ed25519 generator does not use the seed it is given");
       }
       return pair;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("Ed25519 is part of every JDK since 15", e);
-    }
-  }
-
-  private static KeyFactory factory() {
-    try {
-      return KeyFactory.getInstance(ALGORITHM);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Ed25519 is part of every JDK since 15", e);
     }

@@ -38,10 +38,8 @@ public final class SignatureScout implements FrameScout {
 
   private void look(Bytes payload) {
     if (frames.decode(payload) instanceof Decoded.Accepted<Frame> frame) {
-      // The node's thread starts at the front, so both meet in the middle.
-      List<Entry> entries = entries(frame.value().message());
-      for (int i = entries.size() - 1; i >= 0; i--) {
-        Entry entry = entries.get(i);
+      // A check is quicker than a merge, so from the front this stays ahead of the node's thread.
+      for (Entry entry : entries(frame.value().message())) {
         if (entry.signed()) {
           verifier.expect(
               entry.author(), hash.entrySignInput(entry.unsignedPart()), entry.signature());

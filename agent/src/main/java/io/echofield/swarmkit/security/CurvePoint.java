@@ -1,0 +1,172 @@
+package io.echofield.swarmkit.security;
+
+import static io.echofield.swarmkit.security.CurveField.LIMBS;
+import static io.echofield.swarmkit.security.CurveField.PRIME;
+import static io.echofield.swarmkit.security.CurveField.minus;
+import static io.echofield.swarmkit.security.CurveField.plus;
+import static io.echofield.swarmkit.security.CurveField.times;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * A point of Ed25519's curve that changes as others are added to it. One thread.
+ *
+ * <p>In extended coordinates: x = X/Z, y = Y/Z, xy = T/Z. The formulas are those of RFC 8032
+ * section 5.1.4. They hold for all points of the curve, also for those of small order.
+ */
+final class CurvePoint {
+  static final int BYTES = 32;
+
+  private static final int SIGN_BIT = 255;
+  private static final BigInteger D =
+      BigInteger.valueOf(-121_665)
+          .multiply(BigInteger.valueOf(121_666).modInverse(PRIME))
+          .mod(PRIME);
+  private static final BigInteger ROOT_OF_MINUS_ONE =
+      BigInteger.TWO.modPow(PRIME.shiftRight(2), PRIME);
+  private static final int[] TWO_D = CurveField.of(D.shiftLeft(1));
+
+  private final int[] x = new int[LIMBS];
+  private final int[] y = new int[LIMBS];
+  private final int[] z = new int[LIMBS];
+  private final int[] t = new int[LIMBS];
+
+  // intermediate results, named as in the RFC
+  private final int[] a = new int[LIMBS];
+  private final int[] b = new int[LIMBS];
+  private final int[] e = new int[LIMBS];
+  private final int[] f = new int[LIMBS];
+  private final int[] g = new int[LIMBS];
+  private final int[] h = new int[LIMBS];
+
+  /** A point in the form that is quickest to add: y + x, y - x and 2dxy. Never changes. */
+  static final class Addend {
+    private final int[] sum = new int[LIMBS];
+    private final int[] difference = new int[LIMBS];
+    private final int[] product;
+
+    private Addend(int[] x, int[] y) {
+      plus(y, x, sum);
+      minus(y, x, difference);
+      product = times(times(x, y), TWO_D);
+    }
+  }
+
+  /** Creates the neutral point. */
+  CurvePoint() {
+    y[0] = 1;
+    z[0] = 1;
+  }
+
+  /**
+   * Reads a point as RFC 8032 section 5.1.3 says; empty if the bytes are not the one encoding of a
+   * point of the curve.
+   */
+  static Optional<Addend> decode(Bytes encoded) {
+    BigInteger whole = littleEndian(encoded.toArray());
+    boolean odd = whole.testBit(SIGN_BIT);
+    BigInteger y = whole.clearBit(SIGN_BIT);
+    BigInteger y2 = y.multiply(y);
+    BigInteger x2 =
+        y2.subtract(BigInteger.ONE)
+            .multiply(D.multiply(y2).add(BigInteger.ONE).modInverse(PRIME))
+            .mod(PRIME);
+    BigInteger x = x2.modPow(PRIME.shiftRight(3).add(BigInteger.ONE), PRIME);
+    if (!x.multiply(x).mod(PRIME).equals(x2)) {
+      x = x.multiply(ROOT_OF_MINUS_ONE).mod(PRIME);
+    }
+    if (y.compareTo(PRIME) >= 0
+        || !x.multiply(x).mod(PRIME).equals(x2)
+        || (odd && x.signum() == 0)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Addend(CurveField.of(x.testBit(0) == odd ? x : x.negate()), CurveField.of(y)));
+  }
+
+  static BigInteger littleEndian(byte[] bytes) {
+    byte[] reversed = new byte[bytes.length];
+    for (int i = 0; i < bytes.length; i++) {
+      reversed[i] = bytes[bytes.length - 1 - i];
+    }
+    return new BigInteger(1, reversed);
+  }
+
+  /** Returns whether these bytes are the encoding of this point. */
+  boolean isEncodedAs(Bytes encoded) {
+    int[] inverse = CurveField.inverse(z);
+    BigInteger own = CurveField.number(times(y, inverse));
+    boolean odd = CurveField.number(times(x, inverse)).testBit(0);
+    return littleEndian(encoded.toArray()).equals(odd ? own.setBit(SIGN_BIT) : own);
+  }
+
+  /** Returns the first multiples of a point, beginning with itself. */
+  static Addend[] multiples(Addend point, int count) {
+    CurvePoint sum = new CurvePoint();
+    int[][] xs = new int[count][];
+    int[][] ys = new int[count][];
+    int[][] zs = new int[count][];
+    // One inversion serves all: each x and y is first multiplied by all earlier z.
+    int[] product = CurveField.of(BigInteger.ONE);
+    for (int i = 0; i < count; i++) {
+      sum.add(point, false);
+      xs[i] = times(sum.x, product);
+      ys[i] = times(sum.y, product);
+      zs[i] = sum.z.clone();
+      times(product, sum.z, product);
+    }
+    int[] inverse = CurveField.inverse(product);
+    Addend[] multiples = new Addend[count];
+    for (int i = count - 1; i >= 0; i--) {
+      multiples[i] = new Addend(times(xs[i], inverse), times(ys[i], inverse));
+      times(inverse, zs[i], inverse);
+    }
+    return multiples;
+  }
+
+  Addend addend() {
+    int[] inverse = CurveField.inverse(z);
+    return new Addend(times(x, inverse), times(y, inverse));
+  }
+
+  /** Adds a point, or its negative. */
+  void add(Addend other, boolean negative) {
+    minus(y, x, a);
+    times(a, negative ? other.sum : other.difference, a);
+    plus(y, x, b);
+    times(b, negative ? other.difference : other.sum, b);
+    minus(b, a, e);
+    plus(b, a, h);
+    times(t, other.product, a);
+    plus(z, z, b);
+    minus(b, a, negative ? g : f);
+    plus(b, a, negative ? f : g);
+    finish();
+  }
+
+  /** Multiplies this point by a power of two. */
+  void shiftLeft(int bits) {
+    for (int i = 0; i < bits; i++) {
+      times(x, x, a);
+      times(y, y, b);
+      plus(a, b, h);
+      minus(a, b, g);
+      plus(x, y, e);
+      times(e, e, e);
+      minus(h, e, e);
+      times(z, z, f);
+      plus(f, f, f);
+      plus(f, g, f);
+      finish();
+    }
+  }
+
+  private void finish() {
+    times(e, f, x);
+    times(g, h, y);
+    times(e, h, t);
+    times(f, g, z);
+  }
+}
