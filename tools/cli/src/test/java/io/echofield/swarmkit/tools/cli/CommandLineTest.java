@@ -193,7 +193,8 @@ class CommandLineTest {
             "task.add {action=notify, any=true, params={}, after=3f2a, check=true}",
             "task.add {action=notify, labels={site=north, role=a}, params={}, exclusive=true,"
                 + " check=true}",
-            "task.add {action=notify, any=true, params={}, exclusive=true, risked=true}");
+            "task.add {action=notify, any=true, params={}, exclusive=true, risked=true,"
+                + " unchecked=true}");
   }
 
   @Test

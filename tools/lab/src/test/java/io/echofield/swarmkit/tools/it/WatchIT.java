@@ -23,7 +23,8 @@ class WatchIT extends InLab {
     Path typescript = folder.resolve("typescript");
     Lab.Result result = lab.runProgram(List.of("bash", "-c", typing, watch, typescript.toString()));
     assertThat(result.exit()).as("%s", result).isZero();
-    List<String> lines = result.out().lines().map(String::strip).toList();
+    // The terminal echoes the q wherever the output is when it arrives.
+    List<String> lines = result.out().replace("q", "").lines().map(String::strip).toList();
     List<String> settings = lines.stream().filter(line -> line.matches("[0-9a-f:]{40,}")).toList();
     assertThat(settings).as("before and after").hasSize(2);
     assertThat(settings.get(1)).isEqualTo(settings.get(0));
