@@ -4,6 +4,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ public final class Proofs {
 
   private static final int PAGE_ENTRIES = 512;
 
+  /** At most one page is read for so many new entries, so that a frame causes few. */
+  private static final int ENTRIES_A_CHECKPOINT = 128;
+
   // fixed
   private final SwarmHash hash;
   private final Ledger ledger;
@@ -38,6 +43,12 @@ public final class Proofs {
   private final Signer self;
   // came before any entry of their log
   private final SortedMap<LogId, HeadSig> waiting = new TreeMap<>();
+
+  /**
+   * Chain values after the verified prefix of long logs, by sequence number, one for each page.
+   * Without them the last entry of a long log would cost a step that reads all of it.
+   */
+  private final SortedMap<LogId, NavigableMap<Long, Bytes>> checkpoints = new TreeMap<>();
 
   public Proofs(SwarmHash hash, Ledger ledger, RosterBook roster, Verifier verifier, Signer self) {
     this.hash = hash;
@@ -70,7 +81,7 @@ public final class Proofs {
     if (seq < state.provenSeq() || seq > state.held().prefix()) {
       return Optional.empty();
     }
-    List<Bytes> chains = chains(state, state.proof(), seq);
+    List<Bytes> chains = chainsAfterProof(state, seq);
     return chains.size() == 1 ? Optional.of(chains.get(0)) : Optional.empty();
   }
 
@@ -112,6 +123,7 @@ public final class Proofs {
   private void prove(HeadSig sig) {
     if (provable(sig) && matches(sig)) {
       ledger.prove(sig);
+      checkpoints.remove(sig.log());
     }
   }
 
@@ -131,7 +143,7 @@ public final class Proofs {
    */
   private boolean matches(HeadSig sig) {
     LogState state = ledger.log(sig.log());
-    return chains(state, state.proof(), sig.seq()).contains(sig.chain())
+    return chainsAfterProof(state, sig.seq()).contains(sig.chain())
         || (state.forked() && chains(state, Optional.empty(), sig.seq()).contains(sig.chain()));
   }
 
@@ -145,8 +157,40 @@ public final class Proofs {
       return admit(early);
     }
     LogState before = ledger.log(entry.log());
+    if (entry.seq() % ENTRIES_A_CHECKPOINT == 0) {
+      addCheckpoint(before);
+    }
     before.signature().filter(sig -> entry.seq() <= sig.seq()).ifPresent(this::prove);
     return changed(before);
+  }
+
+  private void addCheckpoint(LogState state) {
+    long next =
+        checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(state.provenSeq())
+            + PAGE_ENTRIES;
+    // This node signs what it wrote, not what is stored.
+    if (!state.forked()
+        && next <= state.held().prefix()
+        && !state.log().author().equals(self.author())) {
+      for (Bytes chain : chainsAfterProof(state, next)) {
+        checkpoints.computeIfAbsent(state.log(), log -> new TreeMap<>()).put(next, chain);
+      }
+    }
+  }
+
+  /**
+   * Returns the last checkpoint up to {@code seq}. A forked log has none: it has several chains.
+   */
+  private Optional<Map.Entry<Long, Bytes>> checkpoint(LogState state, long seq) {
+    return Optional.ofNullable(checkpoints.get(state.log()))
+        .filter(any -> !state.forked())
+        .map(all -> all.floorEntry(seq));
+  }
+
+  private List<Bytes> chainsAfterProof(LogState state, long seq) {
+    return checkpoint(state, seq)
+        .map(last -> chains(state, last.getKey(), last.getValue(), seq))
+        .orElseGet(() -> chains(state, state.proof(), seq));
   }
 
   private boolean genuine(HeadSig sig) {
@@ -161,9 +205,13 @@ public final class Proofs {
    * beginning; empty if there is a gap or too many branches.
    */
   private List<Bytes> chains(LogState state, Optional<HeadSig> start, long seq) {
-    List<Bytes> chains = new ArrayList<>();
-    chains.add(start.map(HeadSig::chain).orElse(SwarmHash.CHAIN_START));
-    long next = start.map(HeadSig::seq).orElse(0L) + 1;
+    Bytes first = start.map(HeadSig::chain).orElse(SwarmHash.CHAIN_START);
+    return chains(state, start.map(HeadSig::seq).orElse(0L), first, seq);
+  }
+
+  private List<Bytes> chains(LogState state, long startSeq, Bytes startChain, long seq) {
+    List<Bytes> chains = List.of(startChain);
+    long next = startSeq + 1;
     while (next <= seq && !chains.isEmpty()) {
       long to = Math.min(seq, next + PAGE_ENTRIES - 1);
       List<StoredEntry> page =
