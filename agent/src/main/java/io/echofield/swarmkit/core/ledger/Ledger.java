@@ -33,6 +33,9 @@ public final class Ledger implements Standing {
    */
   static final int VERDICTS_MAX = 16_384;
 
+  /** A ledger with at most this many entries is computed in one step: some 50 ms. */
+  public static final int SMALL_ENTRIES_MAX = 1_024;
+
   /** Heads in one revoke, so that it fits in an entry. */
   public static final int HEADS_MAX = 16;
 
@@ -71,6 +74,7 @@ public final class Ledger implements Standing {
   /**
    * The changes of a merge, which the caller stores.
    *
+   * @param reopens whether a new standing may change a task that is known here
    * @param newStanding whether other entries are accepted now, so that any task state may change: a
    *     roster came into force, or it is now known what a revoked author wrote before
    */
@@ -79,7 +83,8 @@ public final class Ledger implements Standing {
       LogState log,
       Optional<TaskKey> task,
       List<EntryId> liveEntries,
-      boolean newStanding) {}
+      boolean newStanding,
+      boolean reopens) {}
 
   public Ledger(
       SwarmHash hash,
@@ -131,8 +136,21 @@ public final class Ledger implements Standing {
     Optional<TaskKey> key = entry.key();
     boolean othersCount = add(stored, grown);
     List<EntryId> liveEntries = select(key, stored);
-    boolean newRoster = key.filter(TaskKey.ROSTER::equals).isPresent() && refolded();
-    return Optional.of(new Merged(stored, grown, key, liveEntries, newRoster || othersCount));
+    if (key.filter(TaskKey.ROSTER::equals).isEmpty()) {
+      return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
+    }
+    List<Rights> before = rightsOfAuthors();
+    boolean newRoster = roster.refold(reader.live(TaskKey.ROSTER));
+    boolean reopens = newRoster && (isSmall() || !before.equals(rightsOfAuthors()));
+    if (newRoster) {
+      revoked.forgetAll();
+    }
+    if (reopens) {
+      standingChanged();
+    }
+    return Optional.of(
+        new Merged(
+            stored, grown, key, liveEntries, newRoster || othersCount, reopens || othersCount));
   }
 
   /** Adds an entry; returns whether it changes which other entries are accepted. */
@@ -338,10 +356,17 @@ public final class Ledger implements Standing {
     return folded.statuses();
   }
 
+  /** Forgets the task states that may differ now that the key of an author is known. */
+  public void keyLearned(Author author) {
+    if (isSmall() || hasLogOf(author)) {
+      standingChanged();
+    }
+  }
+
   /**
    * Forgets all task states: keys or the roster changed, so they may differ without a new entry.
    */
-  public void standingChanged() {
+  private void standingChanged() {
     verdicts.clear();
     folded.forgetAll();
   }
@@ -440,13 +465,29 @@ public final class Ledger implements Standing {
     folded.forget(task);
   }
 
-  /** Recomputes the roster; returns whether it changed. */
-  private boolean refolded() {
-    boolean changed = roster.refold(reader.live(TaskKey.ROSTER));
-    if (changed) {
-      revoked.forgetAll();
-      standingChanged();
-    }
-    return changed;
+  /** All that the roster contributes to the states of the tasks that one author wrote about. */
+  private record Rights(
+      Optional<Bytes> key,
+      boolean writes,
+      boolean operator,
+      Optional<List<Body.RosterItem.Head>> revokedAt) {}
+
+  /** Returns the rights of all who wrote an entry. A member without one changes no task. */
+  private List<Rights> rightsOfAuthors() {
+    return logs.keySet().stream()
+        .map(LogId::author)
+        .map(
+            author ->
+                new Rights(
+                    roster.publicKey(author),
+                    mayWrite(author),
+                    operator(author),
+                    Optional.ofNullable(roster.revoked().get(author))))
+        .toList();
+  }
+
+  /** Returns whether all tasks can be computed in one step, so that nothing needs to be spared. */
+  public boolean isSmall() {
+    return arrivals <= SMALL_ENTRIES_MAX;
   }
 }

@@ -131,12 +131,20 @@ final class HealthReporter {
     return repairs.guard().wantsLook() ? begunMono : dueMono;
   }
 
+  /** Returns when {@link #pump} has something to do. */
+  long wakeMono(Now now) {
+    return numbers.isFolding() ? now.monoMillis() : dueMono();
+  }
+
   void checkSoon(Now now) {
     dueMono = Math.min(dueMono, now.monoMillis());
   }
 
   /** Starts a cycle if one is due. */
-  void pump(Now now) {
+  void pump(Now now, boolean tick) {
+    if (tick) {
+      numbers.foldNext();
+    }
     if (now.monoMillis() >= dueMono()) {
       checking = true;
       begunMono = now.monoMillis();

@@ -30,6 +30,9 @@ final class LedgerNumbers {
   private long arrivals;
   private long changedMono;
 
+  /** Whether more tasks changed than one step may fold; the numbers stay as they were meanwhile. */
+  private boolean folding;
+
   LedgerNumbers(Ledger ledger) {
     this.ledger = ledger;
   }
@@ -46,6 +49,10 @@ final class LedgerNumbers {
     if (hash.isPresent() && cost > 0 && nowMono < dueMono(cost)) {
       return false;
     }
+    folding = cost > Ledger.SMALL_ENTRIES_MAX && !ledger.isSmall();
+    if (folding) {
+      return false;
+    }
     if (cost > 0) {
       renewedMono = nowMono;
     }
@@ -56,6 +63,15 @@ final class LedgerNumbers {
     openTasks = ledger.openTasks();
     hash = Optional.of(hashNow);
     return true;
+  }
+
+  boolean isFolding() {
+    return folding;
+  }
+
+  /** Folds some of the tasks for which {@link #look} had no time. */
+  void foldNext() {
+    folding = folding && !ledger.hashNext();
   }
 
   private long dueMono(long cost) {

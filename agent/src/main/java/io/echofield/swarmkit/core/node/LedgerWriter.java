@@ -51,7 +51,7 @@ final class LedgerWriter {
             node, repairs, (task, body) -> writeOwn(task.id().key().bytes(), body), restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
-      runner.rosterChanged();
+      runner.rosterChanged(true);
     }
     node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     signDueMono = NEVER;
@@ -162,7 +162,7 @@ final class LedgerWriter {
         // roster's version cannot show that, since it did not change.
         node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
       }
-      runner.rosterChanged();
+      runner.rosterChanged(merged.reopens());
       signBy(node.now.monoMillis() + SIGN_PAUSE_MILLIS);
     }
     merged.task().filter(key -> !key.equals(TaskId.ROSTER.key())).ifPresent(runner::changed);
@@ -278,7 +278,7 @@ final class LedgerWriter {
   /** Accepts a received public key where that is safe, and looks again at what it may verify. */
   void keysMayHaveChanged(Bytes publicKey) {
     if (!publicKey.isEmpty() && node.roster.learn(publicKey)) {
-      node.ledger.standingChanged();
+      node.ledger.keyLearned(node.parts.verifier().author(publicKey));
       runner.lookAgain();
     }
   }

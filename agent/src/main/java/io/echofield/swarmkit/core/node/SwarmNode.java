@@ -81,12 +81,12 @@ public final class SwarmNode {
     core.checkContinuity();
     event.accept(handler);
     core.peers.followRoster();
-    pump(now);
+    pump(now, event instanceof Event.Tick);
     return node.out.take(wakeMono(now), node.mode.writable());
   }
 
   /** Does what is due in each part of the node. */
-  private void pump(Now now) {
+  private void pump(Now now, boolean tick) {
     boolean writable = node.mode.writable();
     if (writable && now.monoMillis() >= core.writer.signDueMono()) {
       core.writer.sign();
@@ -94,13 +94,13 @@ public final class SwarmNode {
     if (writable && !core.leaving) {
       DisruptionGuard guard = core.repairs.guard();
       guard.linked(node.engine.views().stream().anyMatch(LinkView::up), now);
-      core.writer.runner().pump(now);
+      core.writer.runner().pump(now, tick);
       if (guard.takeChange()) {
         core.reporter.report(uptimeSeconds(), now);
       }
     }
     if (!core.leaving) {
-      core.reporter.pump(now);
+      core.reporter.pump(now, tick);
     }
     node.engine.pump(now.monoMillis());
     if (!core.leaving) {
@@ -125,7 +125,7 @@ public final class SwarmNode {
       wake = Math.min(wake, core.writer.runner().wakeMono(now.monoMillis()));
     }
     wake = Math.min(wake, core.feeds.dueMono());
-    return Math.min(wake, Math.min(core.reporter.dueMono(), core.gateway.dueMono()));
+    return Math.min(wake, Math.min(core.reporter.wakeMono(now), core.gateway.dueMono()));
   }
 
   /** Moves remembered times when the wall clock was set, so that ages stay right. */

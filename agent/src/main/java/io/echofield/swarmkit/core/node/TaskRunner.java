@@ -31,6 +31,9 @@ final class TaskRunner {
    */
   static final int LOOKED_AT_MAX = 256;
 
+  /** The same for events other than ticks, as long as more tasks than that are left. */
+  private static final int LOOKED_AT_BESIDE_MAX = 4;
+
   /**
    * Waiting tasks are examined again after this pause, because the gate's answer may depend on the
    * time. The pause grows by as much for each {@value #LOOKED_AT_MAX} due tasks.
@@ -62,6 +65,7 @@ final class TaskRunner {
   private final Approvals approvals = new Approvals();
   private final List<Run> running = new ArrayList<>(2);
   private boolean seeking;
+  private boolean backlog;
   private Optional<TaskKey> soughtTo = Optional.empty();
   private long lookAgainMono = Long.MIN_VALUE;
 
@@ -110,13 +114,19 @@ final class TaskRunner {
   }
 
   /**
-   * Starts a search through all tasks after the roster changed. Other entries are accepted then, so
-   * that a settled task may be open again.
+   * Examines all due tasks after the roster changed.
+   *
+   * @param reopens whether other entries are accepted now, so that a settled task may be open again
+   *     and all tasks must be searched
    */
-  void rosterChanged() {
+  void rosterChanged(boolean reopens) {
     due.lookAtAll();
-    seeking = true;
-    soughtTo = Optional.empty();
+    if (reopens) {
+      seeking = true;
+      soughtTo = Optional.empty();
+    } else if (!seeking) {
+      node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
+    }
   }
 
   /** Searches the next part of the ledger for due tasks. */
@@ -247,18 +257,22 @@ final class TaskRunner {
   }
 
   /** Starts the next task if one may run, and takes all other steps that are due. */
-  void pump(Now now) {
+  void pump(Now now, boolean tick) {
     due.ring(now.monoMillis());
-    if (seeking) {
+    // Else each of the hundreds of events that wait for the node would work on the backlog.
+    boolean whole = tick || !backlog || node.ledger.isSmall();
+    if (seeking && whole) {
       seek(now);
     }
-    for (int looked = 0; looked < LOOKED_AT_MAX; looked++) {
+    for (int looked = 0; looked < (whole ? LOOKED_AT_MAX : LOOKED_AT_BESIDE_MAX); looked++) {
       Optional<TaskKey> next = next();
       if (next.isEmpty()) {
+        backlog = seeking;
         return;
       }
       lookAt(next.get(), now);
     }
+    backlog = true;
   }
 
   private Optional<TaskKey> next() {

@@ -41,7 +41,7 @@ class LedgerNumbersTest {
   @Test
   void theFirstUpdateReportsTheCurrentLedger() {
     add(3);
-    assertThat(numbers.look(0)).isTrue();
+    assertThat(look(0)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(3);
     assertThat(Long.toHexString(numbers.hashPrefix()))
         .isEqualTo(ledger.hash().hex().substring(0, 16).replaceFirst("^0+", ""));
@@ -50,21 +50,21 @@ class LedgerNumbersTest {
   @Test
   void aSmallLedgerIsReportedWithinTwoSeconds() {
     add(3);
-    numbers.look(0);
+    look(0);
     add(1);
-    assertThat(numbers.look(500)).isFalse();
+    assertThat(look(500)).isFalse();
     assertThat(numbers.openTasks()).isEqualTo(3);
-    assertThat(numbers.look(1_100)).isTrue();
+    assertThat(look(1_100)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(4);
   }
 
   @Test
   void statesFoldedByAnotherCallerAreReportedToo() {
     add(3);
-    numbers.look(0);
+    look(0);
     add(1);
     String hash = ledger.hash().hex();
-    assertThat(numbers.look(5_000)).isTrue();
+    assertThat(look(5_000)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(4);
     assertThat(Long.toHexString(numbers.hashPrefix()))
         .isEqualTo(hash.substring(0, 16).replaceFirst("^0+", ""));
@@ -73,21 +73,21 @@ class LedgerNumbersTest {
   @Test
   void nothingIsFoldedWithoutNewEntries() {
     add(3);
-    numbers.look(0);
-    assertThat(numbers.look(1_000_000)).isFalse();
+    look(0);
+    assertThat(look(1_000_000)).isFalse();
   }
 
   @Test
   void foldingTakesAFewPercentOfTheTimeWhileEntriesArrive() {
     add(MANY);
-    numbers.look(0);
+    look(0);
     int folds = 0;
     long folded = 0;
     int millis = 60_000;
     for (int now = 100; now <= millis; now += 100) {
       add(5);
       long cost = ledger.hashCost();
-      if (numbers.look(now)) {
+      if (look(now)) {
         folds++;
         folded += cost;
       }
@@ -100,11 +100,38 @@ class LedgerNumbersTest {
   @Test
   void aBigLedgerIsReportedSoonAfterTheLastEntry() {
     add(MANY);
+    look(0);
+    add(MANY);
+    assertThat(look(1_000)).isFalse();
+    assertThat(look(1_000 + 1_000 + MANY)).isTrue();
+    assertThat(numbers.openTasks()).isEqualTo(2L * MANY);
+  }
+
+  @Test
+  void manyTasksAreFoldedInSeveralStepsWhileTheOldNumbersStay() {
+    add(1);
     numbers.look(0);
     add(MANY);
-    assertThat(numbers.look(1_000)).isFalse();
-    assertThat(numbers.look(1_000 + 1_000 + MANY)).isTrue();
-    assertThat(numbers.openTasks()).isEqualTo(2L * MANY);
+
+    assertThat(numbers.look(1_000_000)).isFalse();
+    numbers.foldNext();
+
+    assertThat(numbers.isFolding()).isTrue();
+    assertThat(numbers.openTasks()).isEqualTo(1);
+    assertThat(look(1_000_000)).isTrue();
+    assertThat(numbers.openTasks()).isEqualTo(MANY + 1L);
+  }
+
+  /** Looks, with all the steps that a node takes until it has the numbers. */
+  private boolean look(long nowMono) {
+    boolean changed = numbers.look(nowMono);
+    if (!numbers.isFolding()) {
+      return changed;
+    }
+    while (numbers.isFolding()) {
+      numbers.foldNext();
+    }
+    return numbers.look(nowMono);
   }
 
   private void add(int tasks) {

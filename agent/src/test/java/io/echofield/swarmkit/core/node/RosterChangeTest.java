@@ -7,12 +7,14 @@ import static io.echofield.swarmkit.core.node.SwarmTasks.runs;
 import static io.echofield.swarmkit.core.node.SwarmTasks.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -103,6 +105,66 @@ class RosterChangeTest {
     assertThat(view(x, task).gen()).isEqualTo(1);
     assertThat(view(x, task).status()).isEqualTo(TaskStatus.DONE);
     assertThat(runs(x, task)).isEqualTo(2);
+  }
+
+  @Test
+  void aNewMemberWithoutEntriesKeepsTheTaskStatesOfALargeLedger() {
+    fillLedger();
+    Bytes hash = x.core().ledger().hash();
+
+    x.importEntries(operator(OPERATOR));
+
+    assertThat(x.core().roster().version()).isEqualTo(2);
+    assertThat(x.core().ledger().hashCost()).as("the roster's bucket").isLessThanOrEqualTo(1);
+    assertThat(x.core().busy()).isFalse();
+    x.restart();
+    assertThat(x.core().ledger().hash()).isEqualTo(hash);
+  }
+
+  @Test
+  @Shows("C-13")
+  void aNewMemberWithEntriesChangesALargeLedgerInSeveralSteps() {
+    TaskId last = fillLedger();
+    x.heal(cell);
+    swarm.run(MINUTE);
+    x.cut(cell);
+    List<Entry> roster = operator(OPERATOR);
+    x.importEntries(reopened(last, roster));
+    Bytes hash = x.core().ledger().hash();
+
+    x.importEntries(roster);
+
+    assertThat(x.core().ledger().hashCost()).isGreaterThan(Ledger.SMALL_ENTRIES_MAX);
+    swarm.run(MINUTE);
+    assertThat(runs(x, last)).isEqualTo(2);
+    assertThat(x.core().report().orElseThrow().ledgerPrefix())
+        .isEqualTo(x.core().ledger().hash().longAt(0))
+        .isNotEqualTo(hash.longAt(0));
+  }
+
+  @Test
+  void aNodeThatJoinsLateVerifiesALongLog() {
+    fillLedger();
+    x.heal(cell);
+    VirtualNode late = swarm.node(cell);
+    late.start();
+
+    assertThat(swarm.runUntil(swarm::converged, 5 * MINUTE)).isNotNegative();
+    assertThat(late.core().ledger().log(ownLog(x)).provenSeq())
+        .isGreaterThan(Ledger.SMALL_ENTRIES_MAX)
+        .isEqualTo(x.core().ledger().log(ownLog(x)).maxSeq());
+  }
+
+  /** Cuts x off and lets it run many tasks; returns the one that a search finds last. */
+  private TaskId fillLedger() {
+    swarm.run(MINUTE);
+    x.cut(cell);
+    for (int i = 0; i < 2 * TaskRunner.LOOKED_AT_MAX; i++) {
+      x.add(x, "noop");
+    }
+    swarm.run(5 * MINUTE);
+    assertThat(x.core().ledger().isSmall()).isFalse();
+    return x.acknowledged.stream().max(Comparator.comparing(TaskId::key)).orElseThrow();
   }
 
   @Test
