@@ -35,7 +35,7 @@ final class HealthProblems {
   private final Sight sight;
   private final SwarmNode node;
   private final Map<Author, List<RepairUnderWay>> repairs;
-  private final List<StalledTask> pleas = new ArrayList<>();
+  private final List<StalledTask> stalledTasks = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
 
   /** Knows nothing about tasks if their list is not up to date after one more step. */
@@ -45,15 +45,15 @@ final class HealthProblems {
     boolean listed = node.ledger().listNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     if (listed) {
-      pleas.addAll(StalledTask.all(node, sight.nowMillis() - FAILED_MILLIS));
+      stalledTasks.addAll(StalledTask.all(node, sight.nowMillis() - FAILED_MILLIS));
     }
     // The ledger does not show that a task for any node waits here.
     for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
-      if (pleas.stream().noneMatch(plea -> plea.task().equals(key))) {
+      if (stalledTasks.stream().noneMatch(stalled -> stalled.task().equals(key))) {
         node.ledger()
             .task(key)
             .map(task -> StalledTask.approvalHere(node, task))
-            .ifPresent(pleas::add);
+            .ifPresent(stalledTasks::add);
       }
     }
   }
@@ -76,7 +76,7 @@ final class HealthProblems {
         report.get().readings().forEach(reading -> pause(view, reading).ifPresent(found::add));
       }
     }
-    pleas.forEach(plea -> found.add(waiting(plea)));
+    stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
     return found;
   }
 
@@ -133,7 +133,7 @@ final class HealthProblems {
     }
     takePlea(machine.id())
         .ifPresentOrElse(
-            plea -> withPlea(problem, plea, machine),
+            stalled -> withStalledTask(problem, stalled, machine),
             // This node adds what its rules do in more detail.
             () ->
                 repair
@@ -191,52 +191,54 @@ final class HealthProblems {
   /** Returns what a machine's repair waits for, which is then no problem of its own. */
   private Optional<StalledTask> takePlea(Author author) {
     Optional<StalledTask> first =
-        pleas.stream()
-            .filter(plea -> plea.machine().equals(author) && plea.repair().isPresent())
+        stalledTasks.stream()
+            .filter(stalled -> stalled.machine().equals(author) && stalled.repair().isPresent())
             .min(Comparator.comparing(StalledTask::kind));
-    first.ifPresent(pleas::remove);
+    first.ifPresent(stalledTasks::remove);
     return first;
   }
 
-  private static void withPlea(Problem problem, StalledTask plea, Problem.Machine machine) {
+  private static void withStalledTask(
+      Problem problem, StalledTask stalled, Problem.Machine machine) {
     Phrase phrase =
-        switch (plea.kind()) {
+        switch (stalled.kind()) {
           case APPROVAL -> Phrase.REPAIR_ASKS;
           case REPAIR -> Phrase.REPAIR_IN_VAIN;
           case FAILED -> Phrase.REPAIR_FAILED;
         };
-    mark(problem.and(reason(phrase, plea)).stuck(plea.kind().word()), plea, machine);
+    mark(problem.and(reason(phrase, stalled)).stuck(stalled.kind().word()), stalled, machine);
   }
 
   /** Returns the problem of a task whose machine reports no fault. */
-  private Problem waiting(StalledTask plea) {
-    Problem.Machine machine = sight.machine(plea.machine());
+  private Problem waiting(StalledTask stalled) {
+    Problem.Machine machine = sight.machine(stalled.machine());
     ProblemCode code =
-        switch (plea.kind()) {
+        switch (stalled.kind()) {
           case APPROVAL -> ProblemCode.NEEDS_APPROVAL;
           case REPAIR -> ProblemCode.TRIED_IN_VAIN;
           case FAILED -> ProblemCode.TASK_FAILED;
         };
-    Reason reason = reason(code, plea).with("node", machine.name()).with("cause", plea.reason());
-    Problem problem = new Problem(reason, List.of(machine)).since(plea.sinceMillis());
-    mark(problem, plea, machine);
+    Reason reason =
+        reason(code, stalled).with("node", machine.name()).with("cause", stalled.reason());
+    Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
+    mark(problem, stalled, machine);
     return problem;
   }
 
-  private static Reason reason(Reason.Code code, StalledTask plea) {
+  private static Reason reason(Reason.Code code, StalledTask stalled) {
     return code.reason()
-        .with("action", plea.action())
-        .with("task", plea.task().brief())
-        .with("rule", plea.repair().map(RepairNote::condition).orElse(""));
+        .with("action", stalled.action())
+        .with("task", stalled.task().brief())
+        .with("rule", stalled.repair().map(RepairNote::condition).orElse(""));
   }
 
-  private static void mark(Problem problem, StalledTask plea, Problem.Machine machine) {
-    problem.about(Known.task(plea.task()), HealthState.DEGRADED);
-    if (plea.kind() == StalledTask.For.APPROVAL && plea.mine()) {
-      problem.advise(Who.YOU, reason(Phrase.APPROVE, plea));
-    } else if (plea.kind() == StalledTask.For.APPROVAL) {
+  private static void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
+    problem.about(Known.task(stalled.task()), HealthState.DEGRADED);
+    if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
+      problem.advise(Who.YOU, reason(Phrase.APPROVE, stalled));
+    } else if (stalled.kind() == StalledTask.For.APPROVAL) {
       problem.advise(
-          Who.ON_SITE, reason(Phrase.APPROVE_THERE, plea).with("type_on", machine.name()));
+          Who.ON_SITE, reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
     }
   }
 

@@ -43,8 +43,8 @@ public record RemediationSetting(
 
   /** Returns these settings with what shared ones have changed. */
   public RemediationSetting with(
-      List<Action> all, List<Rule> allRules, RepairSetting care, SharingSetting shared) {
-    return new RemediationSetting(mode, all, allRules, fromMembers, care, orders, shared);
+      List<Action> all, List<Rule> allRules, RepairSetting repairs, SharingSetting shared) {
+    return new RemediationSetting(mode, all, allRules, fromMembers, repairs, orders, shared);
   }
 
   /** Takes harmless actions from all members. */

@@ -102,20 +102,21 @@ final class AlarmTexts {
   }
 
   /** Returns what a machine waits for, and what to type. */
-  private static String wish(StalledTask plea) {
-    String task = plea.task().toString().substring(0, 8);
-    return switch (plea.kind()) {
-      case APPROVAL -> plea.action() + " waits for your approval: echofield task approve " + task;
+  private static String wish(StalledTask stalled) {
+    String task = stalled.task().toString().substring(0, 8);
+    return switch (stalled.kind()) {
+      case APPROVAL ->
+          stalled.action() + " waits for your approval: echofield task approve " + task;
       case REPAIR ->
           "the repair of "
-              + plea.repair().map(RepairNote::reading).orElse(plea.action())
+              + stalled.repair().map(RepairNote::reading).orElse(stalled.action())
               + " does not help: echofield why task "
               + task;
       case FAILED ->
           "the task "
-              + plea.action()
+              + stalled.action()
               + " has failed"
-              + (plea.reason().isEmpty() ? "" : ", " + plea.reason())
+              + (stalled.reason().isEmpty() ? "" : ", " + stalled.reason())
               + ": echofield why task "
               + task;
     };
