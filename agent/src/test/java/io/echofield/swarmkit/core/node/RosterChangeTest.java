@@ -110,6 +110,7 @@ class RosterChangeTest {
   @Test
   void aNewMemberWithoutEntriesKeepsTheTaskStatesOfALargeLedger() {
     fillLedger();
+    assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
     Bytes hash = x.core().ledger().hash();
 
     x.importEntries(operator(OPERATOR));
