@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 
 /**
  * Numbers modulo 2^255 - 19 as ten signed limbs of 26 bits, the lowest first.
@@ -18,6 +19,13 @@ final class CurveField {
 
   /** 2^260 modulo the prime: what passes the top limb continues at the bottom, times this. */
   private static final long WRAP = 19 << 5;
+
+  /** 2^255 is this bit of the top limb. */
+  private static final int TOP_BITS = 255 - (LIMBS - 1) * BITS;
+
+  private static final long INVERSE_OF_19 =
+      BigInteger.valueOf(19).modInverse(BigInteger.ONE.shiftLeft(BITS)).longValue();
+  private static final int[] ZERO = new int[LIMBS];
 
   private CurveField() {}
 
@@ -138,26 +146,72 @@ final class CurveField {
     to[9] = (int) (c9 & MASK);
   }
 
-  /** Returns the inverse of a number that is not 0: its power of the prime - 2 = 2^255 - 21. */
+  /**
+   * Returns the inverse of a result of {@link #times} that is not 0 modulo the prime.
+   *
+   * <p>By the division steps of Bernstein and Yang (Fast constant-time gcd computation and modular
+   * inversion, 2019, section 8). The lowest limbs of f and g decide the next 26 steps, which are
+   * collected in a matrix and applied at once. Throughout, f = d·a and g = e·a modulo the prime. In
+   * the end g is 0 and f is 1 or -1. That takes at most 30 rounds (theorem 11.2), and in each d and
+   * e grow by at most the prime, so they stay below 2^260.
+   */
   static int[] inverse(int[] a) {
-    int[] a2 = times(a, a);
-    int[] a9 = raised(a2, 2, a);
-    int[] a11 = times(a9, a2);
-    // a to the power of 2^n - 1, for n = 5, 10, 20, 50, 100.
-    int[] ones5 = raised(a11, 1, a9);
-    int[] ones10 = raised(ones5, 5, ones5);
-    int[] ones20 = raised(ones10, 10, ones10);
-    int[] ones50 = raised(raised(ones20, 20, ones20), 10, ones10);
-    int[] ones100 = raised(ones50, 50, ones50);
-    return raised(raised(raised(ones100, 100, ones100), 50, ones50), 5, a11);
+    int[] f = new int[LIMBS];
+    f[0] = -19;
+    f[LIMBS - 1] = 1 << TOP_BITS;
+    int[] g = a.clone();
+    int[] d = new int[LIMBS];
+    int[] e = new int[LIMBS];
+    e[0] = 1;
+    int delta = 1;
+    while (!Arrays.equals(g, ZERO)) {
+      int lowF = f[0];
+      int lowG = g[0];
+      int u = 1;
+      int v = 0;
+      int q = 0;
+      int r = 1;
+      for (int step = 0; step < BITS; step++) {
+        // Masks of all bits or none: the processor could not predict branches.
+        int odd = -(lowG & 1);
+        int swap = odd & (-delta >> 31);
+        // An odd g gets f added; or subtracted if delta is above 0, and then f becomes the old g.
+        lowG += ((lowF ^ swap) - swap) & odd;
+        q += ((u ^ swap) - swap) & odd;
+        r += ((v ^ swap) - swap) & odd;
+        lowF += lowG & swap;
+        // g is halved. The matrix stays whole by doubling the row of f instead.
+        u = (u + (q & swap)) << 1;
+        v = (v + (r & swap)) << 1;
+        lowG >>= 1;
+        delta = 1 + (delta ^ swap) - swap;
+      }
+      int[] nextF = combined(u, f, v, g);
+      int[] nextD = combined(u, d, v, e);
+      g = combined(q, f, r, g);
+      e = combined(q, d, r, e);
+      f = nextF;
+      d = nextD;
+    }
+    return times(d, f);
   }
 
-  /** Squares a number several times, and multiplies the result by another one. */
-  private static int[] raised(int[] a, int squarings, int[] factor) {
-    int[] power = a.clone();
-    for (int i = 0; i < squarings; i++) {
-      times(power, power, power);
+  /**
+   * Returns (u·a + v·b + m·prime) / 2^26, with the least m from 0 on that leaves no remainder. Only
+   * its top limb may be negative.
+   */
+  private static int[] combined(long u, int[] a, long v, int[] b) {
+    int[] to = new int[LIMBS];
+    long sum = u * a[0] + v * b[0];
+    long m = (sum * INVERSE_OF_19) & MASK;
+    sum -= 19 * m;
+    for (int i = 1; i < LIMBS; i++) {
+      sum = (sum >> BITS) + u * a[i] + v * b[i];
+      to[i - 1] = (int) (sum & MASK);
     }
-    return times(power, factor);
+    sum += m << TOP_BITS;
+    to[LIMBS - 2] = (int) (sum & MASK);
+    to[LIMBS - 1] = (int) (sum >> BITS);
+    return to;
   }
 }

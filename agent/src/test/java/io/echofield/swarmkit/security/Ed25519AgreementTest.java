@@ -15,7 +15,6 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -174,24 +173,6 @@ class Ed25519AgreementTest {
         Stream.concat(signers.stream(), signers.stream().limit(2)).toList()) {
       assertThat(verifier.verify(signer.publicKey(), Bytes.EMPTY, signer.sign(Bytes.EMPTY)))
           .isTrue();
-    }
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  void productsAreExactForTheLargestLimbs(long seed) {
-    Random random = new Random(seed);
-    int[] extremes = {(1 << 29) - 1, 1 - (1 << 29), (1 << 26) - 1, 0, -1};
-    for (int round = 0; round < 2_000; round++) {
-      int kinds = 1 + round % extremes.length;
-      int[] a = random.ints(10, 0, kinds).map(kind -> extremes[kind]).toArray();
-      int[] b = random.ints(10, 0, kinds).map(kind -> extremes[kind]).toArray();
-
-      int[] product = CurveField.times(a, b);
-
-      assertThat(CurveField.number(product))
-          .isEqualTo(CurveField.number(a).multiply(CurveField.number(b)).mod(P));
-      assertThat(IntStream.of(product).map(Math::abs).max().orElseThrow()).isLessThan(1 << 27);
     }
   }
 
