@@ -19,6 +19,13 @@ import java.util.Optional;
 final class CurvePoint {
   static final int BYTES = 32;
 
+  /** The encoding of the base point B, whose y is 4/5. */
+  static final Bytes BASE = Bytes.ofHex("58" + "66".repeat(31));
+
+  /** The order L of the base point. */
+  static final BigInteger ORDER =
+      BigInteger.ONE.shiftLeft(252).add(new BigInteger("27742317777372353535851937790883648493"));
+
   private static final int SIGN_BIT = 255;
   private static final BigInteger D =
       BigInteger.valueOf(-121_665)

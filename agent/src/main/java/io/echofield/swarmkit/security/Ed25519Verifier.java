@@ -7,13 +7,10 @@ import io.echofield.swarmkit.core.ledger.Verifier;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * Checks Ed25519 signatures, with the same result as the JDK for every input, and several times as
- * fast.
+ * Checks Ed25519 signatures, with the same result as the JDK for every key of 32 and signature of
+ * 64 bytes, and ten to twenty times as fast. Other lengths are refused.
  *
  * <p>Implementations differ on edge cases, and a node that accepts what another rejects would split
  * the ledger. The rule of all releases is the JDK's: the key and R are the one encoding of points
@@ -24,16 +21,16 @@ import java.util.Optional;
  * <p>Any thread.
  */
 public final class Ed25519Verifier implements Verifier {
-  /** Keys whose tables are kept; the least recently used one is dropped and computed again. */
-  static final int TABLES_MAX = 256;
+  private final PointTables tables;
 
-  private static final BigInteger ORDER =
-      BigInteger.ONE.shiftLeft(252).add(new BigInteger("27742317777372353535851937790883648493"));
-  private static final PointTable BASE =
-      new PointTable(CurvePoint.decode(Bytes.ofHex("58" + "66".repeat(31))).orElseThrow());
+  /** Creates a verifier that shares its tables with all others of this process. */
+  public Ed25519Verifier() {
+    this(PointTables.SHARED);
+  }
 
-  // guarded by itself; in the order of use
-  private static final Map<Bytes, PointTable> TABLES = new LinkedHashMap<>(16, 0.75f, true);
+  Ed25519Verifier(PointTables tables) {
+    this.tables = tables;
+  }
 
   @Override
   public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
@@ -44,10 +41,14 @@ public final class Ed25519Verifier implements Verifier {
     Bytes r = signature.slice(0, CurvePoint.BYTES);
     BigInteger s =
         CurvePoint.littleEndian(signature.slice(CurvePoint.BYTES, signature.size()).toArray());
-    return s.compareTo(ORDER) < 0
-        && table(publicKey)
-            .filter(key -> BASE.timesMinus(s, key, challenge(r, publicKey, message)).isEncodedAs(r))
-            .isPresent();
+    if (s.compareTo(CurvePoint.ORDER) >= 0) {
+      return false;
+    }
+    PointTable base = tables.of(CurvePoint.BASE).orElseThrow();
+    return tables
+        .of(publicKey)
+        .filter(key -> base.timesMinus(s, key, challenge(r, publicKey, message)).isEncodedAs(r))
+        .isPresent();
   }
 
   private static BigInteger challenge(Bytes r, Bytes publicKey, Bytes message) {
@@ -56,22 +57,9 @@ public final class Ed25519Verifier implements Verifier {
       r.into(digest);
       publicKey.into(digest);
       message.into(digest);
-      return CurvePoint.littleEndian(digest.digest()).mod(ORDER);
+      return CurvePoint.littleEndian(digest.digest()).mod(CurvePoint.ORDER);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-512 is part of every JDK", e);
-    }
-  }
-
-  /** Returns the table of a key; empty if the key is no point of the curve. */
-  private Optional<PointTable> table(Bytes publicKey) {
-    synchronized (TABLES) {
-      PointTable table =
-          TABLES.computeIfAbsent(
-              publicKey, key -> CurvePoint.decode(key).map(PointTable::new).orElse(null));
-      if (TABLES.size() > TABLES_MAX) {
-        TABLES.remove(TABLES.keySet().iterator().next());
-      }
-      return Optional.ofNullable(table);
     }
   }
 

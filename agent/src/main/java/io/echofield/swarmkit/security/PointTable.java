@@ -3,63 +3,81 @@ package io.echofield.swarmkit.security;
 import java.math.BigInteger;
 
 /**
- * Multiples of one point, with which its product with any number below 2^253 takes at most 64
- * additions and 28 doublings. 12 kB; never changes.
+ * Multiples of one point, to compute its products with numbers from 0 to 2^253 - 1. Never changes.
  *
- * <p>The number is written with 64 digits from -8 to 7. Row r has 1 to 8 times 2^(32r) times the
- * point, and serves the digits 8r to 8r + 7: a comb, after Lim and Lee (CRYPTO 1994).
+ * <p>The number is written with signed digits, which are laid out in rows. A row has the multiples
+ * of the point that its first digit can stand for; its other digits get their weight by doublings
+ * of the sum: a comb, after Lim and Lee (CRYPTO 1994).
  */
 final class PointTable {
-  private static final int DIGIT_BITS = 4;
-  private static final int DIGIT_MAX = 8;
-  private static final int ROWS = 8;
-  private static final int DIGITS_A_ROW = 8;
+  private static final int NUMBER_BITS = 256;
+  private static final int NARROW_DIGIT_BITS = 4;
+  private static final int NARROW_COLUMNS = 8;
+  private static final int WIDE_DIGIT_BITS = 8;
 
-  private final CurvePoint.Addend[][] rows = new CurvePoint.Addend[ROWS][];
+  private final int digitBits;
+  private final int columns;
+  private final CurvePoint.Addend[][] rows;
 
-  PointTable(CurvePoint.Addend point) {
+  private PointTable(CurvePoint.Addend point, int digitBits, int columns) {
+    this.digitBits = digitBits;
+    this.columns = columns;
+    this.rows = new CurvePoint.Addend[NUMBER_BITS / (digitBits * columns)][];
     CurvePoint first = new CurvePoint();
     first.add(point, false);
-    rows[0] = CurvePoint.multiples(point, DIGIT_MAX);
-    for (int row = 1; row < ROWS; row++) {
-      first.shiftLeft(DIGIT_BITS * DIGITS_A_ROW);
-      rows[row] = CurvePoint.multiples(first.addend(), DIGIT_MAX);
+    for (int row = 0; row < rows.length; row++) {
+      first.shiftLeft(row > 0 ? digitBits * columns : 0);
+      rows[row] = CurvePoint.multiples(first.addend(), 1 << (digitBits - 1));
     }
+  }
+
+  /** Returns a table of 12 kB, with which a product takes 64 additions and 28 doublings. */
+  static PointTable narrow(CurvePoint.Addend point) {
+    return new PointTable(point, NARROW_DIGIT_BITS, NARROW_COLUMNS);
+  }
+
+  /** Returns a table of 800 kB, with which a product takes 32 additions. */
+  static PointTable wide(CurvePoint.Addend point) {
+    return new PointTable(point, WIDE_DIGIT_BITS, 1);
   }
 
   /** Returns s times the point of this table, minus k times that of the other one. */
   CurvePoint timesMinus(BigInteger s, PointTable other, BigInteger k) {
     int[] plus = digits(s);
-    int[] minus = digits(k);
+    int[] minus = other.digits(k);
     CurvePoint sum = new CurvePoint();
-    for (int column = DIGITS_A_ROW - 1; column >= 0; column--) {
-      for (int row = 0; row < ROWS; row++) {
-        add(sum, rows[row], plus[row * DIGITS_A_ROW + column]);
-        add(sum, other.rows[row], -minus[row * DIGITS_A_ROW + column]);
-      }
-      sum.shiftLeft(column > 0 ? DIGIT_BITS : 0);
+    for (int column = Math.max(columns, other.columns) - 1; column >= 0; column--) {
+      add(sum, plus, column, false);
+      other.add(sum, minus, column, true);
+      // Only narrow tables have more than one column.
+      sum.shiftLeft(column > 0 ? NARROW_DIGIT_BITS : 0);
     }
     return sum;
   }
 
-  private static void add(CurvePoint sum, CurvePoint.Addend[] row, int digit) {
-    if (digit != 0) {
-      sum.add(row[Math.abs(digit) - 1], digit < 0);
+  private void add(CurvePoint sum, int[] digits, int column, boolean negative) {
+    for (int row = 0; row < rows.length && column < columns; row++) {
+      int digit = digits[row * columns + column];
+      if (digit != 0) {
+        sum.add(rows[row][Math.abs(digit) - 1], (digit < 0) != negative);
+      }
     }
   }
 
   /**
-   * Returns the digits of a number, the lowest first. The highest is at most 2: nothing is lost.
+   * Returns the digits of a number, the lowest first; with 4 bits they are from -8 to 7. The number
+   * leaves the top three bits free, so the highest digit carries nothing.
    */
-  private static int[] digits(BigInteger number) {
+  private int[] digits(BigInteger number) {
     byte[] bytes = number.toByteArray();
-    int[] digits = new int[ROWS * DIGITS_A_ROW];
+    int[] digits = new int[rows.length * columns];
     int carry = 0;
     for (int i = 0; i < digits.length; i++) {
-      int at = bytes.length - 1 - i / 2;
-      int digit = carry + (at < 0 ? 0 : (bytes[at] >> (i % 2 * DIGIT_BITS)) & 0xf);
-      carry = digit >= DIGIT_MAX ? 1 : 0;
-      digits[i] = digit - (carry << DIGIT_BITS);
+      int bit = i * digitBits;
+      int at = bytes.length - 1 - bit / Byte.SIZE;
+      int digit = carry + (at < 0 ? 0 : (bytes[at] >> (bit % Byte.SIZE)) & ((1 << digitBits) - 1));
+      carry = digit >= 1 << (digitBits - 1) ? 1 : 0;
+      digits[i] = digit - (carry << digitBits);
     }
     return digits;
   }

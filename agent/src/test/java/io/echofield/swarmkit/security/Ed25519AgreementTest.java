@@ -41,7 +41,7 @@ class Ed25519AgreementTest {
   /** All eight points of small order. The point with y = 3 has the order 8L. */
   private static final List<Point> SMALL = smallPoints();
 
-  private final Ed25519Verifier verifier = new Ed25519Verifier();
+  private Ed25519Verifier verifier = new Ed25519Verifier();
 
   private record Point(BigInteger x, BigInteger y) {
     /** Returns the point with an even x. */
@@ -116,6 +116,53 @@ class Ed25519AgreementTest {
   }
 
   @Test
+  void agreesWhenTheAuthorIsBusy() {
+    Random random = new Random(4);
+    BigInteger nonce = new BigInteger(250, random);
+    Point commitment = B.times(nonce);
+    for (BigInteger a : List.of(new BigInteger(250, random), ZERO)) {
+      List<Boolean> verdicts = new ArrayList<>();
+      for (Point inKey : SMALL) {
+        Bytes key = B.times(a).plus(inKey).encoded();
+        PointTables tables = new PointTables(() -> 0, review -> {});
+        for (int use = 0; use < PointTables.BUSY_USES; use++) {
+          assertThat(tables.of(CurvePoint.BASE)).isPresent();
+          assertThat(tables.of(key)).isPresent();
+        }
+        verifier = new Ed25519Verifier(tables);
+        for (Point inNonce : SMALL) {
+          verdicts.add(signed(key, a, commitment.plus(inNonce).encoded(), nonce, random));
+        }
+      }
+      assertThat(verdicts).contains(true, false);
+    }
+  }
+
+  @Test
+  void narrowAndWideTablesAreExactForExtremeDigits() {
+    Point key = Point.at(BigInteger.valueOf(3));
+    List<PointTable> ofBase = bothTables(B);
+    List<PointTable> ofKey = bothTables(key);
+    for (String digits : List.of("00", "01", "77", "7f", "80", "81", "88", "ff")) {
+      BigInteger s = new BigInteger(digits.repeat(32), 16).mod(TWO.pow(253));
+      BigInteger k = TWO.pow(253).subtract(ONE).subtract(s);
+      Point product = key.times(k);
+      Bytes expected = B.times(s).plus(new Point(product.x().negate(), product.y())).encoded();
+      for (PointTable base : ofBase) {
+        assertThat(ofKey)
+            .as(digits)
+            .allMatch(table -> base.timesMinus(s, table, k).isEncodedAs(expected));
+      }
+    }
+  }
+
+  private static List<PointTable> bothTables(Point point) {
+    return CurvePoint.decode(point.encoded())
+        .map(decoded -> List.of(PointTable.narrow(decoded), PointTable.wide(decoded)))
+        .orElseThrow();
+  }
+
+  @Test
   void agreesOnEveryEncodingThatIsNotCanonical() {
     List<Bytes> odd = new ArrayList<>();
     for (int y = 0; y < 19; y++) {
@@ -149,6 +196,20 @@ class Ed25519AgreementTest {
     }
   }
 
+  /** Not compared with the JDK: 17 accepts a signature with a zero byte appended, 25 does not. */
+  @Test
+  void refusesOtherLengths() {
+    Ed25519Signer signer = Ed25519Signer.generate(new Random(5));
+    Bytes key = signer.publicKey();
+    Bytes signature = signer.sign(Bytes.EMPTY);
+    Bytes zero = Bytes.ofHex("00");
+
+    assertThat(verifier.verify(key, Bytes.EMPTY, signature.concat(zero))).isFalse();
+    assertThat(verifier.verify(key, Bytes.EMPTY, signature.slice(0, 63))).isFalse();
+    assertThat(verifier.verify(key.concat(zero), Bytes.EMPTY, signature)).isFalse();
+    assertThat(verifier.verify(key.slice(0, 31), Bytes.EMPTY, signature)).isFalse();
+  }
+
   @Test
   void agreesWhenAnyBitIsFlipped() {
     Ed25519Signer signer = Ed25519Signer.generate(new Random(2));
@@ -167,7 +228,7 @@ class Ed25519AgreementTest {
     Random random = new Random(3);
     List<Ed25519Signer> signers =
         Stream.generate(() -> Ed25519Signer.generate(random))
-            .limit(Ed25519Verifier.TABLES_MAX + 1)
+            .limit(PointTables.POINTS_MAX + 1)
             .toList();
     for (Ed25519Signer signer :
         Stream.concat(signers.stream(), signers.stream().limit(2)).toList()) {
