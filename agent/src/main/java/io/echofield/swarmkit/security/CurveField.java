@@ -61,6 +61,16 @@ final class CurveField {
     }
   }
 
+  /** Computes a + b and a - b in one pass. */
+  static void plusAndMinus(int[] a, int[] b, int[] sum, int[] difference) {
+    for (int i = 0; i < LIMBS; i++) {
+      int first = a[i];
+      int second = b[i];
+      sum[i] = first + second;
+      difference[i] = first - second;
+    }
+  }
+
   static int[] times(int[] a, int[] b) {
     int[] product = new int[LIMBS];
     times(a, b, product);

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.security.CurveField.LIMBS;
 import static io.echofield.swarmkit.security.CurveField.PRIME;
 import static io.echofield.swarmkit.security.CurveField.minus;
 import static io.echofield.swarmkit.security.CurveField.plus;
+import static io.echofield.swarmkit.security.CurveField.plusAndMinus;
 import static io.echofield.swarmkit.security.CurveField.times;
 
 import io.echofield.swarmkit.core.id.Bytes;
@@ -48,16 +49,46 @@ final class CurvePoint {
   private final int[] g = new int[LIMBS];
   private final int[] h = new int[LIMBS];
 
-  /** A point in the form that is quickest to add: y + x, y - x and 2dxy. Never changes. */
-  static final class Addend {
-    private final int[] sum = new int[LIMBS];
-    private final int[] difference = new int[LIMBS];
-    private final int[] product;
+  /**
+   * The first multiples of a point, beginning with itself, in the form that is quickest to add: y +
+   * x, y - x and 2dxy. All are in one array, which is smaller and quicker to read than objects.
+   * Never changes once it is returned.
+   */
+  static final class Multiples {
+    private static final int SUM = 0;
+    private static final int DIFFERENCE = 1;
+    private static final int PRODUCT = 2;
+    private static final int PARTS = 3;
 
-    private Addend(int[] x, int[] y) {
-      plus(y, x, sum);
-      minus(y, x, difference);
-      product = times(times(x, y), TWO_D);
+    private final int[] limbs;
+
+    private Multiples(int count) {
+      limbs = new int[count * PARTS * LIMBS];
+    }
+
+    private static Multiples of(int[] x, int[] y) {
+      Multiples one = new Multiples(1);
+      one.set(1, x, y);
+      return one;
+    }
+
+    private void set(int factor, int[] x, int[] y) {
+      int[] sum = new int[LIMBS];
+      int[] difference = new int[LIMBS];
+      plusAndMinus(y, x, sum, difference);
+      System.arraycopy(sum, 0, limbs, at(factor, SUM), LIMBS);
+      System.arraycopy(difference, 0, limbs, at(factor, DIFFERENCE), LIMBS);
+      System.arraycopy(times(times(x, y), TWO_D), 0, limbs, at(factor, PRODUCT), LIMBS);
+    }
+
+    private void read(int factor, int[] sum, int[] difference, int[] product) {
+      System.arraycopy(limbs, at(factor, SUM), sum, 0, LIMBS);
+      System.arraycopy(limbs, at(factor, DIFFERENCE), difference, 0, LIMBS);
+      System.arraycopy(limbs, at(factor, PRODUCT), product, 0, LIMBS);
+    }
+
+    private static int at(int factor, int part) {
+      return ((factor - 1) * PARTS + part) * LIMBS;
     }
   }
 
@@ -71,7 +102,7 @@ final class CurvePoint {
    * Reads a point as RFC 8032 section 5.1.3 says; empty if the bytes are not the one encoding of a
    * point of the curve.
    */
-  static Optional<Addend> decode(Bytes encoded) {
+  static Optional<Multiples> decode(Bytes encoded) {
     BigInteger whole = littleEndian(encoded.toArray());
     boolean odd = whole.testBit(SIGN_BIT);
     BigInteger y = whole.clearBit(SIGN_BIT);
@@ -90,7 +121,7 @@ final class CurvePoint {
       return Optional.empty();
     }
     return Optional.of(
-        new Addend(CurveField.of(x.testBit(0) == odd ? x : x.negate()), CurveField.of(y)));
+        Multiples.of(CurveField.of(x.testBit(0) == odd ? x : x.negate()), CurveField.of(y)));
   }
 
   static BigInteger littleEndian(byte[] bytes) {
@@ -109,8 +140,10 @@ final class CurvePoint {
     return littleEndian(encoded.toArray()).equals(odd ? own.setBit(SIGN_BIT) : own);
   }
 
-  /** Returns the first multiples of a point, beginning with itself. */
-  static Addend[] multiples(Addend point, int count) {
+  /** Returns the first multiples of this point. */
+  Multiples multiples(int count) {
+    int[] ownInverse = CurveField.inverse(z);
+    Multiples point = Multiples.of(times(x, ownInverse), times(y, ownInverse));
     CurvePoint sum = new CurvePoint();
     int[][] xs = new int[count][];
     int[][] ys = new int[count][];
@@ -118,38 +151,36 @@ final class CurvePoint {
     // One inversion serves all: each x and y is first multiplied by all earlier z.
     int[] product = CurveField.of(BigInteger.ONE);
     for (int i = 0; i < count; i++) {
-      sum.add(point, false);
+      sum.add(point, 1);
       xs[i] = times(sum.x, product);
       ys[i] = times(sum.y, product);
       zs[i] = sum.z.clone();
       times(product, sum.z, product);
     }
     int[] inverse = CurveField.inverse(product);
-    Addend[] multiples = new Addend[count];
+    Multiples multiples = new Multiples(count);
     for (int i = count - 1; i >= 0; i--) {
-      multiples[i] = new Addend(times(xs[i], inverse), times(ys[i], inverse));
+      multiples.set(i + 1, times(xs[i], inverse), times(ys[i], inverse));
       times(inverse, zs[i], inverse);
     }
     return multiples;
   }
 
-  Addend addend() {
-    int[] inverse = CurveField.inverse(z);
-    return new Addend(times(x, inverse), times(y, inverse));
-  }
-
-  /** Adds a point, or its negative. */
-  void add(Addend other, boolean negative) {
-    minus(y, x, a);
-    times(a, negative ? other.sum : other.difference, a);
-    plus(y, x, b);
-    times(b, negative ? other.difference : other.sum, b);
-    minus(b, a, e);
-    plus(b, a, h);
-    times(t, other.product, a);
+  /** Adds one of the multiples of a point; with a factor below 0, its negative. */
+  void add(Multiples other, int factor) {
+    if (factor == 0) {
+      return;
+    }
+    // The negative has -x: sum and difference change places, and so do f and g.
+    boolean negative = factor < 0;
+    other.read(Math.abs(factor), negative ? f : e, negative ? e : f, g);
+    plusAndMinus(y, x, b, a);
+    times(a, f, a);
+    times(b, e, b);
+    plusAndMinus(b, a, h, e);
+    times(t, g, a);
     plus(z, z, b);
-    minus(b, a, negative ? g : f);
-    plus(b, a, negative ? f : g);
+    plusAndMinus(b, a, negative ? f : g, negative ? g : f);
     finish();
   }
 
@@ -158,8 +189,7 @@ final class CurvePoint {
     for (int i = 0; i < bits; i++) {
       times(x, x, a);
       times(y, y, b);
-      plus(a, b, h);
-      minus(a, b, g);
+      plusAndMinus(a, b, h, g);
       plus(x, y, e);
       times(e, e, e);
       minus(h, e, e);

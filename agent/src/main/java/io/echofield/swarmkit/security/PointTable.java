@@ -17,27 +17,27 @@ final class PointTable {
 
   private final int digitBits;
   private final int columns;
-  private final CurvePoint.Addend[][] rows;
+  private final CurvePoint.Multiples[] rows;
 
-  private PointTable(CurvePoint.Addend point, int digitBits, int columns) {
+  private PointTable(CurvePoint.Multiples point, int digitBits, int columns) {
     this.digitBits = digitBits;
     this.columns = columns;
-    this.rows = new CurvePoint.Addend[NUMBER_BITS / (digitBits * columns)][];
+    this.rows = new CurvePoint.Multiples[NUMBER_BITS / (digitBits * columns)];
     CurvePoint first = new CurvePoint();
-    first.add(point, false);
+    first.add(point, 1);
     for (int row = 0; row < rows.length; row++) {
       first.shiftLeft(row > 0 ? digitBits * columns : 0);
-      rows[row] = CurvePoint.multiples(first.addend(), 1 << (digitBits - 1));
+      rows[row] = first.multiples(1 << (digitBits - 1));
     }
   }
 
-  /** Returns a table of 12 kB, with which a product takes 64 additions and 28 doublings. */
-  static PointTable narrow(CurvePoint.Addend point) {
+  /** Returns a table of 8 kB, with which a product takes 64 additions and 28 doublings. */
+  static PointTable narrow(CurvePoint.Multiples point) {
     return new PointTable(point, NARROW_DIGIT_BITS, NARROW_COLUMNS);
   }
 
-  /** Returns a table of 800 kB, with which a product takes 32 additions. */
-  static PointTable wide(CurvePoint.Addend point) {
+  /** Returns a table of 500 kB, with which a product takes 32 additions. */
+  static PointTable wide(CurvePoint.Multiples point) {
     return new PointTable(point, WIDE_DIGIT_BITS, 1);
   }
 
@@ -47,20 +47,17 @@ final class PointTable {
     int[] minus = other.digits(k);
     CurvePoint sum = new CurvePoint();
     for (int column = Math.max(columns, other.columns) - 1; column >= 0; column--) {
-      add(sum, plus, column, false);
-      other.add(sum, minus, column, true);
+      add(sum, plus, column, 1);
+      other.add(sum, minus, column, -1);
       // Only narrow tables have more than one column.
       sum.shiftLeft(column > 0 ? NARROW_DIGIT_BITS : 0);
     }
     return sum;
   }
 
-  private void add(CurvePoint sum, int[] digits, int column, boolean negative) {
+  private void add(CurvePoint sum, int[] digits, int column, int sign) {
     for (int row = 0; row < rows.length && column < columns; row++) {
-      int digit = digits[row * columns + column];
-      if (digit != 0) {
-        sum.add(rows[row][Math.abs(digit) - 1], (digit < 0) != negative);
-      }
+      sum.add(rows[row], sign * digits[row * columns + column]);
     }
   }
 

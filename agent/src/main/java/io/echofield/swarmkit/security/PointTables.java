@@ -18,10 +18,10 @@ import java.util.function.LongSupplier;
  * that needs a table builds it without a lock, so no other waits.
  */
 final class PointTables {
-  /** Points whose tables are kept, 3 MB; the least recently used is dropped and computed again. */
+  /** Points whose tables are kept, 2 MB; the least recently used is dropped and computed again. */
   static final int POINTS_MAX = 256;
 
-  /** The base point and four authors, 4 MB; further busy points use their narrow tables. */
+  /** The base point and four authors, 2.5 MB; further busy points use their narrow tables. */
   static final int WIDE_MAX = 5;
 
   /** Uses in one period that make a point busy. About as many repay the building. */
@@ -81,7 +81,7 @@ final class PointTables {
 
   /** The tables of one point. */
   private final class Kept {
-    private final CurvePoint.Addend point;
+    private final CurvePoint.Multiples point;
     private final PointTable narrow;
     private volatile PointTable best;
 
@@ -90,7 +90,7 @@ final class PointTables {
     private int uses;
     private boolean wide;
 
-    Kept(CurvePoint.Addend point) {
+    Kept(CurvePoint.Multiples point) {
       this.point = point;
       this.narrow = PointTable.narrow(point);
       this.best = narrow;
