@@ -240,6 +240,17 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheLaboratorySignsWithArithmeticThatRevealsTheKey() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".lab..")
+            .should()
+            .accessClassesThat()
+            .haveFullyQualifiedName(ROOT + ".security.BasePoint"));
+  }
+
+  @Test
   void theAgentKnowsNothingOfTheEmbeddedBroker() {
     check(
         noClasses()

@@ -132,12 +132,16 @@ final class CurvePoint {
     return new BigInteger(1, reversed);
   }
 
-  /** Returns whether these bytes are the encoding of this point. */
-  boolean isEncodedAs(Bytes encoded) {
+  /** Returns the encoding of RFC 8032 section 5.1.2, as a number. */
+  BigInteger encoded() {
     int[] inverse = CurveField.inverse(z);
     BigInteger own = CurveField.number(times(y, inverse));
-    boolean odd = CurveField.number(times(x, inverse)).testBit(0);
-    return littleEndian(encoded.toArray()).equals(odd ? own.setBit(SIGN_BIT) : own);
+    return CurveField.number(times(x, inverse)).testBit(0) ? own.setBit(SIGN_BIT) : own;
+  }
+
+  /** Returns whether these bytes are the encoding of this point. */
+  boolean isEncodedAs(Bytes bytes) {
+    return littleEndian(bytes.toArray()).equals(encoded());
   }
 
   /** Returns the first multiples of this point. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.BasePoint;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -35,7 +36,7 @@ final class QuickEd25519 implements Signer {
     low[31] |= (byte) 0x40;
     scalar = number(low);
     prefix = Arrays.copyOfRange(expanded, SCALAR_BYTES, expanded.length);
-    publicBytes = EdwardsBase.times(low);
+    publicBytes = littleEndian(BasePoint.times(scalar));
     publicKey = Bytes.copyOf(publicBytes);
     author = new Author(Bytes.copyOf(SwarmHash.sha256().digest(publicBytes), 0, Author.BYTES));
   }
@@ -61,7 +62,7 @@ final class QuickEd25519 implements Signer {
     MessageDigest digest = sha512();
     digest.update(prefix);
     BigInteger nonce = number(digest.digest(text)).mod(ORDER);
-    byte[] point = EdwardsBase.times(littleEndian(nonce));
+    byte[] point = littleEndian(BasePoint.times(nonce));
     digest.update(point);
     digest.update(publicBytes);
     BigInteger challenge = number(digest.digest(text)).mod(ORDER);
