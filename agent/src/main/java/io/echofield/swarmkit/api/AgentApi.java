@@ -29,6 +29,8 @@ import java.util.function.Supplier;
  * node's thread.
  */
 public final class AgentApi implements AgentCalls {
+  private static final long STREAM_ENTRIES = 32;
+
   private final NodeDriver driver;
 
   private final Asking asking;
@@ -99,9 +101,21 @@ public final class AgentApi implements AgentCalls {
     // the agent outlives its calls
   }
 
-  /** Computes the ledger hash in small steps before a call that needs it. */
+  /**
+   * Computes the ledger hash in small steps before a call that needs it. It gives up if entries
+   * stream in, which change the hash faster than the steps compute it.
+   */
+  private void computeHash() {
+    long first = ask(node -> node.ledger().arrivals());
+    asking.untilTrue(
+        node ->
+            node.ledger().arrivals() - first > STREAM_ENTRIES
+                ? node.ledger().listNext()
+                : node.ledger().hashNext());
+  }
+
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
-    asking.untilTrue(node -> node.ledger().hashNext());
+    computeHash();
     return answer.get();
   }
 
@@ -192,6 +206,7 @@ public final class AgentApi implements AgentCalls {
    */
   private ApiAnswer overview(Arguments arguments) {
     if (!arguments.flag("quick")) {
+      computeHash();
       readTasks();
     }
     return problemsNow((sight, all) -> OverviewDocument.of(sight, all).ok());

@@ -22,7 +22,7 @@ final class Asking {
       "check whether it was done, then try again: the node reopens its store automatically";
 
   /** Tasks that are read in one step: a few milliseconds of the node's thread. */
-  private static final int SLICE_TASKS = 50;
+  static final int SLICE_TASKS = 50;
 
   private final NodeDriver driver;
 

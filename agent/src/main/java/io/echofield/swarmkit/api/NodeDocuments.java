@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.core.node.ReadOnly;
@@ -59,7 +60,7 @@ final class NodeDocuments {
     document.put("data_dir", info.dataDir().toString());
     document.withSaid("broker", info.broker().get());
     document.put("uptime_s", node.uptimeSeconds());
-    document.put("ledger", node.ledger().hash().hex().substring(0, 8));
+    document.put("ledger", brief(node.ledger().recentHash().orElseGet(node.ledger()::hash)));
     document.put("tasks_open", node.ledger().openTasks());
     document.put("double_runs", node.ledger().doubleRuns());
     document.put("forks", forks());
@@ -208,8 +209,10 @@ final class NodeDocuments {
         .filter(spell -> !spell.state().equals(HealthState.OK.word()))
         .ifPresent(spell -> Documents.putSince(row, spell.sinceMillis()));
     node.report().ifPresent(report -> row.put("score", report.score()));
-    row.put("ledger", node.ledger().hash().hex().substring(0, 8));
-    row.put("tasks_open", node.ledger().openTasks());
+    node.ledger().recentHash().ifPresent(hash -> row.put("ledger", brief(hash)));
+    if (node.ledger().listNext()) {
+      row.put("tasks_open", node.ledger().openTasks());
+    }
     row.put("uptime_s", node.uptimeSeconds());
     row.put("age_s", 0L);
     row.withSaid("version", node.version());
@@ -273,5 +276,9 @@ final class NodeDocuments {
       }
     }
     return forks;
+  }
+
+  private static String brief(Bytes hash) {
+    return hash.hex().substring(0, 8);
   }
 }

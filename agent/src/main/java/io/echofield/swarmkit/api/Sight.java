@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.HexFormat;
@@ -71,7 +70,7 @@ record Sight(
   /** Returns the reachable nodes whose ledgers remain different. */
   List<PeerView> differing() {
     // A hash that is still being computed cannot be compared.
-    if (!info.live() || !node.comparable() || node.ledger().hashCost() > Ledger.SMALL_ENTRIES_MAX) {
+    if (!info.live() || !node.comparable() || !node.ledger().isHashAtHand()) {
       return List.of();
     }
     String own = node.ledger().hash().hex().substring(0, 16);

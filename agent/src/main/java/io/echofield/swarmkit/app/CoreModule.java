@@ -4,7 +4,6 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.history.HistoryExchange;
-import io.echofield.swarmkit.app.ledger.SignatureScout;
 import io.echofield.swarmkit.app.links.FoundBrokers;
 import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.app.membership.Identity;
@@ -257,12 +256,7 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  FrameScout scout(
-      FrameCodec frames, Identity identity, AheadVerifier verifier, HistoryExchange histories) {
-    SignatureScout signatures = new SignatureScout(frames, identity.hash(), verifier);
-    return (link, frame) -> {
-      signatures.coming(link, frame);
-      histories.coming(link, frame);
-    };
+  FrameScout scout(HistoryExchange histories) {
+    return histories::coming;
   }
 }

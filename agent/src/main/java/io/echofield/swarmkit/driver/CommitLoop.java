@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
@@ -48,6 +49,9 @@ final class CommitLoop implements NodeLoop {
 
   /** How long a due timer of the core waits while there are items in the inbox. */
   private static final long LATE_MILLIS_MAX = 2_000;
+
+  /** A step takes no further item after this time. Those that it took share one fsync. */
+  private static final long ITEMS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
   // fixed
   private final StoreGuard store;
@@ -145,24 +149,19 @@ final class CommitLoop implements NodeLoop {
   }
 
   /**
-   * Does what the items ask for, and what is due.
+   * Does what the next items of the inbox ask for, and what is due.
    *
    * @throws StoreException if the store is damaged, which ends the node
    */
-  void step(List<Inbox.Item> items) throws StoreException {
+  void step() throws StoreException {
     store.retry(mono()).ifPresent(this::rebuild);
     reportStore();
-    for (Inbox.Item item : items) {
-      item.run(this);
-      if (batch.full() || batch.isOver()) {
-        commit();
-      }
-    }
+    runItems();
     if (!store.isDown()) {
       runningJobs.due(store.readOnly().isEmpty()).forEach(this::apply);
     }
     // Items first: a timer that is due because nothing came may be needless after them.
-    if (mono() - (inbox.isEmpty() ? 0 : LATE_MILLIS_MAX) >= wakeMono) {
+    if (!takesFrame() && mono() - (inbox.isEmpty() ? 0 : LATE_MILLIS_MAX) >= wakeMono) {
       apply(Event.Tick::new);
     }
     commitAll();
@@ -178,6 +177,31 @@ final class CommitLoop implements NodeLoop {
       }
       commitAll();
     }
+  }
+
+  private void runItems() throws StoreException {
+    long end = System.nanoTime() + ITEMS_NANOS_MAX;
+    do {
+      Optional<Inbox.Item> item = next();
+      if (item.isEmpty()) {
+        return;
+      }
+      item.get().run(this);
+      if (batch.full() || batch.isOver()) {
+        commit();
+      }
+    } while (System.nanoTime() - end < 0);
+  }
+
+  /** Ticks make the core go on with a large frame; further frames wait for that. */
+  private Optional<Inbox.Item> next() {
+    return takesFrame()
+        ? inbox.takeNotOfLinks().or(() -> Optional.of(loop -> loop.apply(Event.Tick::new)))
+        : inbox.take();
+  }
+
+  private boolean takesFrame() {
+    return !store.isDown() && node.takesFrame();
   }
 
   private long mono() {

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Incoming;
 
 /**
- * Port: examines frames that wait for the node's thread, to prepare work for it or to take what is
- * not for the core. Any thread; returns immediately and changes no result of the core.
+ * Port: examines frames that wait for the node's thread, to take what is not for the core. Any
+ * thread; returns immediately and changes no result of the core.
  */
 public interface FrameScout {
   void coming(LinkName link, Incoming frame);

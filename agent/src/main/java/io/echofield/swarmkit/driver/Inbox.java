@@ -1,10 +1,9 @@
 package io.echofield.swarmkit.driver;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,8 +11,9 @@ import org.slf4j.LoggerFactory;
  * The queue of the node's thread.
  *
  * <p>It holds up to {@value #FRAMES_MAX} frames and refuses further ones; peers resend them. All
- * other items (link states, results of jobs, commands) are always few and never refused. Any thread
- * puts, one takes.
+ * other items (link states, results of jobs, commands) are always few and never refused. Items
+ * leave in the order in which they came, except that what links reported waits for the other items
+ * while it is much. Any thread puts, one takes.
  */
 final class Inbox {
   private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
@@ -21,68 +21,89 @@ final class Inbox {
   /** Most waiting frames. */
   static final int FRAMES_MAX = 4_096;
 
-  /** Most items taken together. Those that arrived during the last commit share the next fsync. */
-  static final int BATCH_MAX = 256;
-
-  private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
-  private final AtomicInteger frames = new AtomicInteger();
+  /** Frames of so many bytes take the node some ten milliseconds; nobody waits for more. */
+  static final int PATIENCE_BYTES = 16_384;
 
   /** Something to do on the node's thread. */
   interface Item {
     void run(NodeLoop loop);
   }
 
-  /** An item that counts against {@link #FRAMES_MAX}. */
-  private record FrameItem(Item item) implements Item {
-    @Override
-    public void run(NodeLoop loop) {
-      item.run(loop);
-    }
-  }
+  private record Waiting(long number, Item item, boolean frame, int bytes) {}
+
+  // guarded by this object's monitor
+  private final Deque<Waiting> ofLinks = new ArrayDeque<>();
+  private final Deque<Waiting> others = new ArrayDeque<>();
+  private long number;
+  private int frames;
+  private long frameBytes;
 
   void put(Item item) {
-    items.add(item);
+    add(others, item, false, 0);
   }
 
-  boolean offerFrame(Item item) {
-    if (frames.incrementAndGet() > FRAMES_MAX) {
-      frames.decrementAndGet();
+  /** Puts an item that must not pass the frames before it, such as the state of a link. */
+  void putAfterFrames(Item item) {
+    add(ofLinks, item, false, 0);
+  }
+
+  synchronized boolean offerFrame(Item item, int bytes) {
+    if (frames == FRAMES_MAX) {
       return false;
     }
-    items.add(new FrameItem(item));
+    frames++;
+    frameBytes += bytes;
+    add(ofLinks, item, true, bytes);
     return true;
   }
 
-  boolean isEmpty() {
-    return items.isEmpty();
+  private synchronized void add(Deque<Waiting> queue, Item item, boolean frame, int bytes) {
+    queue.addLast(new Waiting(number++, item, frame, bytes));
+    notifyAll();
+  }
+
+  synchronized boolean isEmpty() {
+    return ofLinks.isEmpty() && others.isEmpty();
   }
 
   /**
-   * Takes up to {@value #BATCH_MAX} waiting items; returns none if the time passes without any.
-   * Waits only for the first one. An interrupt ends the wait and is ignored otherwise: it can only
-   * be a library's mistake, which must not cost an item.
+   * Waits until there is an item, or the time has passed. An interrupt ends the wait and is ignored
+   * otherwise: it can only be a library's mistake, which must not cost an item.
    */
-  List<Item> take(long waitMillis) {
-    List<Item> batch = new ArrayList<>();
-    Item first = poll(waitMillis);
-    if (first != null) {
-      batch.add(first);
-      items.drainTo(batch, BATCH_MAX - 1);
-      for (Item item : batch) {
-        if (item instanceof FrameItem) {
-          frames.decrementAndGet();
-        }
-      }
-    }
-    return batch;
-  }
-
-  private Item poll(long waitMillis) {
+  synchronized void await(long millis) {
+    long left = TimeUnit.MILLISECONDS.toNanos(millis);
+    long end = System.nanoTime() + left;
     try {
-      return items.poll(Math.max(0, waitMillis), TimeUnit.MILLISECONDS);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      while (isEmpty() && left > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+        left = end - System.nanoTime();
+      }
     } catch (InterruptedException e) {
       LOG.warn("node thread interrupted=ignored");
-      return null;
     }
+  }
+
+  /** Takes the next item; empty if there is none. */
+  synchronized Optional<Item> take() {
+    boolean linksFirst =
+        !ofLinks.isEmpty()
+            && (others.isEmpty()
+                || (frameBytes <= PATIENCE_BYTES
+                    && ofLinks.getFirst().number() < others.getFirst().number()));
+    if (!linksFirst) {
+      return takeNotOfLinks();
+    }
+    Waiting next = ofLinks.removeFirst();
+    frames -= next.frame() ? 1 : 0;
+    frameBytes -= next.bytes();
+    return Optional.of(next.item());
+  }
+
+  /** Takes the next item that may pass frames; empty if there is none. */
+  synchronized Optional<Item> takeNotOfLinks() {
+    return Optional.ofNullable(others.pollFirst()).map(Waiting::item);
   }
 }

@@ -46,7 +46,7 @@ final class LinkInlet implements LinkEvents {
   @Override
   public void up() {
     LinkLimits limits = link.limits();
-    inbox.put(
+    inbox.putAfterFrames(
         loop -> {
           up.put(link.name(), limits);
           loop.apply(now -> new Event.LinkUp(now, link.name(), limits));
@@ -55,7 +55,7 @@ final class LinkInlet implements LinkEvents {
 
   @Override
   public void down(String reason) {
-    inbox.put(
+    inbox.putAfterFrames(
         loop -> {
           up.remove(link.name());
           loop.apply(now -> new Event.LinkDown(now, link.name(), reason));
@@ -67,7 +67,7 @@ final class LinkInlet implements LinkEvents {
     if (incoming.channel() == Channel.SYNC && EnrolWire.isEnrolment(incoming.payload())) {
       enrolment.received(link.name(), incoming.payload());
       // Wakes the loop, so that the companion notices what the message changed.
-      return inbox.offerFrame(loop -> {});
+      return inbox.offerFrame(loop -> {}, 0);
     }
     scout.coming(link.name(), incoming);
     return offer(
@@ -78,13 +78,14 @@ final class LinkInlet implements LinkEvents {
                 incoming.channel(),
                 incoming.writer(),
                 incoming.retained(),
-                incoming.payload()));
+                incoming.payload()),
+        incoming.payload().size());
   }
 
   @Override
   public void vanished(NodeId peer, long session) {
     // Anyone can publish this, so it is bounded like frames. A refused one was only a hint.
-    boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session));
+    boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);
   }
 
   @Override
@@ -97,18 +98,13 @@ final class LinkInlet implements LinkEvents {
           offer(
               now ->
                   new Event.NodeShown(
-                      now,
-                      link.name(),
-                      node,
-                      far.via(),
-                      far.wallMillis(),
-                      far.offline(),
-                      retained));
+                      now, link.name(), node, far.via(), far.wallMillis(), far.offline(), retained),
+              health.size());
     }
   }
 
   /** Queues an event for the core; returns false if too many frames wait. */
-  private boolean offer(Function<Now, Event> event) {
-    return inbox.offerFrame(loop -> loop.apply(event));
+  private boolean offer(Function<Now, Event> event, int bytes) {
+    return inbox.offerFrame(loop -> loop.apply(event), bytes);
   }
 }

@@ -183,7 +183,7 @@ public final class NodeDriver {
         CompletableFuture.runAsync(() -> removed.ifPresent(one -> NodeLinks.stop(one, false)))
             .thenRun(
                 () ->
-                    inbox.put(
+                    inbox.putAfterFrames(
                         l -> {
                           links.forget(link);
                           l.apply(now -> new Event.LinkRemoved(now, link));
@@ -278,12 +278,15 @@ public final class NodeDriver {
 
   private void run() {
     Optional<Throwable> cause = Optional.empty();
+    StepTimer timer = new StepTimer();
     try {
       while (!stopping) {
         watchdog.works(false);
-        List<Inbox.Item> items = inbox.take(loop.waitMillis());
+        inbox.await(loop.waitMillis());
         watchdog.works(true);
-        loop.step(items);
+        timer.begin();
+        loop.step();
+        timer.end();
       }
     } catch (Throwable e) {
       // Errors too: a caller that waits for the end must learn of every unexpected one.

@@ -4,40 +4,42 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Verifier;
 import io.echofield.swarmkit.machine.Daemons;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks signatures ahead on other cores, before the node's thread needs the results.
+ * Checks announced signatures on other threads, while the thread that needs the results does its
+ * own work.
  *
- * <p>Each check is the same call with the same result as without it. At most {@value #CHECKS_MAX}
- * results wait to be requested; beyond that the oldest are dropped and computed on request. Any
- * thread. Idle threads end.
+ * <p>Each check has the same result as without it. At most {@value #CHECKS_MAX} results wait to be
+ * requested; beyond that the oldest are dropped and computed on request. Any thread. Idle threads
+ * end.
  */
 public final class AheadVerifier implements Verifier {
   static final int CHECKS_MAX = 8_192;
 
-  /** Limit of known authors; an author becomes known when one of its signatures is requested. */
-  private static final int KEYS_MAX = 4_096;
+  /** Checks that one thread makes together. Fewer are not worth waking it. */
+  static final int PORTION_CHECKS = 16;
+
+  /** More threads would only wait for the one that merges the entries. */
+  private static final int THREADS_MAX = 2;
 
   private static final long IDLE_SECONDS = 2;
 
   private final Verifier verifier;
   private final ThreadPoolExecutor others;
-  private final Map<Author, Bytes> keys = new ConcurrentHashMap<>();
 
   // guarded by itself; by signature
   private final Map<Bytes, Check> ahead = new LinkedHashMap<>();
 
-  private record Check(Bytes publicKey, Bytes message, FutureTask<Boolean> result) {}
+  private record Check(Expected expected, Future<List<Boolean>> results, int index) {}
 
   /**
    * Creates a verifier that uses other cores.
@@ -47,11 +49,10 @@ public final class AheadVerifier implements Verifier {
    */
   public AheadVerifier(Verifier verifier, int cores) {
     this.verifier = verifier;
-    int threads = Math.max(1, cores - 1);
     this.others =
         new ThreadPoolExecutor(
-            threads,
-            threads,
+            THREADS_MAX,
+            THREADS_MAX,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
@@ -62,57 +63,46 @@ public final class AheadVerifier implements Verifier {
     }
   }
 
-  /** Whether checks are done ahead. */
-  public boolean isOfUse() {
-    return !others.isShutdown();
-  }
-
-  /** Runs this on another core, before the checks that it may request. */
-  public void prepare(Runnable look) {
-    others.execute(look);
-  }
-
-  /** Announces that this check will be requested soon; ignored if the author's key is unknown. */
-  public void expect(Author author, Bytes message, Bytes signature) {
-    Bytes key = keys.get(author);
-    if (key == null || !isOfUse()) {
+  @Override
+  public void expect(List<Expected> checks) {
+    if (checks.size() < PORTION_CHECKS || others.isShutdown()) {
       return;
     }
-    Check check =
-        new Check(key, message, new FutureTask<>(() -> verifier.verify(key, message, signature)));
+    for (int from = 0; from < checks.size(); from += PORTION_CHECKS) {
+      begin(checks.subList(from, Math.min(checks.size(), from + PORTION_CHECKS)));
+    }
+  }
+
+  private void begin(List<Expected> portion) {
+    Future<List<Boolean>> results = others.submit(() -> portion.stream().map(this::now).toList());
     synchronized (ahead) {
-      if (ahead.putIfAbsent(signature, check) != null) {
-        return;
-      }
-      if (ahead.size() > CHECKS_MAX) {
-        Iterator<Check> oldest = ahead.values().iterator();
-        boolean unused = oldest.next().result().cancel(false);
-        oldest.remove();
+      for (int i = 0; i < portion.size(); i++) {
+        ahead.put(portion.get(i).signature(), new Check(portion.get(i), results, i));
+        if (ahead.size() > CHECKS_MAX) {
+          ahead.remove(ahead.keySet().iterator().next());
+        }
       }
     }
-    others.execute(check.result());
+  }
+
+  private boolean now(Expected expected) {
+    return verifier.verify(expected.publicKey(), expected.message(), expected.signature());
   }
 
   @Override
   public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
-    Optional<Check> known = take(signature);
-    if (known.isPresent()
-        && known.get().publicKey().equals(publicKey)
-        && known.get().message().equals(message)) {
-      FutureTask<Boolean> result = known.get().result();
-      result.run(); // unless another core has begun
+    Expected expected = new Expected(publicKey, message, signature);
+    Optional<Check> begun = take(signature).filter(check -> check.expected().equals(expected));
+    if (begun.isPresent()) {
       try {
-        return result.get();
+        return begun.get().results().get().get(begun.get().index());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt(); // check it here
       } catch (ExecutionException e) {
         throw new IllegalStateException("a check of a signature failed", e.getCause());
       }
     }
-    if (keys.size() < KEYS_MAX) {
-      keys.putIfAbsent(verifier.author(publicKey), publicKey);
-    }
-    return verifier.verify(publicKey, message, signature);
+    return now(expected);
   }
 
   private Optional<Check> take(Bytes signature) {

@@ -494,13 +494,14 @@ class NodeDriverTest {
         .isTrue();
     assertThat(taken).containsExactly(message);
     // It only wakes the loop, for the companion: the item does nothing with it.
-    inbox.take(0).forEach(item -> item.run(null));
+    inbox.take().orElseThrow().run(null);
     for (Incoming other :
         List.of(
             new Incoming(Channel.DELTA, Optional.empty(), false, message),
             new Incoming(Channel.SYNC, Optional.empty(), false, Bytes.ofHex("0801")))) {
       assertThat(inlet.received(other)).isTrue();
-      assertThat(inbox.take(0)).hasSize(1);
+      assertThat(inbox.take()).isPresent();
+      assertThat(inbox.isEmpty()).isTrue();
     }
     assertThat(taken).hasSize(1);
   }

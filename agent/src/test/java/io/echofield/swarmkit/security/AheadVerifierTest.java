@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Verifier;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 /** Signatures checked ahead give the same results as without it. */
@@ -13,13 +16,17 @@ class AheadVerifierTest {
   private static final Ed25519Signer ALICE = signer(1);
   private static final Ed25519Signer BOB = signer(2);
 
-  private final AtomicInteger checks = new AtomicInteger();
+  private final Ed25519Verifier real = new Ed25519Verifier();
+
+  /** The thread of each check. */
+  private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+
   private final Verifier counting =
       new Verifier() {
         @Override
         public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
-          checks.incrementAndGet();
-          return new Ed25519Verifier().verify(publicKey, message, signature);
+          threads.add(Thread.currentThread());
+          return real.verify(publicKey, message, signature);
         }
 
         @Override
@@ -29,51 +36,61 @@ class AheadVerifierTest {
       };
 
   @Test
-  void eachSignatureIsVerifiedOnceWhicheverThreadDoesIt() {
+  void announcedSignaturesAreVerifiedOnceAndOnOtherThreads() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
-    assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue(); // now the key is known
-    for (int i = 1; i <= 200; i++) {
-      ahead.expect(ALICE.author(), number(i), ALICE.sign(number(i)));
-    }
-    for (int i = 1; i <= 200; i++) {
-      assertThat(verify(ahead, ALICE, number(i), number(i))).isTrue();
-    }
-    assertThat(checks).hasValue(201);
+    List<Verifier.Expected> all = signed(100);
+    ahead.expect(all);
+
+    assertThat(all).allMatch(one -> verify(ahead, one));
+    assertThat(threads).hasSize(100).doesNotContain(Thread.currentThread());
   }
 
   @Test
   void anEarlyCheckForAnotherKeyOrTextVerifiesNothing() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
-    assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue();
-    ahead.expect(ALICE.author(), number(1), ALICE.sign(number(1)));
-    assertThat(verify(ahead, ALICE, number(2), number(1))).isFalse();
-    ahead.expect(ALICE.author(), number(3), ALICE.sign(number(3)));
-    assertThat(ahead.verify(BOB.publicKey(), number(3), ALICE.sign(number(3)))).isFalse();
-    ahead.expect(ALICE.author(), number(4), BOB.sign(number(4)));
-    assertThat(ahead.verify(ALICE.publicKey(), number(4), BOB.sign(number(4)))).isFalse();
+    List<Verifier.Expected> all = signed(AheadVerifier.PORTION_CHECKS);
+    all.set(3, new Verifier.Expected(ALICE.publicKey(), number(3), BOB.sign(number(3))));
+    ahead.expect(all);
+
+    assertThat(ahead.verify(ALICE.publicKey(), number(2), all.get(1).signature())).isFalse();
+    assertThat(ahead.verify(BOB.publicKey(), number(2), all.get(2).signature())).isFalse();
+    assertThat(verify(ahead, all.get(3))).isFalse();
+    assertThat(verify(ahead, all.get(4))).isTrue();
   }
 
   @Test
   void checksBeyondTheLimitAreDroppedAndMadeOnDemand() {
     AheadVerifier ahead = new AheadVerifier(counting, 3);
-    assertThat(verify(ahead, ALICE, number(0), number(0))).isTrue();
-    Bytes wanted = ALICE.sign(number(1));
-    ahead.expect(ALICE.author(), number(1), wanted);
+    List<Verifier.Expected> all = signed(1);
     for (int i = 0; i < AheadVerifier.CHECKS_MAX; i++) {
-      ahead.expect(ALICE.author(), number(2), number(i));
+      all.add(new Verifier.Expected(ALICE.publicKey(), number(2), number(i)));
     }
-    assertThat(ahead.verify(ALICE.publicKey(), number(1), wanted)).isTrue();
+    ahead.expect(all);
+
+    assertThat(verify(ahead, all.get(0))).isTrue();
+    assertThat(threads).contains(Thread.currentThread());
   }
 
   @Test
   void withOneCpuCoreNothingIsVerifiedAhead() {
     AheadVerifier ahead = new AheadVerifier(counting, 1);
-    assertThat(ahead.isOfUse()).isFalse();
-    assertThat(verify(ahead, ALICE, number(1), number(1))).isTrue();
+    List<Verifier.Expected> all = signed(AheadVerifier.PORTION_CHECKS);
+    ahead.expect(all);
+
+    assertThat(verify(ahead, all.get(0))).isTrue();
+    assertThat(threads).containsExactly(Thread.currentThread());
   }
 
-  private static boolean verify(Verifier verifier, Ed25519Signer of, Bytes text, Bytes signed) {
-    return verifier.verify(of.publicKey(), text, of.sign(signed));
+  private static boolean verify(Verifier verifier, Verifier.Expected one) {
+    return verifier.verify(one.publicKey(), one.message(), one.signature());
+  }
+
+  private static List<Verifier.Expected> signed(int count) {
+    List<Verifier.Expected> all = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      all.add(new Verifier.Expected(ALICE.publicKey(), number(i), ALICE.sign(number(i))));
+    }
+    return all;
   }
 
   private static Bytes number(int i) {

@@ -67,6 +67,9 @@ public final class FoldedTasksFile implements AutoCloseable {
   /** The last arrival that the file includes. */
   private volatile long savedArrivals;
 
+  /** With another standing, the next process would refuse the file. */
+  private volatile long savedStanding;
+
   /** Does nothing yet. */
   public FoldedTasksFile(NodeDriver driver, Path file) {
     this.driver = driver;
@@ -83,6 +86,7 @@ public final class FoldedTasksFile implements AutoCloseable {
 
   private long recall(SwarmNode node, ByteBuffer memory) {
     savedArrivals = node.ledger().recall(memory);
+    savedStanding = node.ledger().standing();
     LOG.debug("folded-tasks=recalled arrivals={}", savedArrivals);
     return savedArrivals;
   }
@@ -110,17 +114,18 @@ public final class FoldedTasksFile implements AutoCloseable {
   private synchronized void save(long part, long tasksMax) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SAVE_MILLIS_MAX);
     try {
-      if (ask(node -> node.ledger().hashCost() > tasksMax, end)) {
+      if (ask(node -> !isOld(node.ledger(), part) || node.ledger().hashCost() > tasksMax, end)) {
         return;
       }
       boolean done = false;
       while (!done) {
-        done = ask(node -> node.ledger().hashNext(), end);
+        done = ask(node -> node.ledger().listNext(), end);
       }
-      if (ask(node -> isOld(node.ledger(), part), end) && hasRoom()) {
+      if (hasRoom()) {
         Folded folded = ask(Folded::of, end);
         write(folded.memory());
         savedArrivals = folded.arrivals();
+        savedStanding = folded.standing();
       }
     } catch (IOException | ExecutionException | TimeoutException e) {
       LOG.debug("folded-tasks=not-kept reason=\"{}\"", e.toString());
@@ -139,17 +144,18 @@ public final class FoldedTasksFile implements AutoCloseable {
   }
 
   private boolean isOld(Ledger ledger, long part) {
-    long fresh = ledger.arrivals() - savedArrivals;
+    long fresh = ledger.arrivals() - (ledger.standing() == savedStanding ? savedArrivals : 0);
     long enough = Math.min(ledger.arrivals() / part, Ledger.RECALL_ENTRIES_MAX / 2);
     return fresh >= Math.max(ENTRIES_MIN, enough);
   }
 
   /** The computed task states up to an arrival. */
-  private record Folded(long arrivals, ByteBuffer memory) {
+  private record Folded(long arrivals, long standing, ByteBuffer memory) {
     static Folded of(SwarmNode node) {
       // A few tasks may have changed since the last step.
-      boolean unused = node.ledger().hashNext();
-      return new Folded(node.ledger().arrivals(), node.ledger().remember());
+      boolean unused = node.ledger().listNext();
+      return new Folded(
+          node.ledger().arrivals(), node.ledger().standing(), node.ledger().remember());
     }
   }
 

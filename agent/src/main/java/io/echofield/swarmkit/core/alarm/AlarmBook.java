@@ -15,9 +15,11 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -37,15 +39,16 @@ public final class AlarmBook {
   /** Tasks of each action that are read at the start, the newest first. */
   private static final int TASKS_MAX = 2_000;
 
+  /** With more new entries than this, the lists of tasks tell sooner what has changed. */
   private static final int ENTRIES_MAX = 500;
+
+  /** Tasks that one call reads. */
+  private static final int STEP_TASKS = 200;
 
   /** A machine that restarts has left within this time. */
   private static final long POWER_MILLIS = 15 * 60_000;
 
   private static final int UNFINISHED_MAX = 1_000;
-
-  /** With more new entries than this, all is read again: few of them are about messages. */
-  private static final long BEHIND_MAX = 20_000;
 
   private final SortedMap<TaskKey, Incident> incidents = new TreeMap<>();
   private final SortedMap<Author, Speaks> speakers = new TreeMap<>();
@@ -54,6 +57,7 @@ public final class AlarmBook {
 
   private final SortedMap<Author, SortedMap<String, Known>> known = new TreeMap<>();
   private final NavigableSet<TaskKey> unfinished = new TreeSet<>();
+  private final Deque<TaskKey> unread = new ArrayDeque<>();
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
   private long arrival = -1;
@@ -64,26 +68,36 @@ public final class AlarmBook {
 
   /** Reads what is new. Returns false if more is left than one call may read. */
   public boolean follow(SwarmNode node) {
+    if (unread.isEmpty() && !findChanged(node)) {
+      return false;
+    }
+    for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
+      read(node, unread.removeFirst());
+    }
+    return unread.isEmpty() && arrival == node.ledger().arrivals();
+  }
+
+  /** Notes the tasks to read; returns false if the lists of tasks are not ready for that. */
+  private boolean findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a fault of the store, there may also be fewer entries than before.
-    if (arrival > newest
-        || newest - arrival > BEHIND_MAX
-        || rosterVersion != node.roster().version()) {
+    if (arrival > newest || rosterVersion != node.roster().version()) {
       arrival = -1;
     }
-    if (arrival < 0) {
-      return readAll(node);
+    if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
+      if (!ledger.listNext()) {
+        return false;
+      }
+      findInLists(node);
+    } else if (newest > arrival) {
+      NavigableSet<TaskKey> changed = new TreeSet<>();
+      List<StoredEntry> entries = ledger.reader().arrivals(arrival, ENTRIES_MAX);
+      entries.forEach(stored -> key(stored.entry()).ifPresent(changed::add));
+      unread.addAll(changed);
     }
-    if (newest == arrival) {
-      return true;
-    }
-    NavigableSet<TaskKey> changed = new TreeSet<>();
-    List<StoredEntry> entries = ledger.reader().arrivals(arrival, ENTRIES_MAX);
-    entries.forEach(stored -> key(stored.entry()).ifPresent(changed::add));
-    arrival = entries.isEmpty() ? newest : entries.get(entries.size() - 1).arrival();
-    changed.forEach(key -> read(node, key));
-    return arrival == newest;
+    arrival = newest;
+    return true;
   }
 
   /** Returns the task of an entry that may change anything here. */
@@ -97,23 +111,21 @@ public final class AlarmBook {
                     : incidents.containsKey(key) || unfinished.contains(key));
   }
 
-  private boolean readAll(SwarmNode node) {
-    if (!node.ledger().listNext()) {
-      return false;
+  private void findInLists(SwarmNode node) {
+    if (arrival < 0) {
+      incidents.clear();
+      speakers.clear();
+      announced.clear();
+      known.clear();
+      rosterVersion = node.roster().version();
     }
-    incidents.clear();
-    speakers.clear();
-    announced.clear();
-    known.clear();
-    arrival = node.ledger().arrivals();
-    rosterVersion = node.roster().version();
     for (ActionName action : AlarmTasks.ACTIONS) {
       TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
-      for (TaskPlace place : node.ledger().page(filter, Optional.empty(), TASKS_MAX)) {
-        read(node, place.task());
-      }
+      node.ledger().page(filter, Optional.empty(), TASKS_MAX).stream()
+          .map(TaskPlace::task)
+          .filter(key -> node.ledger().changedAt(key) > arrival || incidents.containsKey(key))
+          .forEach(unread::add);
     }
-    return true;
   }
 
   private void read(SwarmNode node, TaskKey key) {

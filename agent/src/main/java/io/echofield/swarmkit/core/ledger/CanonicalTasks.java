@@ -4,13 +4,25 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The canonical bytes of several task states, as the ledger hash covers them: each after its length
- * in two bytes, in the order of task keys. Pure.
+ * in two bytes, in the order of task keys. One thread.
  */
 final class CanonicalTasks {
-  private CanonicalTasks() {}
+  /** Changes that are collected, because each merge copies all bytes. */
+  private static final int FRESH_MAX = 16;
+
+  private final SortedMap<TaskKey, Bytes> fresh = new TreeMap<>();
+  private byte[] merged;
+
+  CanonicalTasks(byte[] all) {
+    this.merged = all;
+  }
 
   static void append(ByteArrayOutputStream all, Bytes canonical) {
     all.write(canonical.size() >> 8);
@@ -18,19 +30,49 @@ final class CanonicalTasks {
     all.writeBytes(canonical.toArray());
   }
 
-  /** Returns the bytes with one task replaced or added. */
-  static byte[] with(byte[] all, TaskKey key, Bytes canonical) {
-    ByteBuffer buffer = ByteBuffer.wrap(all);
-    int at = 0;
-    while (at < all.length && compare(buffer, at, key) < 0) {
-      at = end(buffer, at);
+  /** Replaces or adds one task. */
+  void put(TaskKey key, Bytes canonical) {
+    fresh.put(key, canonical);
+    if (fresh.size() == FRESH_MAX) {
+      merge();
     }
-    int rest = at < all.length && compare(buffer, at, key) == 0 ? end(buffer, at) : at;
-    ByteArrayOutputStream changed = new ByteArrayOutputStream(all.length + canonical.size() + 2);
-    changed.write(all, 0, at);
-    append(changed, canonical);
-    changed.write(all, rest, all.length - rest);
-    return changed.toByteArray();
+  }
+
+  /** Returns the size without the last few changes. */
+  int roughBytes() {
+    return merged.length;
+  }
+
+  /** Returns all bytes; the caller must not change them. */
+  byte[] all() {
+    if (!fresh.isEmpty()) {
+      merge();
+    }
+    return merged;
+  }
+
+  private void merge() {
+    ByteBuffer old = ByteBuffer.wrap(merged);
+    int more = fresh.values().stream().mapToInt(task -> Short.BYTES + task.size()).sum();
+    ByteBuffer changed = ByteBuffer.allocate(merged.length + more);
+    int at = 0;
+    for (Map.Entry<TaskKey, Bytes> task : fresh.entrySet()) {
+      int from = at;
+      while (at < merged.length && compare(old, at, task.getKey()) < 0) {
+        at = end(old, at);
+      }
+      changed.put(merged, from, at - from);
+      changed.putShort((short) task.getValue().size()).put(task.getValue().toArray());
+      if (at < merged.length && compare(old, at, task.getKey()) == 0) {
+        at = end(old, at);
+      }
+    }
+    changed.put(merged, at, merged.length - at);
+    merged =
+        changed.hasRemaining()
+            ? Arrays.copyOf(changed.array(), changed.position())
+            : changed.array();
+    fresh.clear();
   }
 
   /** A task's bytes begin with its ID, and the ID with its key. */

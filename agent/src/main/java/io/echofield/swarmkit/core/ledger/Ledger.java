@@ -45,7 +45,7 @@ public final class Ledger implements Standing {
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 1;
+  private static final int MEMORY_FORMAT = 2;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
@@ -101,7 +101,9 @@ public final class Ledger implements Standing {
     this.arrivals = arrivals;
     this.revoked = new RevokedLogs(hash, roster, reader, this::log, this);
     this.liveIndex = new LiveIndex(reader);
-    this.folded = new FoldedTasks(this::view, reader, fold, this::arrivals, this::taskSum);
+    this.folded =
+        new FoldedTasks(
+            new TaskBucket.Source(reader, this::view, fold, this::arrivals), this::taskSum);
     roster.refold(reader.live(TaskId.ROSTER.key()));
   }
 
@@ -113,6 +115,12 @@ public final class Ledger implements Standing {
   /** Notes that all merges so far are committed. */
   public void settled() {
     reader.settled();
+  }
+
+  /** Announces entries that are merged next, so that their signatures can be checked ahead. */
+  public void expect(List<Entry> entries) {
+    roster.expect(
+        entries.stream().filter(entry -> !log(entry.log()).held().contains(entry.seq())).toList());
   }
 
   /** Adds an entry; returns its changes, or empty if it is known already. */
@@ -137,6 +145,8 @@ public final class Ledger implements Standing {
     boolean othersCount = add(stored, grown);
     List<EntryId> liveEntries = select(key, stored);
     if (key.filter(TaskKey.ROSTER::equals).isEmpty()) {
+      // Its entries are at hand now; later, thousands would have to be read from the disk again.
+      key.filter(any -> !isSmall()).ifPresent(folded::foldNow);
       return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
     }
     List<Rights> before = rightsOfAuthors();
@@ -231,15 +241,25 @@ public final class Ledger implements Standing {
   }
 
   /**
-   * Returns about how many tasks {@link #hash} would compute now; 0 if none, in which case it is
-   * cheap. Tasks that were never computed are estimated by the number of entries.
+   * Returns what {@link #hash} costs now, in computed tasks; 0 if nothing changed. Tasks that were
+   * never computed are estimated by the number of entries.
    */
   public long hashCost() {
     return folded.cost((arrivals + FoldedTasks.BUCKETS - 1) / FoldedTasks.BUCKETS);
   }
 
+  /** Returns whether {@link #hash} fits into one step of the node. */
+  public boolean isHashAtHand() {
+    return isSmall() || hashCost() <= FoldedTasks.STEP_TASKS;
+  }
+
+  /** Returns the hash if it is at hand, else the one that was computed last; empty if none was. */
+  public Optional<Bytes> recentHash() {
+    return isHashAtHand() ? Optional.of(hash()) : folded.lastValue();
+  }
+
   /**
-   * Computes the next changed tasks, for about 20 ms, so that {@link #hash} does not take long.
+   * Computes the next changed tasks, for about 10 ms, so that {@link #hash} does not take long.
    *
    * @return whether none are left
    */
@@ -302,7 +322,7 @@ public final class Ledger implements Standing {
   }
 
   /** Returns a number that differs if the roster or the set of verifiable signatures differs. */
-  private long standing() {
+  public long standing() {
     return roster.keySum() + TaskRows.liveSum(reader.live(TaskKey.ROSTER));
   }
 
@@ -328,6 +348,12 @@ public final class Ledger implements Standing {
     return folded.page(filter, after, max);
   }
 
+  /** As {@link #page}, without most of the tasks that lack one of the words. */
+  public List<TaskPlace> search(
+      TaskFilter filter, TaskWords words, Optional<TaskPlace> after, int max) {
+    return folded.page(filter, words, after, max);
+  }
+
   /**
    * Returns the arrival number at which the status, holder or target of a task last changed in
    * lists; 0 if they do not have it.
@@ -338,22 +364,26 @@ public final class Ledger implements Standing {
 
   /** Returns how many tasks failed and have no attempt left. Costs as much as {@link #listNext}. */
   public long givenUpTasks() {
-    return folded.givenUp();
+    return folded.count(TaskRows.Flags::givenUp);
   }
 
-  /** Returns how many tasks are not settled. Costs as much as {@link #hash}. */
+  /** Returns how many tasks are not settled. Costs as much as {@link #listNext}. */
   public long openTasks() {
-    return folded.openTasks();
+    return folded.count(TaskRows.Flags::open);
   }
 
-  /** Returns how many tasks have a known create. Costs as much as {@link #hash}. */
+  /** Returns how many tasks have a known create. Costs as much as {@link #listNext}. */
   public long taskCount() {
-    return folded.taskCount();
+    return folded.count(any -> true);
   }
 
   /** Returns how many tasks have each status in lists. Costs as much as {@link #listNext}. */
   public SortedMap<TaskStatus, Long> statuses() {
-    return folded.statuses();
+    SortedMap<TaskStatus, Long> statuses = new TreeMap<>();
+    for (TaskStatus status : TaskStatus.values()) {
+      statuses.put(status, folded.count(flags -> flags.status() == status));
+    }
+    return statuses;
   }
 
   /** Forgets the task states that may differ now that the key of an author is known. */
@@ -373,10 +403,10 @@ public final class Ledger implements Standing {
 
   /**
    * Returns how many tasks have a double run in their current generation. Costs as much as {@link
-   * #hash}.
+   * #listNext}.
    */
   public long doubleRuns() {
-    return folded.doubleRuns();
+    return folded.count(TaskRows.Flags::doubleRun);
   }
 
   /** Returns whether new entries of an author are accepted. */

@@ -23,7 +23,7 @@ public final class LiveIndex {
   public static final int KEY_BYTES = 6;
 
   /** Tasks read from the store in one step of building. */
-  static final int STEP_TASKS = 2_048;
+  static final int STEP_TASKS = 128;
 
   private final LedgerReader reader;
   private final FingerprintTree tree = new FingerprintTree(KEY_BYTES);

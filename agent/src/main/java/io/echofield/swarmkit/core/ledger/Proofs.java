@@ -45,8 +45,8 @@ public final class Proofs {
   private final SortedMap<LogId, HeadSig> waiting = new TreeMap<>();
 
   /**
-   * Chain values after the verified prefix of long logs, by sequence number, one for each page.
-   * Without them the last entry of a long log would cost a step that reads all of it.
+   * Chain values after the verified prefix of logs, by sequence number: one for each page, and the
+   * newest. Without them the last entry of a long log would cost a step that reads all of it.
    */
   private final SortedMap<LogId, NavigableMap<Long, Bytes>> checkpoints = new TreeMap<>();
 
@@ -157,25 +157,33 @@ public final class Proofs {
       return admit(early);
     }
     LogState before = ledger.log(entry.log());
-    if (entry.seq() % ENTRIES_A_CHECKPOINT == 0) {
-      addCheckpoint(before);
-    }
+    addCheckpoint(before, entry);
     before.signature().filter(sig -> entry.seq() <= sig.seq()).ifPresent(this::prove);
     return changed(before);
   }
 
-  private void addCheckpoint(LogState state) {
-    long next =
-        checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(state.provenSeq())
-            + PAGE_ENTRIES;
+  private void addCheckpoint(LogState state, Entry added) {
     // This node signs what it wrote, not what is stored.
-    if (!state.forked()
-        && next <= state.held().prefix()
-        && !state.log().author().equals(self.author())) {
-      for (Bytes chain : chainsAfterProof(state, next)) {
-        checkpoints.computeIfAbsent(state.log(), log -> new TreeMap<>()).put(next, chain);
-      }
+    if (state.forked() || state.log().author().equals(self.author())) {
+      return;
     }
+    long last = checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(state.provenSeq());
+    long next = Math.min(last + PAGE_ENTRIES, state.held().prefix());
+    if (added.seq() == last + 1) {
+      for (Bytes chain : chainsAfterProof(state, last)) {
+        keep(state.log(), added.seq(), hash.chain(chain, added.id()));
+      }
+    } else if (added.seq() % ENTRIES_A_CHECKPOINT == 0 && next > last) {
+      chainsAfterProof(state, next).forEach(chain -> keep(state.log(), next, chain));
+    }
+  }
+
+  private void keep(LogId log, long seq, Bytes chain) {
+    NavigableMap<Long, Bytes> known = checkpoints.computeIfAbsent(log, any -> new TreeMap<>());
+    if ((seq - 1) % PAGE_ENTRIES != 0) {
+      known.remove(seq - 1);
+    }
+    known.put(seq, chain);
   }
 
   /**

@@ -213,6 +213,19 @@ public final class RosterBook implements Roster {
     return entry.signed() && publicKey(entry.author()).filter(key -> valid(entry, key)).isPresent();
   }
 
+  /** Announces that {@link #valid} will be asked of these entries, in their order. */
+  void expect(List<Entry> entries) {
+    List<Verifier.Expected> checks = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.signed()) {
+        Bytes message = hash.entrySignInput(entry.unsignedPart());
+        publicKey(entry.author())
+            .ifPresent(key -> checks.add(new Verifier.Expected(key, message, entry.signature())));
+      }
+    }
+    verifier.expect(checks);
+  }
+
   private boolean valid(Entry entry, Bytes publicKey) {
     return verifier.verify(publicKey, hash.entrySignInput(entry.unsignedPart()), entry.signature());
   }

@@ -80,6 +80,13 @@ public record SeqRanges(List<Range> ranges) {
     return new SeqRanges(ranges);
   }
 
+  /** Returns the last number up to {@code to} that follows {@code seq} without a gap, else it. */
+  public long runAfter(long seq, long to) {
+    return seq >= to
+        ? seq
+        : missing(seq + 1, to, 1).stream().mapToLong(gap -> gap.from() - 1).findFirst().orElse(to);
+  }
+
   /** Returns the numbers that are greater than {@code seq}. */
   public SeqRanges above(long seq) {
     List<Range> above = new ArrayList<>();

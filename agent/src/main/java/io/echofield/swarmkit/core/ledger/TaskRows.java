@@ -7,17 +7,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * One row for each task, so that lists and counts need not compute it: 40 bytes, in the order of
+ * One row for each task, so that lists and counts need not compute it: 56 bytes, in the order of
  * keys.
  *
  * <p>Texts are stored as hashes: a row that seems to fit a filter may not fit. A key also has a row
  * if the create of its task is unknown. One thread.
  */
 final class TaskRows {
-  /** Key; time of creation and flags; change and action; nodes; sum of live entries. */
-  static final int WORDS = 5;
+  /**
+   * Key; time of creation and flags; change and action; nodes; sum of live entries; mark of words.
+   */
+  static final int WORDS = 5 + TaskWords.MARK_WORDS;
 
   private static final int TIME_SHIFT = 16;
   private static final int STATUS_MASK = 7;
@@ -27,10 +30,34 @@ final class TaskRows {
   private static final int DOUBLE_RUN = 64;
 
   /** Statuses by their numbers in rows. */
-  static final List<TaskStatus> STATUSES = List.of(TaskStatus.values());
+  private static final List<TaskStatus> STATUSES = List.of(TaskStatus.values());
+
+  /** What rows are counted by. Only tasks whose create is known have flags. */
+  record Flags(int bits) {
+    TaskStatus status() {
+      return STATUSES.get(bits & STATUS_MASK);
+    }
+
+    /** Whether the task is accepted and not settled. */
+    boolean open() {
+      return (bits & OPEN) != 0;
+    }
+
+    boolean doubleRun() {
+      return (bits & DOUBLE_RUN) != 0;
+    }
+
+    /** Whether the task failed and has no attempt left. */
+    boolean givenUp() {
+      return status() == TaskStatus.FAILED && (bits & UNSETTLED) == 0;
+    }
+  }
 
   private long[] words = new long[0];
   private int size;
+
+  /** Pairs of flags and the number of rows with them, so that counts need not read all rows. */
+  private int[] counts = new int[0];
 
   int size() {
     return size;
@@ -64,48 +91,29 @@ final class TaskRows {
     return words[row * WORDS + 2] >>> Integer.SIZE;
   }
 
-  long tasks() {
-    return count(KNOWN);
-  }
-
-  /** Returns how many tasks are accepted and not settled. */
-  long open() {
-    return count(OPEN);
-  }
-
-  long doubleRuns() {
-    return count(DOUBLE_RUN);
-  }
-
-  /** Returns how many tasks failed and have no attempt left. */
-  long givenUp() {
-    long count = 0;
-    for (int row = 0; row < size; row++) {
-      boolean failed = status(row) == TaskStatus.FAILED;
-      count += known(row) && failed && !unsettled(row) ? 1 : 0;
-    }
-    return count;
-  }
-
   private TaskStatus status(int row) {
     return STATUSES.get((int) words[row * WORDS + 1] & STATUS_MASK);
   }
 
-  /** Adds the number of tasks with each status, in the order of {@link #STATUSES}. */
-  void addStatuses(long[] counts) {
-    for (int row = 0; row < size; row++) {
-      if (known(row)) {
-        counts[(int) words[row * WORDS + 1] & STATUS_MASK]++;
-      }
-    }
-  }
-
-  private long count(int flag) {
+  long count(Predicate<Flags> test) {
     long count = 0;
-    for (int row = 0; row < size; row++) {
-      count += has(row, flag) ? 1 : 0;
+    for (int at = 0; at < counts.length; at += 2) {
+      count += (counts[at] & KNOWN) != 0 && test.test(new Flags(counts[at])) ? counts[at + 1] : 0;
     }
     return count;
+  }
+
+  private void tally(int row, int more) {
+    int flags = (int) words[row * WORDS + 1] & ((1 << TIME_SHIFT) - 1);
+    int at = 0;
+    while (at < counts.length && counts[at] != flags) {
+      at += 2;
+    }
+    if (at == counts.length) {
+      counts = Arrays.copyOf(counts, at + 2);
+      counts[at] = flags;
+    }
+    counts[at + 1] += more;
   }
 
   /** The lowest word of the sum of all live entries. */
@@ -133,6 +141,11 @@ final class TaskRows {
         && (filter.status().isEmpty() || filter.status().get() == status(row))
         && (filter.action().isEmpty() || filter.action().get().text().hashCode() == action)
         && (filter.nodes().isEmpty() || mayBeAt(row, filter.nodes().get()));
+  }
+
+  /** Returns whether a task may have all words; false if it certainly does not. */
+  boolean mayHave(int row, TaskWords wanted) {
+    return wanted.mayBeIn(key(row), words, row * WORDS + 5);
   }
 
   private boolean mayBeAt(int row, Set<String> nodes) {
@@ -167,6 +180,7 @@ final class TaskRows {
       row[1] = task.create().hlc().bits() << TIME_SHIFT | flags(task);
       row[3] = pair(TaskFilter.place(task).hashCode(), TaskFilter.holder(task).hashCode());
       action = task.body().action().text().hashCode();
+      System.arraycopy(TaskWords.mark(task), 0, row, 5, TaskWords.MARK_WORDS);
     }
     int old = before.find(row[0]);
     boolean same =
@@ -178,8 +192,11 @@ final class TaskRows {
     if (at < 0) {
       at = -at - 1;
       insert(at);
+    } else {
+      tally(at, -1);
     }
     System.arraycopy(row, 0, words, at * WORDS, WORDS);
+    tally(at, 1);
   }
 
   private static int flags(TaskView task) {
@@ -234,6 +251,9 @@ final class TaskRows {
     rows.size = size;
     for (int i = 0; i < rows.words.length; i++) {
       rows.words[i] = from.getLong();
+    }
+    for (int row = 0; row < size; row++) {
+      rows.tally(row, 1);
     }
     return rows;
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import java.util.List;
 
 /** Port: verifies Ed25519 signatures. Pure, any thread; malformed input is not valid. */
 public interface Verifier {
@@ -9,4 +10,10 @@ public interface Verifier {
 
   /** Returns the key ID of a public key. */
   Author author(Bytes publicKey);
+
+  /** Announces checks that will be requested next, in their order. It changes no result. */
+  default void expect(List<Expected> checks) {}
+
+  /** The arguments of one check. */
+  record Expected(Bytes publicKey, Bytes message, Bytes signature) {}
 }

@@ -21,6 +21,9 @@ final class LedgerNumbers {
   /** Tasks to fold for each millisecond of extra pause after the last entry. */
   private static final long QUIET_TASKS_A_MILLI = 2;
 
+  /** After so many new entries, the steps would not catch up: a later look begins again. */
+  private static final long OVERTAKEN_ENTRIES = 256;
+
   private final Ledger ledger;
   // as reported last
   private long openTasks;
@@ -32,6 +35,8 @@ final class LedgerNumbers {
 
   /** Whether more tasks changed than one step may fold; the numbers stay as they were meanwhile. */
   private boolean folding;
+
+  private long foldingFromArrival;
 
   LedgerNumbers(Ledger ledger) {
     this.ledger = ledger;
@@ -49,12 +54,13 @@ final class LedgerNumbers {
     if (hash.isPresent() && cost > 0 && nowMono < dueMono(cost)) {
       return false;
     }
-    folding = cost > Ledger.SMALL_ENTRIES_MAX && !ledger.isSmall();
-    if (folding) {
-      return false;
-    }
     if (cost > 0) {
       renewedMono = nowMono;
+    }
+    folding = !ledger.isHashAtHand();
+    if (folding) {
+      foldingFromArrival = arrivals;
+      return false;
     }
     Bytes hashNow = ledger.hash();
     if (hash.equals(Optional.of(hashNow))) {
@@ -71,7 +77,10 @@ final class LedgerNumbers {
 
   /** Folds some of the tasks for which {@link #look} had no time. */
   void foldNext() {
-    folding = folding && !ledger.hashNext();
+    folding =
+        folding
+            && ledger.arrivals() - foldingFromArrival <= OVERTAKEN_ENTRIES
+            && !ledger.hashNext();
   }
 
   private long dueMono(long cost) {

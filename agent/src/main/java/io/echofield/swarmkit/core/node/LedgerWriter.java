@@ -114,6 +114,7 @@ final class LedgerWriter {
 
   /** Takes a part of a carried file. Its entries are pending on every link, like own ones. */
   void takeCarried(Command.TakeCarried carried) {
+    node.ledger.expect(carried.entries());
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
     carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
     if (!carried.maker().equals(node.self)) { // a node's own file confirms nothing

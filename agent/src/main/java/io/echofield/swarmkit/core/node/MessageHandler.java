@@ -11,6 +11,8 @@ import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
 import io.echofield.swarmkit.core.sync.engine.LinkReceiver;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,9 @@ final class MessageHandler {
   /** The feed passes news on within a second or two. */
   private static final long FRESH_SECONDS = 5;
 
+  /** Entries that one event takes: some milliseconds. A frame may have thousands. */
+  static final int SLICE_ENTRIES = 64;
+
   // fixed
   private final NodeContext node;
   private final LedgerWriter writer;
@@ -32,6 +37,9 @@ final class MessageHandler {
   private final RadioGateway gateway;
   private final FarNodeMonitor far;
   private final FeedSummary feeds;
+
+  /** The rest of the newest frame, in slices. If the process ends, peers resend it. */
+  private final Deque<Runnable> left = new ArrayDeque<>();
 
   MessageHandler(
       NodeContext node,
@@ -50,7 +58,23 @@ final class MessageHandler {
     this.feeds = feeds;
   }
 
+  boolean hasMore() {
+    return !left.isEmpty();
+  }
+
+  /** Takes the next entries of the newest frame; returns whether there were any. */
+  boolean takeMore() {
+    boolean any = hasMore();
+    if (any) {
+      left.removeFirst().run();
+    }
+    return any;
+  }
+
   void take(Event.FrameReceived received, Frame frame) {
+    while (takeMore()) {
+      // frames are taken in their order
+    }
     if (received.channel() == Channel.FEED) {
       long pauseMillis =
           frame.message() instanceof Message.Beacon beacon
@@ -219,12 +243,23 @@ final class MessageHandler {
     }
 
     private Void take(List<Entry> entries) {
+      if (node.mode.writable()) {
+        node.ledger.expect(entries);
+      }
+      for (int from = SLICE_ENTRIES; from < entries.size(); from += SLICE_ENTRIES) {
+        List<Entry> slice = entries.subList(from, Math.min(entries.size(), from + SLICE_ENTRIES));
+        left.addLast(() -> takeSlice(slice));
+      }
+      takeSlice(entries.subList(0, Math.min(entries.size(), SLICE_ENTRIES)));
+      return null;
+    }
+
+    private void takeSlice(List<Entry> entries) {
       boolean anyNew = false;
       for (Entry entry : entries) {
         anyNew |= take(entry);
       }
       link.entries(entries, anyNew, node.now.monoMillis());
-      return null;
     }
 
     private boolean take(Entry entry) {

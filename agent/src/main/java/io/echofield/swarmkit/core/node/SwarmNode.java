@@ -79,9 +79,10 @@ public final class SwarmNode {
       node.mode.set(Optional.of(fault.why()));
     }
     core.checkContinuity();
+    boolean tookEntries = event instanceof Event.Tick && core.messages.takeMore();
     event.accept(handler);
     core.peers.followRoster();
-    pump(now, event instanceof Event.Tick);
+    pump(now, event instanceof Event.Tick && !tookEntries);
     return node.out.take(wakeMono(now), node.mode.writable());
   }
 
@@ -114,7 +115,7 @@ public final class SwarmNode {
 
   private long wakeMono(Now now) {
     boolean writable = node.mode.writable();
-    long wake = node.engine.wakeMono(now.monoMillis());
+    long wake = takesFrame() ? now.monoMillis() : node.engine.wakeMono(now.monoMillis());
     if (writable) {
       wake = Math.min(wake, Math.min(core.writer.signDueMono(), core.continuity.dueMono()));
     }
@@ -429,5 +430,13 @@ public final class SwarmNode {
    */
   public String nameOf(Author author) {
     return core.nameOf(author);
+  }
+
+  /**
+   * Whether entries of a large frame are left. Each tick takes a few; another frame would first
+   * take all of them.
+   */
+  public boolean takesFrame() {
+    return core.messages.hasMore();
   }
 }

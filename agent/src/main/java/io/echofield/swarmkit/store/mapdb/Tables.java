@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -140,6 +141,7 @@ final class Tables {
     List<StoredEntry> found = new ArrayList<>();
     byte[] last = Keys.logEnd(log, toSeq);
     byte[] before = new byte[0];
+    Entries entries = new Entries();
     Iterator<Cell> keys = cells.from(Keys.logStart(log, fromSeq), true, Keys.first(Keys.LOG));
     while (keys.hasNext()) {
       byte[] key = keys.next().key();
@@ -149,7 +151,7 @@ final class Tables {
       if (Arrays.compareUnsigned(key, last) > 0 || (found.size() >= max && !tied)) {
         break;
       }
-      StoredEntry stored = entry(Keys.arrival(key));
+      StoredEntry stored = entries.at(Keys.arrival(key));
       Entry entry = stored.entry();
       check(
           Arrays.equals(key, Keys.log(entry.log(), entry.seq(), entry.id(), stored.arrival())),
@@ -160,6 +162,37 @@ final class Tables {
     }
     found.sort(BY_SEQ_THEN_ID);
     return found.size() > max ? found.subList(0, max) : found;
+  }
+
+  /**
+   * Reads entries that mostly arrived one soon after the other, as those of a log do. A step to the
+   * next cell costs a tenth of a search for it.
+   */
+  private final class Entries {
+    private static final int STEPS_MAX = 8;
+
+    private Iterator<Cell> following = Collections.emptyIterator();
+    private long last = -STEPS_MAX;
+
+    StoredEntry at(long arrival) {
+      long from = last;
+      last = arrival;
+      if (arrival <= from || arrival - from > STEPS_MAX) {
+        following = Collections.emptyIterator();
+        return entry(arrival);
+      }
+      if (!following.hasNext()) {
+        following = cells.from(Keys.entry(arrival), true, Keys.first(Keys.ENTRY));
+      }
+      for (int steps = 0; steps < STEPS_MAX && following.hasNext(); steps++) {
+        Cell cell = following.next();
+        if (Keys.arrival(cell.key()) == arrival) {
+          return decode(arrival, cell.value());
+        }
+      }
+      following = Collections.emptyIterator();
+      return entry(arrival);
+    }
   }
 
   List<StoredEntry> history(TaskKey task, long after, int max) {

@@ -37,6 +37,9 @@ final class AnswerPlan implements Duty {
 
   private static final int PAGE_ENTRIES = 256;
 
+  /** On a LAN, one event reads about so many entries of an answer; the next event goes on. */
+  private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
+
   private static final Comparator<StoredEntry> BY_LOG =
       Comparator.comparing((StoredEntry stored) -> stored.entry().log())
           .thenComparingLong(stored -> stored.entry().seq());
@@ -45,6 +48,7 @@ final class AnswerPlan implements Duty {
   private final PendingAnswers pending;
   private long dueMono = NEVER;
   private long leftBytes;
+  private int readEntries;
 
   AnswerPlan(LinkSession link) {
     this.link = link;
@@ -152,7 +156,8 @@ final class AnswerPlan implements Duty {
     SortedMap<Long, StoredEntry> chosen = new TreeMap<>();
     // By radio choose from far more than one frame holds, so that the frame gets runs of one log.
     long budget = radio ? RADIO_CHOICE_BYTES : leftBytes;
-    takeRanges(takeItems(budget, chosen, nowMono), chosen, nowMono);
+    readEntries = 0;
+    long left = takeRanges(takeItems(budget, chosen, nowMono), chosen, nowMono);
     List<StoredEntry> entries = new ArrayList<>(chosen.values());
     entries.sort(BY_LOG);
     List<Packer.Unit> units = link.packer.pack(entries);
@@ -167,11 +172,18 @@ final class AnswerPlan implements Duty {
     if (!radio && !chosen.isEmpty()) {
       link.outbox.handedOver(SeqRanges.ofAscending(chosen.keySet()), nowMono);
     }
-    if (!radio || units.isEmpty()) {
+    if (isSliceOver() && left > 0) {
+      leftBytes = left;
+      dueMono = nowMono + 1;
+    } else if (!radio || units.isEmpty()) {
       end(nowMono);
     } else {
       endIfOver(nowMono);
     }
+  }
+
+  private boolean isSliceOver() {
+    return !link.limits.radio() && readEntries >= SLICE_ENTRIES;
   }
 
   private void endIfOver(long nowMono) {
@@ -193,8 +205,11 @@ final class AnswerPlan implements Duty {
         left -= sendRest(item, nowMono);
       } else {
         left = add(pending.held(item).stream().toList(), left, chosen, nowMono);
+        if (!link.limits.radio()) {
+          int unused = pending.take(item); // sent now, or on its way
+        }
       }
-      if (left <= 0) {
+      if (left <= 0 || isSliceOver()) {
         break;
       }
     }
@@ -220,6 +235,7 @@ final class AnswerPlan implements Duty {
   private long add(
       List<StoredEntry> entries, long bytes, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = bytes;
+    readEntries += entries.size();
     for (StoredEntry stored : entries) {
       if (link.outbox.onItsWay(stored, nowMono)) {
         continue;
@@ -233,14 +249,13 @@ final class AnswerPlan implements Duty {
     return left;
   }
 
-  private void takeRanges(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
+  /** As {@link #takeItems}, for the ranges of logs. */
+  private long takeRanges(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = budget;
-    for (Message.Want.LogRange range : pending.ranges()) {
-      if (left <= 0) {
-        return;
-      }
+    for (Message.Want.LogRange range : List.copyOf(pending.ranges())) {
       left = fill(range, left, chosen, nowMono);
     }
+    return left;
   }
 
   /**
@@ -251,7 +266,7 @@ final class AnswerPlan implements Duty {
       Message.Want.LogRange range, long bytes, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = bytes;
     long from = range.from();
-    while (from <= range.to() && left > 0) {
+    while (from <= range.to() && left > 0 && !isSliceOver()) {
       List<StoredEntry> page =
           link.context.ledger().reader().log(range.log(), from, range.to(), PAGE_ENTRIES);
       boolean full = page.size() == PAGE_ENTRIES;
@@ -263,6 +278,9 @@ final class AnswerPlan implements Duty {
         page = anyBranches(range.log(), from);
       }
       left = add(page.stream().filter(e -> e.entry().seq() < next).toList(), left, chosen, nowMono);
+      if (!link.limits.radio()) {
+        pending.remove(range.log(), from, next - 1); // sent now, or on their way
+      }
       from = next;
     }
     return left;

@@ -45,6 +45,9 @@ final class Outbox implements Duty {
   /** Entries that are examined at most, which takes the node's thread some milliseconds. */
   private static final int LOOK_ENTRIES_MAX = 5_120;
 
+  /** Entries that one event reads to send or to confirm them; the next event goes on. */
+  private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
+
   /**
    * Entries sent within this time are not sent again because of a request: they are on their way.
    */
@@ -68,6 +71,8 @@ final class Outbox implements Duty {
   // while the link is up
   private long sent;
   private long replayMono = NEVER;
+  private long confirmMono = NEVER;
+  private long sliceMono = -NEVER;
   private long pausedUntilMono;
   private long pauseMillis = REFUSED_PAUSE_MILLIS;
   private long burstMono = -NEVER / 2;
@@ -114,7 +119,8 @@ final class Outbox implements Duty {
     long bytes = 0;
     long at = cursor;
     for (int looked = 0; looked < LOOK_ENTRIES_MAX; looked += PAGE_ENTRIES) {
-      List<StoredEntry> page = link.context.ledger().reader().arrivals(at, PAGE_ENTRIES);
+      at = afterLearned(at);
+      List<StoredEntry> page = page(at);
       for (StoredEntry stored : page) {
         at = stored.arrival();
         if (link.learnedHere.contains(at)) {
@@ -224,7 +230,7 @@ final class Outbox implements Duty {
   /** Advances the cursor over entries that a peer has confirmed. */
   void confirmed(long nowMono) {
     long before = cursor;
-    advance(delivered());
+    advance(delivered(nowMono));
     if (cursor > before) {
       compared(nowMono);
     }
@@ -245,12 +251,15 @@ final class Outbox implements Duty {
     boolean news = sent < link.context.ledger().arrivals();
     long burstOver =
         burstBytes < burstBytesMax ? burstMono : burstMono + LinkLimits.BURST_PAUSE_MILLIS;
-    return Math.min(replayMono, news ? Math.max(pausedUntilMono, burstOver) : NEVER);
+    long sendMono = news ? Math.max(sliceMono, Math.max(pausedUntilMono, burstOver)) : NEVER;
+    return Math.min(confirmMono, Math.min(replayMono, sendMono));
   }
 
   @Override
   public void perform(long nowMono) {
-    if (nowMono >= replayMono) {
+    if (nowMono >= confirmMono) {
+      confirmed(nowMono);
+    } else if (nowMono >= replayMono) {
       replay();
     } else {
       sendNew(nowMono);
@@ -274,8 +283,13 @@ final class Outbox implements Duty {
     int left = openBurst(nowMono);
     long arrivals = link.context.ledger().arrivals();
     long before = sent;
-    while (left > 0 && sent < arrivals) {
-      List<StoredEntry> page = link.context.ledger().reader().arrivals(sent, PAGE_ENTRIES);
+    for (int read = 0; left > 0 && sent < arrivals; read += PAGE_ENTRIES) {
+      if (read == SLICE_ENTRIES) {
+        sliceMono = nowMono + 1;
+        break;
+      }
+      sent = afterLearned(sent);
+      List<StoredEntry> page = page(sent);
       if (page.isEmpty()) {
         sent = arrivals;
       }
@@ -352,12 +366,14 @@ final class Outbox implements Duty {
 
   /**
    * Returns the arrival number up to which every entry came over this link or is confirmed by a
-   * peer reachable there.
+   * peer reachable there. If there is more to read than one event may, it plans the next look.
    */
-  private long delivered() {
+  private long delivered(long nowMono) {
+    confirmMono = NEVER;
     long to = cursor;
-    while (true) {
-      List<StoredEntry> page = link.context.ledger().reader().arrivals(to, PAGE_ENTRIES);
+    for (int read = 0; read < SLICE_ENTRIES; read += PAGE_ENTRIES) {
+      to = afterLearned(to);
+      List<StoredEntry> page = page(to);
       for (StoredEntry stored : page) {
         if (!delivered(stored)) {
           return to;
@@ -368,6 +384,19 @@ final class Outbox implements Duty {
         return to;
       }
     }
+    confirmMono = nowMono + 1;
+    return to;
+  }
+
+  /** Skips the entries that came over this link and follow an arrival: they need no reading. */
+  private long afterLearned(long arrival) {
+    return link.learnedHere.runAfter(arrival, link.context.ledger().arrivals());
+  }
+
+  private List<StoredEntry> page(long afterArrival) {
+    return afterArrival >= link.context.ledger().arrivals()
+        ? List.of()
+        : link.context.ledger().reader().arrivals(afterArrival, PAGE_ENTRIES);
   }
 
   private boolean delivered(StoredEntry stored) {

@@ -203,7 +203,7 @@ public final class PendingAnswers {
   }
 
   /** Removes a run from the ranges. */
-  private void remove(LogId log, long from, long to) {
+  void remove(LogId log, long from, long to) {
     List<Message.Want.LogRange> left = new ArrayList<>();
     for (Message.Want.LogRange range : ranges) {
       if (!touches(range, log, from, to)) {

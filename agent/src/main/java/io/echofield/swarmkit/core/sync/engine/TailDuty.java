@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.core.sync.engine;
 
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.frames.TailRing;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * Renews the retained tail of a link. One thread.
@@ -25,11 +28,20 @@ final class TailDuty implements Duty {
   /** Longest such wait while changes continue. */
   private static final long HEARD_MILLIS_MAX = 120_000;
 
+  /** Entries that one event packs and compresses, about; the next event goes on. */
+  private static final int SLICE_ENTRIES = 768;
+
   private final LinkSession link;
   // while the process lives: entries that came over this link, by arrival number
   private SeqRanges heard = SeqRanges.NONE;
   // while the link is up
   private TailRing ring;
+  private final Deque<TailRing.Segment> unsent = new ArrayDeque<>();
+  private long sliceMono = NEVER;
+
+  /** The node may stop after this event. */
+  private boolean urgent;
+
   private long dueMono = NEVER;
   private long latestMono = NEVER;
 
@@ -48,6 +60,8 @@ final class TailDuty implements Duty {
             context.ledger().arrivals());
     dueMono = NEVER;
     latestMono = NEVER;
+    unsent.clear();
+    sliceMono = NEVER;
     renew(nowMono + CHANGE_MILLIS, NEVER);
   }
 
@@ -75,6 +89,7 @@ final class TailDuty implements Duty {
 
   /** Renews the tail now, for nodes that come after this one has stopped. */
   void now(long nowMono) {
+    urgent = true;
     renew(nowMono, nowMono);
   }
 
@@ -87,20 +102,32 @@ final class TailDuty implements Duty {
 
   @Override
   public long dueMono() {
-    return dueMono;
+    return sliceMono == NEVER || urgent ? Math.min(dueMono, sliceMono) : sliceMono;
   }
 
   @Override
   public void perform(long nowMono) {
-    dueMono = NEVER;
-    latestMono = NEVER;
-    SyncContext context = link.context;
-    long cursor = link.outbox.cursor();
-    for (TailRing.Segment segment :
-        ring.refresh(context.ledger().reader(), context.ledger().arrivals(), cursor, heard)) {
+    if (unsent.isEmpty()) {
+      refresh();
+    }
+    int entries = 0;
+    while (entries < SLICE_ENTRIES && !unsent.isEmpty()) {
+      TailRing.Segment segment = unsent.removeFirst();
       TailRing.message(segment)
           .ifPresent(message -> link.send(Channel.TAIL, segment.slot(), message, nowMono));
+      entries += segment.entries().size();
     }
+    boolean more = !unsent.isEmpty() || ring.isUnfinished();
+    sliceMono = more ? nowMono + (urgent ? 0 : 1) : NEVER;
+    urgent &= more || dueMono <= nowMono;
+  }
+
+  private void refresh() {
+    dueMono = NEVER;
+    latestMono = NEVER;
+    Ledger ledger = link.context.ledger();
+    long cursor = link.outbox.cursor();
+    unsent.addAll(ring.refresh(ledger.reader(), ledger.arrivals(), cursor, heard));
     heard = heard.above(Math.min(cursor, ring.from()));
   }
 }

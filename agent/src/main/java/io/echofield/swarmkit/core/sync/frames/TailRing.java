@@ -30,6 +30,14 @@ public final class TailRing {
   /** Arrivals that a segment spans at most; it limits the search for its entries. */
   private static final long SPAN_MAX = 4_096;
 
+  /**
+   * Of more new entries than this, the ring gets only so many: it would soon overwrite the rest.
+   */
+  private static final long NEW_ENTRIES_MAX = 2_560;
+
+  /** After so many entries, a call leaves the rest of the backlog window to the next one. */
+  private static final int SLICE_ENTRIES = 1_024;
+
   private final Packer packer;
   private final int segmentBytesMax;
   // the newest ring
@@ -42,6 +50,7 @@ public final class TailRing {
   private long backlogTo = -1;
   private long lastSegmentFrom;
   private int backlogSegments;
+  private boolean unfinished;
 
   /** A segment to publish. */
   public record Segment(int slot, List<StoredEntry> entries) {}
@@ -63,9 +72,15 @@ public final class TailRing {
    */
   public List<Segment> refresh(LedgerReader reader, long arrivals, long cursor, SeqRanges heard) {
     Map<Integer, Segment> changed = new TreeMap<>();
+    unfinished = false;
     newest(reader, arrivals, heard, changed);
     backlog(reader, cursor, heard, changed);
     return List.copyOf(changed.values());
+  }
+
+  /** Returns whether the last {@link #refresh} left something to the next one. */
+  public boolean isUnfinished() {
+    return unfinished;
   }
 
   /** Returns the arrival number after which entries may be read again for the newest ring. */
@@ -75,6 +90,12 @@ public final class TailRing {
 
   private void newest(
       LedgerReader reader, long arrivals, SeqRanges heard, Map<Integer, Segment> changed) {
+    long fresh = arrivals - newestTo - (heard.countTo(arrivals) - heard.countTo(newestTo));
+    if (fresh > NEW_ENTRIES_MAX) {
+      slotStarts.clear();
+      slotFrom = arrivals - NEW_ENTRIES_MAX;
+      newestTo = slotFrom;
+    }
     while (newestTo < arrivals) {
       Filled filled = fill(reader, slotFrom, arrivals, heard);
       if (filled.entries().isEmpty()) {
@@ -130,6 +151,11 @@ public final class TailRing {
     int index = Math.max(0, backlogSegments - 1);
     long from = lastSegmentFrom;
     while (index < BACKLOG_SLOTS && backlogTo < ringFrom()) {
+      if (changed.values().stream().mapToInt(done -> done.entries().size()).sum()
+          >= SLICE_ENTRIES) {
+        unfinished = true;
+        return;
+      }
       Filled filled = fill(reader, from, ringFrom(), heard);
       if (filled.entries().isEmpty()) {
         backlogTo = ringFrom();
@@ -161,7 +187,7 @@ public final class TailRing {
   private Filled fill(LedgerReader reader, long after, long to, SeqRanges heard) {
     List<StoredEntry> segment = new ArrayList<>();
     int bytes = 0;
-    long last = after;
+    long last = heard.runAfter(after, to);
     while (last < to) {
       List<StoredEntry> page = reader.arrivals(last, PAGE_ENTRIES);
       if (page.isEmpty()) {
@@ -185,6 +211,7 @@ public final class TailRing {
           return new Filled(segment, last, true);
         }
       }
+      last = segment.isEmpty() ? heard.runAfter(last, to) : last;
     }
     return new Filled(segment, to, false);
   }

@@ -88,7 +88,10 @@ class BurstsTest {
     SortedMap<Long, Integer> bytes = new TreeMap<>();
     for (Overheard.Saying outgoing : said.on(Channel.DELTA)) {
       int size = outgoing.entries().stream().mapToInt(entry -> entry.canonical().size()).sum();
-      bytes.merge(outgoing.afterMillis(), size, Integer::sum);
+      // A burst of many entries takes a few events, a millisecond apart.
+      long late = outgoing.afterMillis() % LinkLimits.BURST_PAUSE_MILLIS;
+      assertThat(late).isLessThan(3);
+      bytes.merge(outgoing.afterMillis() - late, size, Integer::sum);
     }
     List<Long> times = List.copyOf(bytes.keySet());
     for (int i = 0; i < times.size(); i++) {

@@ -111,6 +111,26 @@ class TailRingTest {
     assertThat(changed).anyMatch(s -> s.entries().stream().anyMatch(e -> e.arrival() == arrivals));
   }
 
+  @Test
+  void afterThousandsOfEntriesTheSlotsHoldTheNewestAndTheOldestPending() {
+    assertThat(store.open().arrivals()).isZero();
+    int frameBytes = TailRing.SEGMENT_BYTES_MAX;
+    TailRing ring = new TailRing(new Packer(codec, frameBytes), frameBytes, 44, arrivals);
+    add(new SplittableRandom(1), 6_000);
+
+    int calls = 0;
+    do {
+      ring.refresh(store.reader(), arrivals, 0, heard)
+          .forEach(s -> slots.put(s.slot(), s.entries()));
+      calls++;
+    } while (ring.isUnfinished());
+
+    assertThat(calls).isBetween(2, 8);
+    assertThat(slots).hasSize(TailRing.NEWEST_SLOTS + TailRing.BACKLOG_SLOTS);
+    assertThat(held()).containsAll(LongStream.rangeClosed(1, 1_500).boxed().toList());
+    assertThat(held()).containsAll(LongStream.rangeClosed(4_500, 6_000).boxed().toList());
+  }
+
   private void check(TailRing ring, long cursor) {
     for (TailRing.Segment segment : ring.refresh(store.reader(), arrivals, cursor, heard)) {
       assertThat(segment.slot()).isBetween(0, TailRing.NEWEST_SLOTS + TailRing.BACKLOG_SLOTS - 1);

@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InboxTest {
+  private final Inbox inbox = new Inbox();
+  private final List<String> done = new ArrayList<>();
+
+  @Test
+  void itemsLeaveInTheOrderInWhichTheyCame() {
+    inbox.putAfterFrames(item("up"));
+    inbox.put(item("call"));
+    assertThat(inbox.offerFrame(item("frame"), 200)).isTrue();
+    inbox.put(item("another call"));
+
+    assertThat(all()).containsExactly("up", "call", "frame", "another call");
+  }
+
+  @Test
+  void aCallPassesManyBytesOfFramesButTheStateOfALinkDoesNot() {
+    assertThat(inbox.offerFrame(item("frame"), Inbox.PATIENCE_BYTES + 1)).isTrue();
+    inbox.putAfterFrames(item("down"));
+    inbox.put(item("call"));
+
+    assertThat(all()).containsExactly("call", "frame", "down");
+  }
+
+  @Test
+  void framesBeyondTheLimitAreRefusedUntilOneIsTaken() {
+    for (int i = 0; i < Inbox.FRAMES_MAX; i++) {
+      assertThat(inbox.offerFrame(item("frame"), 1)).isTrue();
+    }
+    assertThat(inbox.offerFrame(item("refused"), 1)).isFalse();
+
+    assertThat(inbox.takeNotOfLinks()).isEmpty();
+    assertThat(inbox.take()).isPresent();
+    assertThat(inbox.offerFrame(item("frame"), 1)).isTrue();
+  }
+
+  private Inbox.Item item(String name) {
+    return loop -> done.add(name);
+  }
+
+  private List<String> all() {
+    while (!inbox.isEmpty()) {
+      inbox.take().orElseThrow().run(null);
+    }
+    return done;
+  }
+}
