@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,6 +24,9 @@ import java.util.TreeSet;
  * changes. A change therefore costs only an examination of the tasks that it concerns. One thread.
  */
 final class DueTasks {
+  /** Tasks in a sample beside the first of each kind. */
+  private static final int SAMPLE_TASKS = 4;
+
   /** What a due task waits for before it is examined again. */
   enum For {
     /** No action runs here, apart from an order. */
@@ -32,10 +37,15 @@ final class DueTasks {
     ORDER
   }
 
-  /** A task's place in the order. */
-  private record Place(int priority, long createdBits, TaskKey key) implements Comparable<Place> {
+  /** A task's place in the order, and the hash of its action's name. */
+  private record Place(int priority, long createdBits, TaskKey key, int action)
+      implements Comparable<Place> {
     static Place of(TaskView task) {
-      return new Place(task.spec().priority(), task.create().hlc().bits(), task.id().key());
+      return new Place(
+          task.spec().priority(),
+          task.create().hlc().bits(),
+          task.id().key(),
+          task.body().action().text().hashCode());
     }
 
     @Override
@@ -55,11 +65,11 @@ final class DueTasks {
   }
 
   // durable: the keys
-  private final SortedMap<TaskKey, Place> places = new TreeMap<>();
+  private final NavigableMap<TaskKey, Place> places = new TreeMap<>();
   private final Deque<TaskKey> unplaced;
   private final SortedSet<TaskKey> restored;
   // while the process runs
-  private final NavigableSet<Place> toLook = new TreeSet<>();
+  private NavigableSet<Place> toLook = new TreeSet<>();
   private final NavigableSet<Place> forHands = new TreeSet<>();
   private final NavigableSet<Place> forRoom = new TreeSet<>();
   private final NavigableSet<Place> forOrder = new TreeSet<>();
@@ -67,6 +77,9 @@ final class DueTasks {
   private final SortedMap<TaskKey, Alarm> alarmOf = new TreeMap<>();
   private final SortedMap<TaskKey, SortedSet<TaskKey>> after = new TreeMap<>();
   private final SortedMap<TaskKey, TaskKey> awaits = new TreeMap<>();
+  private final SortedMap<String, NavigableSet<Place>> alike = new TreeMap<>();
+  private final SortedMap<TaskKey, String> kindOf = new TreeMap<>();
+  private TaskKey sampledTo = TaskKey.ROSTER;
 
   /** Restored keys get their places by {@link #unplaced} and {@link #put}. */
   DueTasks(List<TaskKey> restored) {
@@ -82,9 +95,13 @@ final class DueTasks {
     return places.containsKey(key) || restored.contains(key);
   }
 
-  List<TaskKey> keys() {
-    Collection<TaskKey> keys = new TreeSet<>(places.keySet());
-    keys.addAll(restored);
+  /** Returns the tasks that may have this action, in the order of keys. */
+  List<TaskKey> keys(ActionName action) {
+    int hash = action.text().hashCode();
+    Collection<TaskKey> keys = new TreeSet<>(restored);
+    places.values().stream()
+        .filter(place -> place.action() == hash)
+        .forEach(place -> keys.add(place.key()));
     return new ArrayList<>(keys);
   }
 
@@ -132,6 +149,46 @@ final class DueTasks {
 
   void lookAtAll() {
     toLook.addAll(places.values());
+  }
+
+  /** Notes that a task waits for a change that no event announces, like all of its kind. */
+  void awaitChange(TaskKey key, String kind) {
+    Place place = places.get(key);
+    if (place != null) {
+      alike.putIfAbsent(kind, new TreeSet<>());
+      // All share one text.
+      String shared = alike.tailMap(kind).firstKey();
+      alike.get(shared).add(place);
+      kindOf.put(key, shared);
+    }
+  }
+
+  int kinds() {
+    return alike.size();
+  }
+
+  /**
+   * Marks the first task of each kind, which would be the first to run, and a few others in turn.
+   *
+   * @return the marked tasks with their kinds
+   */
+  SortedMap<TaskKey, String> lookAtSample() {
+    SortedMap<TaskKey, String> sample = new TreeMap<>();
+    alike.forEach((kind, tasks) -> sample.put(tasks.first().key(), kind));
+    for (int i = 0; i < SAMPLE_TASKS; i++) {
+      sampledTo = Optional.ofNullable(places.higherKey(sampledTo)).orElse(TaskKey.ROSTER);
+      look(sampledTo);
+    }
+    sample.keySet().forEach(this::look);
+    return sample;
+  }
+
+  /** Marks all tasks of a kind. */
+  void lookAtAll(String kind) {
+    // Copying a sorted set takes far less time than adding it to another one.
+    NavigableSet<Place> all = new TreeSet<>(alike.getOrDefault(kind, new TreeSet<>()));
+    all.addAll(toLook);
+    toLook = all;
   }
 
   /** Marks the tasks that wait for this one. */
@@ -200,6 +257,10 @@ final class DueTasks {
       forHands.remove(place);
       forRoom.remove(place);
       forOrder.remove(place);
+      String kind = kindOf.remove(key);
+      if (kind != null && alike.get(kind).remove(place) && alike.get(kind).isEmpty()) {
+        alike.remove(kind);
+      }
     }
     clear(key);
     TaskKey earlier = awaits.remove(key);

@@ -211,7 +211,7 @@ final class RepairRecorder {
 
   /** Whether any other task for this node already runs the same action. */
   private boolean othersAct(Episode episode, LedgerWriter writer) {
-    return writer.runner().dueTasks().stream()
+    return writer.runner().dueTasks(episode.action()).stream()
         .map(node.ledger::task)
         .flatMap(Optional::stream)
         .anyMatch(

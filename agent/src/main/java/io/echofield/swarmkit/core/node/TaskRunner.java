@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -36,7 +37,8 @@ final class TaskRunner {
 
   /**
    * Waiting tasks are examined again after this pause, because the gate's answer may depend on the
-   * time. The pause grows by as much for each {@value #LOOKED_AT_MAX} due tasks.
+   * time. Of more than {@value #LOOKED_AT_MAX} due tasks only a sample is, and the others of a kind
+   * once the answer for its first one has changed.
    */
   static final long LOOK_AGAIN_MILLIS = 1_000;
 
@@ -64,6 +66,7 @@ final class TaskRunner {
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
   private final Approvals approvals = new Approvals();
   private final List<Run> running = new ArrayList<>(2);
+  private SortedMap<TaskKey, String> sample = new TreeMap<>();
   private boolean seeking;
   private boolean backlog;
   private Optional<TaskKey> soughtTo = Optional.empty();
@@ -120,11 +123,14 @@ final class TaskRunner {
    *     and all tasks must be searched
    */
   void rosterChanged(boolean reopens) {
-    due.lookAtAll();
     if (reopens) {
+      due.lookAtAll();
       seeking = true;
       soughtTo = Optional.empty();
-    } else if (!seeking) {
+      return;
+    }
+    lookAgain();
+    if (!seeking) {
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
   }
@@ -159,13 +165,26 @@ final class TaskRunner {
    * run, so settled tasks are not affected.
    */
   void lookAgain() {
-    due.lookAtAll();
+    if (hasMany()) {
+      sample = due.lookAtSample();
+    } else {
+      due.lookAtAll();
+    }
+  }
+
+  private boolean hasMany() {
+    return due.size() > LOOKED_AT_MAX;
   }
 
   /** Examines the waiting tasks again from time to time. */
   void timePassed(Now now) {
-    if (now.monoMillis() >= lookAgainMono) {
-      lookAgainMono = now.monoMillis() + LOOK_AGAIN_MILLIS * (1 + due.size() / LOOKED_AT_MAX);
+    if (now.monoMillis() < lookAgainMono) {
+      return;
+    }
+    lookAgainMono = now.monoMillis() + LOOK_AGAIN_MILLIS * (1 + due.kinds() / LOOKED_AT_MAX);
+    if (hasMany()) {
+      sample = due.lookAtSample();
+    } else {
       waiting.keySet().forEach(due::look);
     }
   }
@@ -185,11 +204,12 @@ final class TaskRunner {
     return Optional.ofNullable(waiting.get(key));
   }
 
-  /** Returns the tasks that wait for this reason. */
+  /** Returns tasks that wait for this reason, at most {@value #LOOKED_AT_MAX}. */
   List<TaskKey> waiting(WaitCode code) {
     return waiting.entrySet().stream()
         .filter(task -> task.getValue().is(code))
         .map(Map.Entry::getKey)
+        .limit(LOOKED_AT_MAX)
         .toList();
   }
 
@@ -202,9 +222,9 @@ final class TaskRunner {
     return due.size();
   }
 
-  /** Returns the due tasks in the order of keys. */
-  List<TaskKey> dueTasks() {
-    return due.keys();
+  /** Returns the due tasks that may have this action, in the order of keys. */
+  List<TaskKey> dueTasks(ActionName action) {
+    return due.keys(action);
   }
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
@@ -287,7 +307,15 @@ final class TaskRunner {
   }
 
   private void lookAt(TaskKey key, Now now) {
-    waiting.remove(key);
+    Optional<Reason> before = Optional.ofNullable(waiting.remove(key));
+    examine(key, now);
+    String kind = sample.remove(key);
+    if (kind != null && !before.equals(waitingFor(key))) {
+      due.lookAtAll(kind);
+    }
+  }
+
+  private void examine(TaskKey key, Now now) {
     Optional<TaskView> task = node.ledger.task(key);
     if (task.isEmpty() || !concerns(task.get()) || task.get().settled()) {
       settle(key);
@@ -353,6 +381,7 @@ final class TaskRunner {
   /** Carries out a task's next step. */
   private void follow(TaskView task, boolean order, NextStep look) {
     TaskKey key = task.id().key();
+    kind(task, look).ifPresent(kind -> due.awaitChange(key, kind));
     if (look instanceof NextStep.Waits waits) {
       waits(key, waits.reason());
     } else if (look instanceof NextStep.Asks asks) {
@@ -378,6 +407,23 @@ final class TaskRunner {
     } else if (look instanceof NextStep.Starts starts) {
       begin(task, starts);
     }
+  }
+
+  /**
+   * Returns what a task has in common with all that would go on at the same time; empty if an event
+   * or an alarm tells when to look at it again. The task of a rule is of a kind of its own.
+   */
+  private Optional<String> kind(TaskView task, NextStep look) {
+    if (look instanceof NextStep.Rests || repairs.episode(task).isPresent()) {
+      return Optional.of(task.id().key().toString());
+    }
+    Optional<Reason> reason = Optional.empty();
+    if (look instanceof NextStep.Waits waits) {
+      reason = Optional.of(waits.reason());
+    } else if (look instanceof NextStep.Asks asks) {
+      reason = Optional.of(asks.reason());
+    }
+    return reason.map(why -> why.code() + " " + task.body().action() + " " + task.creator());
   }
 
   /** Thousands of tasks may wait for the same reason, so they share one object. */
