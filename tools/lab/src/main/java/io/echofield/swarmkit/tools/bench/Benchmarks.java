@@ -29,6 +29,7 @@ public final class Benchmarks {
           new LedgerOpen(),
           new TaskListCost(),
           new FirstAnswer(),
+          new BusyNode(),
           new HealthCycle(),
           new Correctness());
 

@@ -5,6 +5,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -105,14 +106,16 @@ final class Joiner implements Benchmark {
     Series ours = new Series(JOINED, Trial.OURS, RECEIVED);
     List<BenchTarget> targets =
         List.of(
+            BenchTarget.number(20, new Series(JOINED, Trial.OURS, TIME)),
             BenchTarget.times(0.35, ours, new Series(JOINED, SIGNED_MAP, RECEIVED)),
             BenchTarget.times(0.35, ours, new Series(JOINED, MAP, RECEIVED)),
             BenchTarget.number(1, new Series(JOINED, Trial.OURS, GROWTH)));
-    List<Trial> trials =
-        List.of(
-            new Trial(JOINED, Trial.OURS, where -> join(swarm, where, tasks)),
-            new Trial(JOINED, SIGNED_MAP, where -> map(where, made, true)),
-            new Trial(JOINED, MAP, where -> map(where, made, false)));
+    List<Trial> trials = new ArrayList<>();
+    for (Build build : Build.all()) {
+      trials.add(new Trial(JOINED, build.side(), where -> join(swarm.by(build), where, tasks)));
+    }
+    trials.add(new Trial(JOINED, SIGNED_MAP, where -> map(where, made, true)));
+    trials.add(new Trial(JOINED, MAP, where -> map(where, made, false)));
     return new Plan(0, trials, targets, Map.of("broker", FieldBroker.kindHere()));
   }
 
@@ -125,6 +128,7 @@ final class Joiner implements Benchmark {
       long empty = broker.residentBytes();
       try (FieldNode holder = swarm.start(HOLDER, broker, far)) {
         Wait.until("the holder's link is up", MEET_MILLIS_MAX, holder::linksUp);
+        FieldNode.Tasks unused = holder.tasks(); // it has computed them by now
         Thread.sleep(SETTLE_MILLIS);
         long retained = retainedBytes(broker);
         long start = System.nanoTime();

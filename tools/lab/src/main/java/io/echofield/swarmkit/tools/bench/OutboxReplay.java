@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -73,10 +74,12 @@ final class OutboxReplay implements Benchmark {
   }
 
   @Override
-  public Plan prepare(Values values, Path folder) {
+  public Plan prepare(Values values, Path folder) throws IOException {
     int entries = values.getInt(ENTRIES);
     List<Trial> trials = new ArrayList<>();
-    trials.add(new Trial(REPLAY, Trial.OURS, where -> replay(where, entries)));
+    for (Build build : Build.all()) {
+      trials.add(new Trial(REPLAY, build.side(), where -> replay(build, where, entries)));
+    }
     Map<String, String> broker = Map.of("broker", FieldBroker.kindHere());
     if (!FieldBroker.hasMosquitto()) {
       Map<String, String> missing =
@@ -86,13 +89,13 @@ final class OutboxReplay implements Benchmark {
     trials.add(new Trial(REPLAY, BRIDGE, where -> bridge(where, entries)));
     BenchTarget target =
         BenchTarget.times(
-            1, new Series(REPLAY, Trial.OURS, REPLAYED), new Series(REPLAY, BRIDGE, REPLAYED));
+            4, new Series(REPLAY, Trial.OURS, REPLAYED), new Series(REPLAY, BRIDGE, REPLAYED));
     return new Plan(0, trials, List.of(target), broker);
   }
 
-  private static List<Measurement> replay(Path folder, int entries)
+  private static List<Measurement> replay(Build build, Path folder, int entries)
       throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b"));
+    FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b")).by(build);
     try (FieldBroker broker = swarm.broker();
         Cable cable = Cable.to(broker.port());
         Cable whole = Cable.to(broker.port());

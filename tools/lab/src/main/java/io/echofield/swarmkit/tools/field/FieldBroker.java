@@ -173,4 +173,9 @@ public final class FieldBroker implements AutoCloseable {
   public void close() {
     process.close();
   }
+
+  /** Returns the flags of an agent for a link to this broker, which it reaches at this port. */
+  public List<String> linkFlags(int atPort) {
+    return List.of("--link", "mqtt://127.0.0.1:" + atPort + linkQuery());
+  }
 }

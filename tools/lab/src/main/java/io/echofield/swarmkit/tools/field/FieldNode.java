@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -53,6 +54,16 @@ public final class FieldNode implements AutoCloseable {
    */
   public List<String> addNotifies(String target, List<String> texts)
       throws IOException, InterruptedException {
+    return addNotifies(Map.of("on", target), texts);
+  }
+
+  /**
+   * As {@link #addNotifies(String, List)}.
+   *
+   * @param where the arguments of {@code task.add} that say which node runs a task
+   */
+  public List<String> addNotifies(Map<String, Object> where, List<String> texts)
+      throws IOException, InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
     try {
       String[] ids = new String[texts.size()];
@@ -62,7 +73,7 @@ public final class FieldNode implements AutoCloseable {
         shares.add(
             () -> {
               for (int i = first; i < ids.length; i += CONNECTIONS) {
-                ids[i] = addNotify(target, texts.get(i));
+                ids[i] = addNotify(where, texts.get(i));
               }
               return null;
             });
@@ -78,9 +89,10 @@ public final class FieldNode implements AutoCloseable {
     }
   }
 
-  private String addNotify(String target, String text) throws IOException {
-    return ask("task.add", Map.of("action", "notify", "on", target, "params", Map.of("text", text)))
-        .text("id");
+  private String addNotify(Map<String, Object> where, String text) throws IOException {
+    Map<String, Object> arguments = new HashMap<>(where);
+    arguments.putAll(Map.of("action", "notify", "params", Map.of("text", text)));
+    return ask("task.add", arguments).text("id");
   }
 
   /** Returns the number of stored entries and a hash over them. */
@@ -132,6 +144,18 @@ public final class FieldNode implements AutoCloseable {
     return ofA;
   }
 
+  /**
+   * Returns how long the call {@code status} takes, also if it ends with "too busy".
+   *
+   * @throws IOException if the agent has ended
+   */
+  public double statusSeconds() throws IOException {
+    long start = System.nanoTime();
+    ApiAnswer unused = calls.call("status", Map.of());
+    process.check();
+    return (System.nanoTime() - start) / 1e9;
+  }
+
   /** Whether all its links are up. */
   public boolean linksUp() throws IOException {
     return ask("link.list", Map.of()).docs("links").stream()
@@ -152,6 +176,20 @@ public final class FieldNode implements AutoCloseable {
   /** Processor time of the whole agent so far. */
   public long cpuNanos() throws IOException {
     return process.threadNanos("");
+  }
+
+  /** Resident memory in bytes. */
+  public long residentBytes() throws IOException {
+    return process.residentBytes();
+  }
+
+  /** Returns the lines that it has logged so far. */
+  public List<String> log() throws IOException {
+    return process.log();
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   /** Kills it like a power cut: it writes nothing more. */

@@ -80,13 +80,17 @@ final class FieldProcess implements AutoCloseable {
    */
   void check() throws IOException {
     if (!ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)) {
-      List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);
+      List<String> lines = log();
       throw new IOException(
           name
               + " ended: "
               + String.join(
                   " | ", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size())));
     }
+  }
+
+  List<String> log() throws IOException {
+    return Files.readAllLines(log, StandardCharsets.UTF_8);
   }
 
   long pid() {

@@ -42,10 +42,12 @@ public final class FieldSwarm {
   private static final int CALL_MILLIS_MAX = 120_000;
 
   private final Path folder;
+  private final Build build;
   private final RunningAgents agents;
 
-  private FieldSwarm(Path folder) {
+  private FieldSwarm(Path folder, Build build) {
     this.folder = folder;
+    this.build = build;
     this.agents =
         RunningAgents.of(
             new Surroundings(environment(), folder, folder, "field", folder.resolve("none.yaml")));
@@ -58,7 +60,7 @@ public final class FieldSwarm {
    * @param folder exists and is empty
    */
   public static FieldSwarm make(Path folder, List<String> names) throws IOException {
-    FieldSwarm swarm = new FieldSwarm(folder);
+    FieldSwarm swarm = new FieldSwarm(folder, Build.own());
     SecureRandom random = new SecureRandom();
     List<String> all = new ArrayList<>(names);
     all.add(ABSENT);
@@ -84,6 +86,11 @@ public final class FieldSwarm {
     } catch (KeyException e) {
       throw new IOException("cannot make keys: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the same members, whose agents another build runs. */
+  public FieldSwarm by(Build other) {
+    return new FieldSwarm(folder, other);
   }
 
   /** Deletes a member's data folder except its keys. The member must be stopped. */
@@ -127,13 +134,13 @@ public final class FieldSwarm {
   /** Starts a member's agent with one link through a cable, and waits until it answers. */
   public FieldNode start(String name, FieldBroker broker, Cable cable)
       throws IOException, InterruptedException {
-    return start(name, List.of("--link", "mqtt://127.0.0.1:" + cable.port() + broker.linkQuery()));
+    return start(name, broker.linkFlags(cable.port()));
   }
 
   /** Starts a member's agent with more flags, and waits until it answers. */
   public FieldNode start(String name, List<String> flags) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.addAll(List.of(program().toString(), "agent", "run", "--node-id", name));
+    command.addAll(List.of(build.launcher().toString(), "agent", "run", "--node-id", name));
     command.addAll(List.of("--data-dir", dataDir(name).toString(), "--swarm", SWARM));
     command.addAll(flags);
     Path log = folder.resolve(name + ".log");

@@ -73,6 +73,23 @@ class BenchIT extends InLab {
   }
 
   @Test
+  void nodesWithManyTasksAreMeasuredIdleAndSearching() throws Exception {
+    Lab.Result result =
+        lab.run(
+            "bench", "busy-node", "--tasks=700", "--seconds=1", "--rounds=1", "-q", "-o", "json");
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    Doc benchmark = result.json().docs("benchmarks").get(0);
+    assertThat(benchmark.docs("rows"))
+        .filteredOn(row -> row.text("workload").equals("idle"))
+        .hasSize(7)
+        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+    assertThat(workloads(benchmark).contains("a quarter of a core"))
+        .isEqualTo(benchmark.doc("not_measured").text("a quarter of a core").isEmpty());
+    nothingIsLeft();
+  }
+
+  @Test
   void aNewAgentKnowsAllOthersAndSerfIsMeasuredIfInstalled() throws Exception {
     Lab.Result result = lab.run("bench", "join", "--agents=2", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();

@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.tools.bench;
+
+import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.field.CoreShare;
+import io.echofield.swarmkit.tools.field.FieldNode;
+import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.BenchTarget;
+import io.echofield.swarmkit.tools.measure.Benchmark;
+import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Trial;
+import io.echofield.swarmkit.tools.measure.Values;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Measures what many tasks cost a node. Each task needs a label that no node has, so every node
+ * must keep in mind that it waits.
+ */
+final class BusyNode implements Benchmark {
+  private static final String HOLDER = "holder";
+  private static final String JOINER = "joiner";
+  private static final int FEW_TASKS = 7;
+
+  private static final BenchParameter SIZE =
+      new BenchParameter("tasks", "tasks that the largest node holds", 100_000, 100, 100_000);
+  private static final BenchParameter SECONDS =
+      new BenchParameter("seconds", "seconds that are measured", 60, 1, 3_600);
+
+  @Override
+  public String name() {
+    return "busy-node";
+  }
+
+  @Override
+  public String measures() {
+    return "Nodes with few and with many waiting tasks: idle processor time, memory and search; and"
+        + " on a quarter of one core, the longest step and status while a new node takes the tasks.";
+  }
+
+  @Override
+  public List<BenchParameter> parameters() {
+    return List.of(SIZE, SECONDS);
+  }
+
+  @Override
+  public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
+    int most = values.getInt(SIZE);
+    SortedMap<Integer, FieldSwarm> swarms = new TreeMap<>();
+    for (int tasks : new TreeSet<>(List.of(FEW_TASKS, most / 100, most / 10, most))) {
+      swarms.put(tasks, make(Files.createDirectory(folder.resolve("with-" + tasks)), tasks));
+    }
+    IdleNodes idle = new IdleNodes(HOLDER, swarms, values.getInt(SECONDS));
+    HeldJoin join = new HeldJoin(HOLDER, JOINER, swarms.get(most));
+    List<Trial> trials = new ArrayList<>();
+    List<BenchTarget> targets = new ArrayList<>(idle.targets());
+    for (Build build : Build.all()) {
+      trials.add(new Trial(IdleNodes.WORKLOAD, build.side(), where -> idle.run(build)));
+    }
+    if (!CoreShare.isPossible()) {
+      Map<String, String> missing =
+          Map.of(HeldJoin.WORKLOAD, "needs root, and control groups of version 1");
+      return new Plan(0, trials, targets, Map.of(), missing, List.of());
+    }
+    for (Build build : Build.all()) {
+      trials.add(new Trial(HeldJoin.WORKLOAD, build.side(), where -> join.run(build)));
+    }
+    targets.addAll(HeldJoin.targets());
+    return new Plan(0, trials, targets, Map.of());
+  }
+
+  private static FieldSwarm make(Path folder, int tasks) throws IOException, InterruptedException {
+    FieldSwarm swarm = FieldSwarm.make(folder, List.of(HOLDER, JOINER));
+    try (FieldNode holder = swarm.start(HOLDER)) {
+      holder.addNotifies(
+          Map.of("labels", Map.of("site", "far")),
+          IntStream.range(0, tasks).mapToObj(i -> "check pump " + i).toList());
+    }
+    return swarm;
+  }
+}

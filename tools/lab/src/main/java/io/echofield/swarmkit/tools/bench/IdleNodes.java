@@ -1,0 +1,127 @@
+package io.echofield.swarmkit.tools.bench;
+
+import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.field.FieldNode;
+import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.field.Wait;
+import io.echofield.swarmkit.tools.measure.BenchTarget;
+import io.echofield.swarmkit.tools.measure.Measurement;
+import io.echofield.swarmkit.tools.measure.Metric;
+import io.echofield.swarmkit.tools.measure.Series;
+import io.echofield.swarmkit.tools.measure.Trial;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures nodes with different numbers of tasks side by side, each alone on its broker: idle, then
+ * searching, and the smallest after some use.
+ *
+ * @param swarms by their number of tasks
+ */
+record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int seconds) {
+  static final String WORKLOAD = "idle";
+
+  private static final Metric MEMORY = new Metric("resident", "MB", LOWER);
+  private static final Metric USED_MEMORY = new Metric("resident after use", "MB", LOWER);
+  private static final double MEGABYTE = 1_024_000; // 1,000 of the kB that ps shows
+
+  /** As many calls of each kind as one a second makes in four minutes. */
+  private static final int CALLS_A_SECOND = 4;
+
+  private static final int SEARCHES = 5;
+
+  private static Metric cpu(int tasks) {
+    return new Metric(Texts.format("processor time, %,d tasks", tasks), "s/min", LOWER);
+  }
+
+  private static Metric search(int tasks) {
+    return new Metric(Texts.format("search without a hit, %,d tasks", tasks), "ms", LOWER);
+  }
+
+  List<BenchTarget> targets() {
+    List<BenchTarget> targets = new ArrayList<>();
+    swarms.keySet().forEach(tasks -> targets.add(target(0.3, cpu(tasks))));
+    targets.add(target(64, MEMORY));
+    targets.add(target(74, USED_MEMORY));
+    return targets;
+  }
+
+  private static BenchTarget target(double goal, Metric metric) {
+    return BenchTarget.number(goal, new Series(WORKLOAD, Trial.OURS, metric));
+  }
+
+  List<Measurement> run(Build build) throws IOException, InterruptedException {
+    SortedMap<Integer, FieldNode> nodes = new TreeMap<>();
+    List<FieldBroker> brokers = new ArrayList<>();
+    try {
+      for (int tasks : swarms.keySet()) {
+        FieldSwarm swarm = swarms.get(tasks).by(build);
+        FieldBroker broker = swarm.broker();
+        brokers.add(broker);
+        nodes.put(tasks, swarm.start(member, broker.linkFlags(broker.port())));
+      }
+      return measure(nodes);
+    } finally {
+      nodes.values().forEach(FieldNode::close);
+      brokers.forEach(FieldBroker::close);
+    }
+  }
+
+  private List<Measurement> measure(SortedMap<Integer, FieldNode> nodes)
+      throws IOException, InterruptedException {
+    // Time to compute the tasks, to save them, and to compile.
+    TimeUnit.SECONDS.sleep(seconds);
+    Map<Integer, Long> before = new TreeMap<>();
+    for (int tasks : nodes.keySet()) {
+      before.put(tasks, nodes.get(tasks).cpuNanos());
+    }
+    TimeUnit.SECONDS.sleep(seconds);
+    List<Measurement> found = new ArrayList<>();
+    for (int tasks : nodes.keySet()) {
+      long nanos = nodes.get(tasks).cpuNanos() - before.get(tasks);
+      found.add(new Measurement(cpu(tasks), nanos / 1e9 * 60 / seconds));
+    }
+    FieldNode smallest = nodes.get(nodes.firstKey());
+    found.add(new Measurement(MEMORY, smallest.residentBytes() / MEGABYTE));
+    use(smallest);
+    for (int tasks : nodes.tailMap(nodes.firstKey() + 1).keySet()) {
+      found.add(new Measurement(search(tasks), searchMillis(nodes.get(tasks))));
+    }
+    found.add(new Measurement(USED_MEMORY, smallest.residentBytes() / MEGABYTE));
+    return found;
+  }
+
+  /** Adds tasks that end at once, so that as few wait in the next round. */
+  private void use(FieldNode node) throws IOException, InterruptedException {
+    for (int i = 0; i < CALLS_A_SECOND * seconds; i++) {
+      node.ask("task.add", Map.of("action", "notify", "params", Map.of("text", "in use")));
+      node.ask("status", Map.of());
+      TimeUnit.MILLISECONDS.sleep(Wait.LOOK_MILLIS);
+    }
+  }
+
+  /** Returns the mean time of searches through all tasks, the first one included. */
+  private static double searchMillis(FieldNode node) throws IOException {
+    node.ask("task.list", Map.of("limit", 1));
+    long start = System.nanoTime();
+    for (int i = 0; i < SEARCHES; i++) {
+      Map<String, Object> page = new HashMap<>(Map.of("search", "generator" + i));
+      String next = node.ask("task.list", page).text("next");
+      while (!next.isEmpty()) {
+        page.put("after", next);
+        next = node.ask("task.list", page).text("next");
+      }
+    }
+    return (System.nanoTime() - start) / 1e6 / SEARCHES;
+  }
+}
