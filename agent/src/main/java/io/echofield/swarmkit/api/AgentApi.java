@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,7 +53,7 @@ public final class AgentApi implements AgentCalls {
     this.known = new KnownProblems(asking, memory, this::problems);
     this.info = info;
     this.stop = stop;
-    verbs.put("status", a -> folded(() -> status(a.flag("removed_links"))));
+    verbs.put("status", a -> status(a.flag("removed_links")));
     verbs.put("node.list", a -> folded(this::nodeList));
     verbs.put("node.forget", this::nodeForget);
     verbs.put("overview", this::overview);
@@ -102,20 +103,26 @@ public final class AgentApi implements AgentCalls {
   }
 
   /**
-   * Computes the ledger hash in small steps before a call that needs it. It gives up if entries
-   * stream in, which change the hash faster than the steps compute it.
+   * Returns a step towards the ledger hash, to repeat before a call that needs it. It leaves the
+   * hash out once entries stream in, which change it faster than the steps compute it.
    */
-  private void computeHash() {
-    long first = ask(node -> node.ledger().arrivals());
-    asking.untilTrue(
-        node ->
-            node.ledger().arrivals() - first > STREAM_ENTRIES
-                ? node.ledger().listNext()
-                : node.ledger().hashNext());
+  private static Function<SwarmNode, Boolean> towardsHash() {
+    AtomicLong first = new AtomicLong(Long.MAX_VALUE);
+    return node -> {
+      long arrivals = node.ledger().arrivals();
+      boolean streams = arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAM_ENTRIES;
+      return streams ? node.ledger().listNext() : node.ledger().hashNext();
+    };
+  }
+
+  /** Computes the hash and reads changed tasks, in as few steps as possible. */
+  private void readAll() {
+    Function<SwarmNode, Boolean> hash = towardsHash();
+    asking.untilTrue(node -> hash.apply(node) && (!info.live() || memory.book().follow(node)));
   }
 
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
-    computeHash();
+    asking.untilTrue(towardsHash());
     return answer.get();
   }
 
@@ -162,7 +169,8 @@ public final class AgentApi implements AgentCalls {
   }
 
   private ApiAnswer status(boolean withRemoved) {
-    return problems((sight, all) -> new NodeDocuments(sight).status(withRemoved, all));
+    readAll();
+    return problemsNow((sight, all) -> new NodeDocuments(sight).status(withRemoved, all));
   }
 
   /** Continues with what an earlier process knew about the causes of problems. */
@@ -206,7 +214,7 @@ public final class AgentApi implements AgentCalls {
    */
   private ApiAnswer overview(Arguments arguments) {
     if (!arguments.flag("quick")) {
-      computeHash();
+      asking.untilTrue(towardsHash());
       readTasks();
     }
     return problemsNow((sight, all) -> OverviewDocument.of(sight, all).ok());

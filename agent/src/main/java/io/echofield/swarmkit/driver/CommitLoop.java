@@ -361,7 +361,7 @@ final class CommitLoop implements NodeLoop {
 
   /** Call when everything is committed. */
   private boolean refitNow(NodeFactory otherFactory, Jobs otherJobs) {
-    if (acts() || store.readOnly().isPresent()) {
+    if (acts() || takesFrame() || store.readOnly().isPresent()) {
       return false;
     }
     SwarmNode next;

@@ -98,7 +98,8 @@ public final class NodeDriver {
   /**
    * Rebuilds the core from the store with other settings, while the links stay up. The limits of
    * repairs are in the store, so they continue. Completes with false, and changes nothing, while an
-   * action runs or the store takes no writes. The caller stops the jobs that are no longer used.
+   * action runs, a frame is half taken or the store takes no writes. The caller stops the jobs that
+   * are no longer used.
    */
   public CompletableFuture<Boolean> refit(NodeFactory factory, Jobs jobs) {
     CompletableFuture<Boolean> done = promises.make();

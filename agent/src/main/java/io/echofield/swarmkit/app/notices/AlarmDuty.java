@@ -131,6 +131,16 @@ public final class AlarmDuty implements AutoCloseable {
     return driver.query(question).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
   }
 
+  /** Repeats a question that reads a part of the ledger each time. */
+  private <T> T askUntilReady(Function<SwarmNode, Optional<T>> question)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Optional<T> answer = Optional.empty();
+    while (answer.isEmpty()) {
+      answer = ask(question);
+    }
+    return answer.get();
+  }
+
   /** Writes into the ledger; returns whether that was possible. */
   @CanIgnoreReturnValue
   private boolean write(Command command)
@@ -149,14 +159,14 @@ public final class AlarmDuty implements AutoCloseable {
 
   private void declare() throws InterruptedException, ExecutionException, TimeoutException {
     if (declarations.isPresent()) {
-      Optional<List<Command>> missing =
-          ask(
+      List<Command> missing =
+          askUntilReady(
               swarmNode ->
                   declarations
                       .get()
                       .missing(swarmNode, office.hasReceivers(), settings.comesAndGoes()));
-      boolean done = missing.isPresent();
-      for (Command each : missing.orElse(List.of())) {
+      boolean done = true;
+      for (Command each : missing) {
         done &= write(each);
       }
       declarations = done ? Optional.empty() : declarations;
@@ -164,9 +174,14 @@ public final class AlarmDuty implements AutoCloseable {
   }
 
   private void alarm() throws InterruptedException, ExecutionException, TimeoutException {
-    Instant now = Instant.now();
     OptionalLong open = office.openSinceNanos();
-    Speech speech = ask(swarmNode -> look(swarmNode, now, open));
+    Speech speech =
+        askUntilReady(
+            swarmNode ->
+                watch.catchUp(swarmNode)
+                    ? Optional.of(look(swarmNode, Instant.now(), open))
+                    : Optional.empty());
+    Instant now = Instant.now();
     file.write(watch.waiting());
     for (var record : speech.records().entrySet()) {
       if (write(record.getValue())) {

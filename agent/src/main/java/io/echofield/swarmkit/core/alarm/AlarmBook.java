@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,7 +58,11 @@ public final class AlarmBook {
 
   private final SortedMap<Author, SortedMap<String, Known>> known = new TreeMap<>();
   private final NavigableSet<TaskKey> unfinished = new TreeSet<>();
+
+  // The book changes only once all changed tasks are read, so that nobody sees a part of it.
   private final Deque<TaskKey> unread = new ArrayDeque<>();
+  private final List<TaskView> read = new ArrayList<>();
+  private boolean anew;
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
   private long arrival = -1;
@@ -72,9 +77,24 @@ public final class AlarmBook {
       return false;
     }
     for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
-      read(node, unread.removeFirst());
+      node.ledger().task(unread.removeFirst()).ifPresent(read::add);
     }
-    return unread.isEmpty() && arrival == node.ledger().arrivals();
+    if (unread.isEmpty()) {
+      takeRead(node);
+    }
+    return unread.isEmpty();
+  }
+
+  private void takeRead(SwarmNode node) {
+    if (anew) {
+      anew = false;
+      incidents.clear();
+      speakers.clear();
+      announced.clear();
+      known.clear();
+    }
+    read.forEach(task -> take(node, task));
+    read.clear();
   }
 
   /** Notes the tasks to read; returns false if the lists of tasks are not ready for that. */
@@ -112,13 +132,8 @@ public final class AlarmBook {
   }
 
   private void findInLists(SwarmNode node) {
-    if (arrival < 0) {
-      incidents.clear();
-      speakers.clear();
-      announced.clear();
-      known.clear();
-      rosterVersion = node.roster().version();
-    }
+    anew = arrival < 0;
+    rosterVersion = node.roster().version();
     for (ActionName action : AlarmTasks.ACTIONS) {
       TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
       node.ledger().page(filter, Optional.empty(), TASKS_MAX).stream()
@@ -128,20 +143,19 @@ public final class AlarmBook {
     }
   }
 
-  private void read(SwarmNode node, TaskKey key) {
-    Optional<TaskView> found =
-        node.ledger()
-            .task(key)
-            .filter(task -> AlarmTasks.ACTIONS.contains(task.body().action()) && task.counts());
-    if (found.filter(task -> task.status() == TaskStatus.DONE).isEmpty()) {
+  private void take(SwarmNode node, TaskView task) {
+    TaskKey key = task.id().key();
+    if (!AlarmTasks.ACTIONS.contains(task.body().action()) || !task.counts()) {
+      return;
+    }
+    if (task.status() != TaskStatus.DONE) {
       // The entry that finishes it arrives a moment later, if at all.
-      if (found.isPresent() && unfinished.size() < UNFINISHED_MAX) {
+      if (unfinished.size() < UNFINISHED_MAX) {
         unfinished.add(key);
       }
       return;
     }
     unfinished.remove(key);
-    TaskView task = found.get();
     ActionName action = task.body().action();
     if (action.equals(AlarmTasks.ALARM)) {
       AlarmTasks.alarm(task).ifPresent(incident -> incidents.put(key, incident));

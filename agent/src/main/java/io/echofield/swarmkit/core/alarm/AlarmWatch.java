@@ -72,7 +72,7 @@ public final class AlarmWatch {
   public Speech look(
       SwarmNode node, Predicate<LinkName> broken, OptionalLong openSinceMono, Now now) {
     links.follow(node);
-    if (!book.follow(node)) {
+    if (!catchUp(node)) {
       return Speech.NOTHING;
     }
     book.forget(now.wallMillis());
@@ -93,6 +93,11 @@ public final class AlarmWatch {
     reported.look(scene, statements, records);
     statements.removeIf(each -> records.containsKey(each.key()));
     return new Speech(statements, records, patience.asked());
+  }
+
+  /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
+  public boolean catchUp(SwarmNode node) {
+    return node.ledger().listNext() && book.follow(node);
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Orders the tasks that may concern this node: by priority, and among equals by age.
@@ -26,6 +27,8 @@ import java.util.TreeSet;
 final class DueTasks {
   /** Tasks in a sample beside the first of each kind. */
   private static final int SAMPLE_TASKS = 4;
+
+  private static final int LARGE_KIND_TASKS = 64;
 
   /** What a due task waits for before it is examined again. */
   enum For {
@@ -64,12 +67,22 @@ final class DueTasks {
     }
   }
 
+  /** The tasks of one kind. */
+  private static final class Alike {
+    private final String kind;
+    private final NavigableSet<Place> tasks = new TreeSet<>();
+
+    Alike(String kind) {
+      this.kind = kind;
+    }
+  }
+
   // durable: the keys
   private final NavigableMap<TaskKey, Place> places = new TreeMap<>();
   private final Deque<TaskKey> unplaced;
   private final SortedSet<TaskKey> restored;
   // while the process runs
-  private NavigableSet<Place> toLook = new TreeSet<>();
+  private final NavigableSet<Place> toLook = new TreeSet<>();
   private final NavigableSet<Place> forHands = new TreeSet<>();
   private final NavigableSet<Place> forRoom = new TreeSet<>();
   private final NavigableSet<Place> forOrder = new TreeSet<>();
@@ -77,8 +90,12 @@ final class DueTasks {
   private final SortedMap<TaskKey, Alarm> alarmOf = new TreeMap<>();
   private final SortedMap<TaskKey, SortedSet<TaskKey>> after = new TreeMap<>();
   private final SortedMap<TaskKey, TaskKey> awaits = new TreeMap<>();
-  private final SortedMap<String, NavigableSet<Place>> alike = new TreeMap<>();
-  private final SortedMap<TaskKey, String> kindOf = new TreeMap<>();
+  private final SortedMap<String, Alike> alike = new TreeMap<>();
+  private final SortedMap<TaskKey, Alike> alikeOf = new TreeMap<>();
+
+  /** Large kinds whose tasks are all marked: moving them to the others would take long. */
+  private final List<Alike> marked = new ArrayList<>();
+
   private TaskKey sampledTo = TaskKey.ROSTER;
 
   /** Restored keys get their places by {@link #unplaced} and {@link #put}. */
@@ -155,11 +172,9 @@ final class DueTasks {
   void awaitChange(TaskKey key, String kind) {
     Place place = places.get(key);
     if (place != null) {
-      alike.putIfAbsent(kind, new TreeSet<>());
-      // All share one text.
-      String shared = alike.tailMap(kind).firstKey();
-      alike.get(shared).add(place);
-      kindOf.put(key, shared);
+      Alike all = alike.computeIfAbsent(kind, Alike::new);
+      all.tasks.add(place);
+      alikeOf.put(place.key(), all);
     }
   }
 
@@ -174,7 +189,7 @@ final class DueTasks {
    */
   SortedMap<TaskKey, String> lookAtSample() {
     SortedMap<TaskKey, String> sample = new TreeMap<>();
-    alike.forEach((kind, tasks) -> sample.put(tasks.first().key(), kind));
+    alike.forEach((kind, all) -> sample.put(all.tasks.first().key(), kind));
     for (int i = 0; i < SAMPLE_TASKS; i++) {
       sampledTo = Optional.ofNullable(places.higherKey(sampledTo)).orElse(TaskKey.ROSTER);
       look(sampledTo);
@@ -185,10 +200,26 @@ final class DueTasks {
 
   /** Marks all tasks of a kind. */
   void lookAtAll(String kind) {
-    // Copying a sorted set takes far less time than adding it to another one.
-    NavigableSet<Place> all = new TreeSet<>(alike.getOrDefault(kind, new TreeSet<>()));
-    all.addAll(toLook);
-    toLook = all;
+    Alike all = alike.remove(kind);
+    if (all != null && all.tasks.size() >= LARGE_KIND_TASKS) {
+      marked.add(all);
+    } else if (all != null) {
+      toLook.addAll(all.tasks);
+    }
+  }
+
+  /** Returns tasks whose kinds begin so, the first of each kind first. */
+  Stream<TaskKey> ofKinds(String beginning) {
+    return Stream.concat(alike.values().stream(), marked.stream())
+        .filter(all -> all.kind.startsWith(beginning))
+        .flatMap(all -> all.tasks.stream())
+        .map(Place::key);
+  }
+
+  /** Whether a task only waits until an action has ended. */
+  boolean awaitsHands(TaskKey key) {
+    Place place = places.get(key);
+    return place != null && (forHands.contains(place) || forOrder.contains(place));
   }
 
   /** Marks the tasks that wait for this one. */
@@ -213,12 +244,16 @@ final class DueTasks {
   }
 
   boolean anyToLook() {
-    return !toLook.isEmpty();
+    return !toLook.isEmpty() || !marked.isEmpty();
   }
 
   /** Returns the first task to examine; it rests from then on. */
   Optional<TaskKey> next() {
-    return Optional.ofNullable(toLook.pollFirst()).map(this::taken);
+    Place first = toLook.isEmpty() ? null : toLook.first();
+    for (Alike all : marked) {
+      first = first == null || all.tasks.first().compareTo(first) < 0 ? all.tasks.first() : first;
+    }
+    return Optional.ofNullable(first).map(this::taken);
   }
 
   /** Returns the first task that only waited for this node; call while no action runs. */
@@ -257,9 +292,10 @@ final class DueTasks {
       forHands.remove(place);
       forRoom.remove(place);
       forOrder.remove(place);
-      String kind = kindOf.remove(key);
-      if (kind != null && alike.get(kind).remove(place) && alike.get(kind).isEmpty()) {
-        alike.remove(kind);
+      Alike all = alikeOf.remove(key);
+      if (all != null && all.tasks.remove(place) && all.tasks.isEmpty()) {
+        alike.remove(all.kind, all);
+        marked.remove(all);
       }
     }
     clear(key);

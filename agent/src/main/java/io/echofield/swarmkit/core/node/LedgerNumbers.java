@@ -21,7 +21,7 @@ final class LedgerNumbers {
   /** Tasks to fold for each millisecond of extra pause after the last entry. */
   private static final long QUIET_TASKS_A_MILLI = 2;
 
-  /** After so many new entries, the steps would not catch up: a later look begins again. */
+  /** After so many new entries, the hash would not catch up: only the count is renewed. */
   private static final long OVERTAKEN_ENTRIES = 256;
 
   private final Ledger ledger;
@@ -29,6 +29,7 @@ final class LedgerNumbers {
   private long openTasks;
   private Optional<Bytes> hash = Optional.empty();
   private long renewedMono;
+  private boolean news;
   // as seen last
   private long arrivals;
   private long changedMono;
@@ -51,24 +52,24 @@ final class LedgerNumbers {
     long cost = ledger.hashCost();
     // Even with nothing to fold the numbers may be new, because a query may have asked for the
     // hash.
-    if (hash.isPresent() && cost > 0 && nowMono < dueMono(cost)) {
-      return false;
-    }
-    if (cost > 0) {
-      renewedMono = nowMono;
-    }
-    folding = !ledger.isHashAtHand();
-    if (folding) {
+    if (hash.isEmpty() || cost == 0 || nowMono >= dueMono(cost)) {
+      renewedMono = cost > 0 ? nowMono : renewedMono;
+      folding = !ledger.isHashAtHand();
       foldingFromArrival = arrivals;
-      return false;
+      if (!folding) {
+        renew(Optional.of(ledger.hash()));
+      }
     }
-    Bytes hashNow = ledger.hash();
-    if (hash.equals(Optional.of(hashNow))) {
-      return false;
-    }
-    openTasks = ledger.openTasks();
-    hash = Optional.of(hashNow);
-    return true;
+    boolean changed = news;
+    news = false;
+    return changed;
+  }
+
+  private void renew(Optional<Bytes> newHash) {
+    long open = ledger.openTasks();
+    news |= !hash.equals(newHash) || open != openTasks;
+    hash = newHash;
+    openTasks = open;
   }
 
   boolean isFolding() {
@@ -77,10 +78,14 @@ final class LedgerNumbers {
 
   /** Folds some of the tasks for which {@link #look} had no time. */
   void foldNext() {
-    folding =
-        folding
-            && ledger.arrivals() - foldingFromArrival <= OVERTAKEN_ENTRIES
-            && !ledger.hashNext();
+    if (!folding) {
+      return;
+    }
+    boolean overtaken = ledger.arrivals() - foldingFromArrival > OVERTAKEN_ENTRIES;
+    if (overtaken ? ledger.listNext() : ledger.hashNext()) {
+      folding = false;
+      renew(overtaken ? hash : Optional.of(ledger.hash()));
+    }
   }
 
   private long dueMono(long cost) {

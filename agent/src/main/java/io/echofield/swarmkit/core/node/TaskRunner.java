@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,6 +46,9 @@ final class TaskRunner {
   /** The attempt whose action runs. */
   private record Run(TaskKey task, int gen, int term, boolean order) {}
 
+  /** A task that stands for its kind, and why it waited. */
+  private record Sampled(String kind, Optional<Reason> reason) {}
+
   /** Writes the entries that the runner decides on. */
   interface Steps {
     void write(TaskView task, Body body);
@@ -66,7 +68,7 @@ final class TaskRunner {
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
   private final Approvals approvals = new Approvals();
   private final List<Run> running = new ArrayList<>(2);
-  private SortedMap<TaskKey, String> sample = new TreeMap<>();
+  private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
   private boolean seeking;
   private boolean backlog;
   private Optional<TaskKey> soughtTo = Optional.empty();
@@ -123,27 +125,26 @@ final class TaskRunner {
    *     and all tasks must be searched
    */
   void rosterChanged(boolean reopens) {
+    lookAgain();
     if (reopens) {
-      due.lookAtAll();
       seeking = true;
       soughtTo = Optional.empty();
-      return;
-    }
-    lookAgain();
-    if (!seeking) {
+    } else if (!seeking) {
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
   }
 
   /** Searches the next part of the ledger for due tasks. */
   private void seek(Now now) {
-    List<TaskKey> page = node.ledger.reader().tasks(soughtTo, LOOKED_AT_MAX);
+    List<TaskKey> page = node.ledger.reader().tasks(soughtTo, tickTasks());
     for (TaskKey key : page) {
       if (!due.contains(key)) {
         toDo(key).ifPresent(task -> found(task, now));
+      } else if (hasMany()) {
+        due.look(key);
       }
     }
-    if (page.size() == LOOKED_AT_MAX) {
+    if (page.size() == tickTasks()) {
       soughtTo = Optional.of(page.get(page.size() - 1));
     } else {
       seeking = false;
@@ -166,10 +167,19 @@ final class TaskRunner {
    */
   void lookAgain() {
     if (hasMany()) {
-      sample = due.lookAtSample();
+      lookAtSample();
     } else {
       due.lookAtAll();
     }
+  }
+
+  private void lookAtSample() {
+    due.lookAtSample().forEach((key, kind) -> sample.put(key, new Sampled(kind, waitingFor(key))));
+  }
+
+  /** Returns how many tasks a tick reads: those of a large ledger come from the disk. */
+  private int tickTasks() {
+    return node.ledger.isSmall() ? LOOKED_AT_MAX : LOOKED_AT_MAX / 2;
   }
 
   private boolean hasMany() {
@@ -183,7 +193,7 @@ final class TaskRunner {
     }
     lookAgainMono = now.monoMillis() + LOOK_AGAIN_MILLIS * (1 + due.kinds() / LOOKED_AT_MAX);
     if (hasMany()) {
-      sample = due.lookAtSample();
+      lookAtSample();
     } else {
       waiting.keySet().forEach(due::look);
     }
@@ -206,9 +216,8 @@ final class TaskRunner {
 
   /** Returns tasks that wait for this reason, at most {@value #LOOKED_AT_MAX}. */
   List<TaskKey> waiting(WaitCode code) {
-    return waiting.entrySet().stream()
-        .filter(task -> task.getValue().is(code))
-        .map(Map.Entry::getKey)
+    return (hasMany() ? due.ofKinds(code.name() + " ") : waiting.keySet().stream())
+        .filter(key -> waitingFor(key).filter(reason -> reason.is(code)).isPresent())
         .limit(LOOKED_AT_MAX)
         .toList();
   }
@@ -284,7 +293,7 @@ final class TaskRunner {
     if (seeking && whole) {
       seek(now);
     }
-    for (int looked = 0; looked < (whole ? LOOKED_AT_MAX : LOOKED_AT_BESIDE_MAX); looked++) {
+    for (int looked = 0; looked < (whole ? tickTasks() : LOOKED_AT_BESIDE_MAX); looked++) {
       Optional<TaskKey> next = next();
       if (next.isEmpty()) {
         backlog = seeking;
@@ -307,11 +316,14 @@ final class TaskRunner {
   }
 
   private void lookAt(TaskKey key, Now now) {
-    Optional<Reason> before = Optional.ofNullable(waiting.remove(key));
+    waiting.remove(key);
     examine(key, now);
-    String kind = sample.remove(key);
-    if (kind != null && !before.equals(waitingFor(key))) {
-      due.lookAtAll(kind);
+    // While another action runs, the gate was not asked.
+    if (sample.containsKey(key) && !due.awaitsHands(key)) {
+      Sampled before = sample.remove(key);
+      if (!before.reason().equals(waitingFor(key))) {
+        due.lookAtAll(before.kind());
+      }
     }
   }
 
@@ -327,7 +339,7 @@ final class TaskRunner {
     } else {
       boolean order =
           node.parts.gate().isOrder(task.get()) && repairs.episode(task.get()).isEmpty();
-      follow(task.get(), order, look(task.get(), order, now));
+      follow(key, task.get(), order, look(task.get(), order, now));
     }
   }
 
@@ -379,9 +391,8 @@ final class TaskRunner {
   }
 
   /** Carries out a task's next step. */
-  private void follow(TaskView task, boolean order, NextStep look) {
-    TaskKey key = task.id().key();
-    kind(task, look).ifPresent(kind -> due.awaitChange(key, kind));
+  private void follow(TaskKey key, TaskView task, boolean order, NextStep look) {
+
     if (look instanceof NextStep.Waits waits) {
       waits(key, waits.reason());
     } else if (look instanceof NextStep.Asks asks) {
@@ -407,23 +418,21 @@ final class TaskRunner {
     } else if (look instanceof NextStep.Starts starts) {
       begin(task, starts);
     }
+    kind(key, task, look).ifPresent(kind -> due.awaitChange(key, kind));
   }
 
   /**
    * Returns what a task has in common with all that would go on at the same time; empty if an event
    * or an alarm tells when to look at it again. The task of a rule is of a kind of its own.
    */
-  private Optional<String> kind(TaskView task, NextStep look) {
+  private Optional<String> kind(TaskKey key, TaskView task, NextStep look) {
+    String code = waitingFor(key).map(reason -> reason.code().name()).orElse("");
     if (look instanceof NextStep.Rests || repairs.episode(task).isPresent()) {
-      return Optional.of(task.id().key().toString());
+      return Optional.of(code + " " + key);
     }
-    Optional<Reason> reason = Optional.empty();
-    if (look instanceof NextStep.Waits waits) {
-      reason = Optional.of(waits.reason());
-    } else if (look instanceof NextStep.Asks asks) {
-      reason = Optional.of(asks.reason());
-    }
-    return reason.map(why -> why.code() + " " + task.body().action() + " " + task.creator());
+    return look instanceof NextStep.Waits || look instanceof NextStep.Asks
+        ? Optional.of(code + " " + task.body().action() + " " + task.creator())
+        : Optional.empty();
   }
 
   /** Thousands of tasks may wait for the same reason, so they share one object. */

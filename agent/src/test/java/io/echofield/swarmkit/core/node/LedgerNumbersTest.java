@@ -122,6 +122,24 @@ class LedgerNumbersTest {
     assertThat(numbers.openTasks()).isEqualTo(MANY + 1L);
   }
 
+  @Test
+  void theNumbersFollowALedgerThatNeverStopsGrowing() {
+    add(MANY);
+    look(0);
+    long first = numbers.hashPrefix();
+
+    for (int now = 1_000; now <= 10_000; now += 1_000) {
+      add(400);
+      numbers.look(now);
+      while (numbers.isFolding()) {
+        numbers.foldNext();
+      }
+    }
+
+    assertThat(numbers.openTasks()).isGreaterThan(MANY + 2_000);
+    assertThat(numbers.hashPrefix()).isNotEqualTo(first);
+  }
+
   /** Looks, with all the steps that a node takes until it has the numbers. */
   private boolean look(long nowMono) {
     boolean changed = numbers.look(nowMono);

@@ -84,6 +84,20 @@ class ManyWaitingTasksTest {
     assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(other);
   }
 
+  @Test
+  void aRunningActionDoesNotStirTheWaitingTasks() {
+    paused.remove("notify");
+    node.remedyMillis = MINUTE / 2;
+    judged = 0;
+
+    add("notify", 0);
+    swarm.run(MINUTE);
+
+    assertThat(node.executed).hasSize(1);
+    assertThat(judged).isLessThan(TASKS / 2);
+    assertThat(node.core().waiting(WaitCode.WAIT_MODE_OFF)).hasSize(TaskRunner.LOOKED_AT_MAX);
+  }
+
   private ExecutionGate.Verdict judge(ExecutionGate.Asked asked) {
     judged++;
     return paused.contains(asked.action().text())
