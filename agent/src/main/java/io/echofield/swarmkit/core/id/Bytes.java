@@ -20,7 +20,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   public static Bytes copyOf(byte[] source) {
-    return source.length == 0 ? EMPTY : new Bytes(source.clone());
+    return copyOf(source, 0, source.length);
   }
 
   public static Bytes copyOf(byte[] source, int from, int to) {
@@ -87,7 +87,8 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns a new copy, which the caller may change. */
   public byte[] toArray() {
-    return array.clone();
+    // Under the compiler that agents use, clone is a call into the JVM.
+    return Arrays.copyOf(array, array.length);
   }
 
   /** Returns the part from {@code from} (inclusive) to {@code to} (exclusive). */

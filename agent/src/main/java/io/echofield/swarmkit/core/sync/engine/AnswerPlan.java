@@ -38,7 +38,7 @@ final class AnswerPlan implements Duty {
   private static final int PAGE_ENTRIES = 256;
 
   /** On a LAN, one event reads about so many entries of an answer; the next event goes on. */
-  private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
+  private static final int SLICE_ENTRIES = 500;
 
   private static final Comparator<StoredEntry> BY_LOG =
       Comparator.comparing((StoredEntry stored) -> stored.entry().log())

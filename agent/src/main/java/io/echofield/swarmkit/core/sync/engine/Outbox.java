@@ -45,7 +45,7 @@ final class Outbox implements Duty {
   /** Entries that are examined at most, which takes the node's thread some milliseconds. */
   private static final int LOOK_ENTRIES_MAX = 5_120;
 
-  /** Entries that one event reads to send or to confirm them; the next event goes on. */
+  /** Entries that one event reads to send them; the next event goes on. */
   private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
 
   /**
@@ -370,21 +370,15 @@ final class Outbox implements Duty {
    */
   private long delivered(long nowMono) {
     confirmMono = NEVER;
-    long to = cursor;
-    for (int read = 0; read < SLICE_ENTRIES; read += PAGE_ENTRIES) {
-      to = afterLearned(to);
-      List<StoredEntry> page = page(to);
-      for (StoredEntry stored : page) {
-        if (!delivered(stored)) {
-          return to;
-        }
-        to = stored.arrival();
-      }
-      if (page.size() < PAGE_ENTRIES) {
+    long to = afterLearned(cursor);
+    List<StoredEntry> page = page(to);
+    for (StoredEntry stored : page) {
+      if (!delivered(stored)) {
         return to;
       }
+      to = stored.arrival();
     }
-    confirmMono = nowMono + 1;
+    confirmMono = page.size() == PAGE_ENTRIES ? nowMono + 1 : NEVER;
     return to;
   }
 

@@ -30,8 +30,11 @@ record HeldJoin(String holderName, String joinerName, FieldSwarm members) {
       new Metric("slowest status of the new node", "s", LOWER);
   private static final Metric TAKEN = new Metric("taken", "entries/s", HIGHER);
 
-  /** Processor time of the node's thread, of both nodes; they log steps from 20 ms on. */
+  /** Processor time of the node's thread; it logs steps from 20 ms on. */
   private static final Metric STEP = new Metric("longest step", "ms", LOWER);
+
+  /** Its start included, in which Java loads and links classes. */
+  private static final Metric JOINER_STEP = new Metric("longest step of the new node", "ms", LOWER);
 
   private static final Pattern LONG_STEP = Pattern.compile("step=long .*cpu_ms=(\\d+)");
   private static final int UNLOGGED_MILLIS = 20;
@@ -48,7 +51,8 @@ record HeldJoin(String holderName, String joinerName, FieldSwarm members) {
   static List<BenchTarget> targets() {
     return List.of(
         BenchTarget.number(2, new Series(WORKLOAD, Trial.OURS, STATUS)),
-        BenchTarget.number(50, new Series(WORKLOAD, Trial.OURS, STEP)));
+        BenchTarget.number(50, new Series(WORKLOAD, Trial.OURS, STEP)),
+        BenchTarget.number(50, new Series(WORKLOAD, Trial.OURS, JOINER_STEP)));
   }
 
   List<Measurement> run(Build build) throws IOException, InterruptedException {
@@ -62,10 +66,9 @@ record HeldJoin(String holderName, String joinerName, FieldSwarm members) {
           FieldNode joiner = swarm.start(joinerName, flags(broker))) {
         List<Measurement> found = watch(holder, joiner);
         if (build.side().equals(Trial.OURS)) {
-          List<String> lines = new ArrayList<>(holder.log());
-          lines.subList(0, before).clear();
-          lines.addAll(joiner.log());
-          found.add(new Measurement(STEP, longestStep(lines)));
+          List<String> lines = holder.log();
+          found.add(new Measurement(STEP, longestStep(lines.subList(before, lines.size()))));
+          found.add(new Measurement(JOINER_STEP, longestStep(joiner.log())));
         }
         return found;
       }
