@@ -39,7 +39,7 @@ final class BrokerMain {
     @SuppressWarnings("resource") // lives as long as the process
     FileOutputStream agent = new FileOutputStream(FileDescriptor.out);
     System.setOut(new PrintStream(System.err, true, UTF_8));
-    StandardErrorLog.install(ChildLogging.class);
+    ChildLogging.install();
     leaveSignalsToTheAgent();
     InputStream orders = System.in;
     BrokerSettings settings = ChildProtocol.decode(orders);

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
 import io.echofield.swarmkit.app.root.RootSetup;
-import io.echofield.swarmkit.broker.embed.StandardErrorLog;
 import io.echofield.swarmkit.tools.cli.CommandLineRun;
 import io.echofield.swarmkit.tools.cli.LogLines;
 import io.echofield.swarmkit.tools.cli.PlainRun;
@@ -15,7 +14,7 @@ public final class EchoField {
   private EchoField() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    StandardErrorLog.install(LogLines.class);
+    LogLines.install();
     if (List.of(arguments).equals(List.of(RootSetup.COMMAND))) {
       new RootProcess(System.err).serve(System.in, System.out);
       return;

@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.tools.cli;
 
+import java.util.Locale;
+import org.slf4j.event.Level;
+
 /** Settings of {@link LogLines}. They must be set before the first log line. */
 public final class Logging {
-  private static volatile String level = "WARN";
+  private static volatile Level level = Level.WARN;
   private static volatile boolean traces;
 
   private Logging() {}
@@ -13,11 +16,11 @@ public final class Logging {
    * @param withTraces whether a logged exception includes its stack trace
    */
   public static void setUp(String ofOwnLines, boolean withTraces) {
-    level = ofOwnLines;
+    level = Level.valueOf(ofOwnLines.toUpperCase(Locale.ROOT));
     traces = withTraces;
   }
 
-  static String level() {
+  static Level level() {
     return level;
   }
 
