@@ -67,11 +67,7 @@ public final class EntryWire implements EntryCodec {
     Limits.require(canonical.size() <= Entry.BYTES_MAX, "entry too large");
     byte[] array = canonical.toArray();
     EntryHeader header = EntryHeader.read(array);
-    StrictSyntax.check(
-        io.echofield.swarmkit.wire.v1.Entry.getDescriptor(),
-        array,
-        header.bytes(),
-        EntryHeader.fields());
+    StrictSyntax.check(EntryShape.ENTRY, array, header.bytes(), EntryHeader.fields());
     io.echofield.swarmkit.wire.v1.Entry proto =
         io.echofield.swarmkit.wire.v1.Entry.parser()
             .parseFrom(array, header.bytes(), array.length - header.bytes());

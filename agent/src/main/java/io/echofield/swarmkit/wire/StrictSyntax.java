@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.wire;
 
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
+import io.echofield.swarmkit.wire.Shape.Field;
 
 /**
  * Checks protobuf bytes against their schema, and refuses any that readers could understand
@@ -30,36 +29,36 @@ final class StrictSyntax {
    *
    * @param seen fields before {@code from}, a bit for each number
    */
-  static void check(Descriptor type, byte[] bytes, int from, long seen) throws Refusal {
+  static void check(Shape type, byte[] bytes, int from, long seen) throws Refusal {
     new StrictSyntax(bytes, from).message(type, bytes.length, seen);
   }
 
-  private void message(Descriptor type, int end, long before) throws Refusal {
+  private void message(Shape type, int end, long before) throws Refusal {
     long fields = before;
-    long choices = 0;
+    boolean chosen = false;
     while (at < end) {
       long tag = varint(end);
-      FieldDescriptor field = tag > UINT32_MAX ? null : type.findFieldByNumber((int) (tag >>> 3));
+      int number = (int) (tag >>> 3);
+      Field field = tag > UINT32_MAX ? null : type.fields().get(number);
       if (field == null) {
         throw new Refusal("unknown body or field");
       }
-      long bit = bit(field.getNumber());
-      if ((fields & bit) != 0 && (!field.isRepeated() || field.isPackable())) {
+      long bit = bit(number);
+      if ((fields & bit) != 0 && !field.recurs()) {
         throw new Refusal("a field comes twice");
       }
       fields |= bit;
-      if (field.getContainingOneof() != null) {
-        long choice = bit(field.getContainingOneof().getIndex());
-        if ((choices & choice) != 0) {
+      if (field.use() == Shape.Use.CHOICE) {
+        if (chosen) {
           throw new Refusal("two fields of one choice");
         }
-        choices |= choice;
+        chosen = true;
       }
       value(field, (int) tag & 7, end);
     }
   }
 
-  /** Returns the bit of a field's number or of a choice's index; the schema has none above 63. */
+  /** Returns the bit of a field's number; the schema has none above 63. */
   static long bit(int number) {
     if (number >= Long.SIZE) {
       throw new IllegalStateException("the schema has a field beyond 63: " + number);
@@ -67,10 +66,9 @@ final class StrictSyntax {
     return 1L << number;
   }
 
-  private void value(FieldDescriptor field, int wireType, int end) throws Refusal {
-    boolean packed = field.isRepeated() && field.isPackable();
-    int expected =
-        packed ? WireFormat.WIRETYPE_LENGTH_DELIMITED : field.getLiteType().getWireType();
+  private void value(Field field, int wireType, int end) throws Refusal {
+    boolean packed = field.isPacked();
+    int expected = packed ? WireFormat.WIRETYPE_LENGTH_DELIMITED : field.type().wireType;
     if (wireType != expected) {
       throw new Refusal("wrong wire type");
     }
@@ -85,12 +83,12 @@ final class StrictSyntax {
     }
   }
 
-  private void delimited(FieldDescriptor field, boolean packed, int end) throws Refusal {
+  private void delimited(Field field, boolean packed, int end) throws Refusal {
     long length = varint(end);
     if (length < 0 || length > end - at) {
       throw new Refusal("cut short");
     }
-    if (length == 0 && !field.hasPresence() && (packed || !field.isRepeated())) {
+    if (length == 0 && !field.hasPresence() && !field.recurs()) {
       throw new Refusal("default value written out");
     }
     int inner = at + (int) length;
@@ -98,28 +96,24 @@ final class StrictSyntax {
       while (at < inner) {
         element(field, inner);
       }
-    } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-      message(field.getMessageType(), inner, 0);
+    } else if (field.type() == Shape.ValueType.MESSAGE) {
+      message(field.inner(), inner, 0);
     } else {
       at = inner;
     }
   }
 
   /** Reads one number; returns whether it is zero. */
-  private boolean element(FieldDescriptor field, int end) throws Refusal {
-    return switch (field.getLiteType().getWireType()) {
-      case WireFormat.WIRETYPE_FIXED32 -> fixed(4, end);
-      case WireFormat.WIRETYPE_FIXED64 -> fixed(8, end);
-      default -> number(field, end);
-    };
+  private boolean element(Field field, int end) throws Refusal {
+    return field.type() == Shape.ValueType.FIXED32 ? fixed(4, end) : number(field, end);
   }
 
-  private boolean number(FieldDescriptor field, int end) throws Refusal {
+  private boolean number(Field field, int end) throws Refusal {
     long value = varint(end);
     boolean inRange =
-        switch (field.getType()) {
+        switch (field.type()) {
           case BOOL -> value == 0 || value == 1;
-          case UINT32, SINT32 -> value >= 0 && value <= UINT32_MAX;
+          case UINT32 -> value >= 0 && value <= UINT32_MAX;
           case ENUM -> value >= 0 && value <= Integer.MAX_VALUE;
           default -> true;
         };
