@@ -389,6 +389,8 @@
             <compilerArgs>
               <arg>${lint}</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise each form of a concatenation generates classes at run time, which stay in memory. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

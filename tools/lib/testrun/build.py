@@ -23,7 +23,7 @@ BUILD_POLL_SECONDS = 0.5
 WORKER = Path(__file__).with_name("TestWorker.java")
 COMPILER_FLAGS = (
     *("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xshare:auto"),
-    *("-nowarn", "-proc:none", "--release", "17", "-parameters", "-g"),
+    *("-nowarn", "-proc:none", "--release", "17", "-parameters", "-g", "-XDstringConcat=inline"),
 )
 MAVEN = ("mvn", "-B", "-ntp")
 CLASS_PATH_GOAL = ("dependency:build-classpath", "-Dmdep.includeScope=test", "-Dmdep.outputFile=target/test-classpath")
