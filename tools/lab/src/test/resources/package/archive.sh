@@ -26,6 +26,8 @@ step 'run a node without the broker'
 echofield agent once -n alone -o json >/tmp/once
 grep -q '"node":"alone"' /tmp/once || fail "$(cat /tmp/once)"
 await test -s /home/ada/.cache/echofield/classes.jsa
+await test -s /home/ada/.cache/echofield/classes.txt
+[[ -s /home/ada/.cache/echofield/node.jsa ]] || fail 'no class archive for nodes'
 if echofield agent run -n alone --broker 2>/tmp/no-broker; then fail 'a broker ran without its package'; fi
 [[ $(wc -l </tmp/no-broker) == 1 ]] || fail "more than one line: $(cat /tmp/no-broker)"
 grep -q 'install the package echofield-broker' /tmp/no-broker || fail "$(cat /tmp/no-broker)"
