@@ -43,6 +43,15 @@ class SmallNodeIT extends InLab {
     assertThat(flags("none", "agent", "stop")).contains("/classes.jsa");
   }
 
+  @Test
+  void guiceGeneratesClassesOnlyIfThereArePlugins() throws Exception {
+    Path plugins = Files.createDirectory(folder.resolve("plugins"));
+    assertThat(flags("plugins", "agent", "run")).contains("guice_bytecode_gen_option = DISABLED");
+
+    Files.createFile(plugins.resolve("pump.jar"));
+    assertThat(flags("plugins", "agent", "run")).contains("pump.jar").doesNotContain("guice_");
+  }
+
   /** Returns the flags and properties with which the script would start a command. */
   private String flags(String plugins, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("env", "ECHOFIELD_PLUGINS=" + plugins));
