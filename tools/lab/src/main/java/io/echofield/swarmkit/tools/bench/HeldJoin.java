@@ -62,7 +62,8 @@ record HeldJoin(String holderName, String joinerName, FieldSwarm members) {
         FieldNode holder = swarm.start(holderName, flags(broker))) {
       settle(holder);
       int before = holder.log().size();
-      try (CoreShare unused = CoreShare.of(holder, PERCENT);
+      CoreShare share = CoreShare.of(holder, PERCENT);
+      try (share;
           FieldNode joiner = swarm.start(joinerName, flags(broker))) {
         List<Measurement> found = watch(holder, joiner);
         if (build.side().equals(Trial.OURS)) {

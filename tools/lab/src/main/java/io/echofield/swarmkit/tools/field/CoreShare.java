@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** Holds processes to a share of one core, by a control group of version 1. Needs root. */
 public final class CoreShare implements AutoCloseable {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/cpu");
-  private static final int PERIOD_MICROS = 100_000;
+  private static final long PERIOD_MICROS = 100_000;
 
   private final Path group;
 
