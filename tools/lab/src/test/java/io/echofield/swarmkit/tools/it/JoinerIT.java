@@ -35,7 +35,7 @@ class JoinerIT {
                   (double) TASKS));
       assertThat(medians(benchmark, "retained").get("echofield"))
           .isBetween(0.0, RETAINED_MEGABYTES_MAX);
-      assertThat(benchmark.docs("targets")).hasSize(3);
+      assertThat(benchmark.docs("targets")).hasSize(4);
       assertThat(lab.leftovers()).isEmpty();
       assertThat(folder.resolve("tmp")).isEmptyDirectory();
     }
