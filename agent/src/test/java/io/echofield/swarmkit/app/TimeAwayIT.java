@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,7 +179,14 @@ class TimeAwayIT {
 
     // The van no longer answers, so the base waits while answers in its name arrive.
     van.node().histories().close();
-    var waiting = base.node().histories().fetch(key(van), 14 * PastDays.DAY, true);
+    // The base may have asked more than once, and each late refusal ends a wait.
+    var waiting =
+        await()
+            .atMost(PATIENCE)
+            .pollDelay(Duration.ZERO)
+            .until(
+                () -> base.node().histories().fetch(key(van), 14 * PastDays.DAY, true),
+                fetch -> fetch.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join() == null);
     Bytes nothing = Bytes.ofHex("63600000"); // no texts, no summaries
     HistoryMessage answer =
         new HistoryMessage(Kind.ANSWER, key(base), key(van), true, now, 0, now, nothing);
