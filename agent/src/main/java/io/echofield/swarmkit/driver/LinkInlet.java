@@ -54,6 +54,16 @@ final class LinkInlet implements LinkEvents {
   }
 
   @Override
+  public void paced() {
+    LinkLimits limits = link.limits();
+    inbox.putAfterFrames(
+        loop -> {
+          up.replace(link.name(), limits);
+          loop.apply(now -> new Event.LinkPaced(now, link.name(), limits));
+        });
+  }
+
+  @Override
   public void down(String reason) {
     inbox.putAfterFrames(
         loop -> {

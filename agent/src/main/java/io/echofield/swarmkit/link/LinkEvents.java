@@ -12,6 +12,9 @@ public interface LinkEvents {
   /** Reports that the link can carry payloads. */
   void up();
 
+  /** Reports that a link which is up has a new share of its channel in {@link Link#limits}. */
+  default void paced() {}
+
   /**
    * Reports that the link cannot carry payloads any more.
    *

@@ -32,6 +32,8 @@ public sealed interface Event {
 
     void linkSlowed(LinkSlowed linkSlowed);
 
+    void linkPaced(LinkPaced linkPaced);
+
     void frame(FrameReceived frame);
 
     void vanished(PeerVanished vanished);
@@ -82,6 +84,14 @@ public sealed interface Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkSlowed(this);
+    }
+  }
+
+  /** A radio that is up has a new share of its channel; its other limits are the same. */
+  record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkPaced(this);
     }
   }
 

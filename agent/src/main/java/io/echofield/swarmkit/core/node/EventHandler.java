@@ -61,6 +61,11 @@ final class EventHandler implements Event.Visitor {
   }
 
   @Override
+  public void linkPaced(Event.LinkPaced paced) {
+    node.engine.paced(paced.link(), paced.limits(), node.now.monoMillis());
+  }
+
+  @Override
   public void frame(Event.FrameReceived received) {
     node.rejections.at(node.now.wallMillis());
     node.engine.configure(received.link());

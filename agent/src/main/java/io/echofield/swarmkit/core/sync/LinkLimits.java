@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.sync;
 
+import java.util.Optional;
+
 /**
  * The limits of a link.
  *
@@ -10,6 +12,8 @@ package io.echofield.swarmkit.core.sync;
  * @param bytesPerSecond average that the node plans to send, its share of the channel; 0 = limited
  *     only by the bursts
  * @param feeds whether the transport carries {@link Channel#FEED} from this node to others
+ * @param air the share of a radio that tells its time on the air; it replaces {@code
+ *     bytesPerSecond}
  */
 public record LinkLimits(
     int frameBytesMax,
@@ -17,7 +21,8 @@ public record LinkLimits(
     int burstBytes,
     Medium medium,
     int bytesPerSecond,
-    boolean feeds) {
+    boolean feeds,
+    Optional<AirShare> air) {
   public static final long BURST_PAUSE_MILLIS = 200;
 
   /**
@@ -62,6 +67,17 @@ public record LinkLimits(
     this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, false);
   }
 
+  /** Creates the limits of a link on which a frame costs its length. */
+  public LinkLimits(
+      int frameBytesMax,
+      boolean retained,
+      int burstBytes,
+      Medium medium,
+      int bytesPerSecond,
+      boolean feeds) {
+    this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, feeds, Optional.empty());
+  }
+
   public LinkLimits {
     if (frameBytesMax < FRAME_BYTES_MIN || frameBytesMax > FrameCodec.FRAME_BYTES_MAX) {
       throw new IllegalArgumentException(
@@ -83,12 +99,20 @@ public record LinkLimits(
         frameBytesMax, false, RADIO_BURST_FRAMES * frameBytesMax, Medium.RADIO, bytesPerSecond);
   }
 
+  /** Returns the limits of a radio that tells its time on the air. */
+  public static LinkLimits radio(int frameBytesMax, AirShare air) {
+    int burstBytes = AIR_BURST_FRAMES * frameBytesMax;
+    return new LinkLimits(
+        frameBytesMax, false, burstBytes, Medium.RADIO, 0, false, Optional.of(air));
+  }
+
   /** Returns the limits of the same link if each byte costs money. */
   public LinkLimits asMetered() {
     return new LinkLimits(frameBytesMax, retained, burstBytes, Medium.METERED, 0);
   }
 
   private static final int RADIO_BURST_FRAMES = 5;
+  private static final int AIR_BURST_FRAMES = 12;
   private static final int FAR_NODES_MAX = 32;
 
   /** Most bytes of a beacon about its sender, with all leases and readings. */

@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.frames.BeaconFit;
 import io.echofield.swarmkit.core.sync.frames.Fragments;
 import io.echofield.swarmkit.core.sync.frames.Packer;
-import io.echofield.swarmkit.core.sync.pace.ChannelShare;
+import io.echofield.swarmkit.core.sync.pace.LinkShare;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class LinkSession {
   boolean up;
   LinkLimits limits = new LinkLimits(FrameCodec.FRAME_BYTES_MAX, false, FrameCodec.FRAME_BYTES_MAX);
   Packer packer;
-  ChannelShare share = ChannelShare.unlimited();
+  LinkShare share = new LinkShare(limits, 0);
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
   long lastEntryMono = -Duty.NEVER / 2;
@@ -158,13 +158,16 @@ public final class LinkSession {
     up = true;
     limits = newLimits;
     packer = new Packer(context.codec(), limits.frameBytesMax());
-    share =
-        limits.bytesPerSecond() > 0
-            ? new ChannelShare(limits.bytesPerSecond(), limits.burstBytes(), nowMono)
-            : ChannelShare.unlimited();
+    share = new LinkShare(limits, nowMono);
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
     peers.clear();
     duties.forEach(duty -> duty.linkUp(nowMono));
+  }
+
+  /** Follows a new share of the channel. */
+  void paced(LinkLimits paced, long nowMono) {
+    limits = paced;
+    share.follow(paced, nowMono);
   }
 
   /** Notes an entry that came over this link. */
@@ -242,14 +245,13 @@ public final class LinkSession {
     for (Duty duty : duties) {
       due = storing || duty != wants ? Math.min(due, duty.dueMono()) : due;
     }
-    long own =
-        due == Duty.NEVER ? due : Math.max(due, share.whenAllowed(limits.frameBytesMax(), nowMono));
+    long own = due == Duty.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
     return Math.min(
         own, feeder.feed().map(feed -> feed.wakeMono(nowMono, storing)).orElse(Duty.NEVER));
   }
 
   private boolean maySpeak(long nowMono) {
-    return share.allows(limits.frameBytesMax(), nowMono);
+    return share.whenAllowed(nowMono) <= nowMono;
   }
 
   void send(Channel channel, int slot, Message message, long nowMono) {
@@ -343,8 +345,7 @@ public final class LinkSession {
 
   long backoffMaxMillis() {
     if (limits.radio()) {
-      long frames = RADIO_BACKOFF_FRAMES * 1_000 * limits.frameBytesMax();
-      return Math.max(1, frames / Math.max(1, limits.bytesPerSecond()));
+      return Math.max(1, share.millisFor(RADIO_BACKOFF_FRAMES));
     }
     return small() ? SMALL_BACKOFF_MILLIS : LinkLimits.LAN_BACKOFF_MILLIS;
   }

@@ -130,6 +130,14 @@ public final class SyncEngine {
     links.get(name).linkDown();
   }
 
+  /** Follows a new share of the channel of a link that is up. */
+  public void paced(LinkName name, LinkLimits limits, long nowMono) {
+    LinkSession link = links.get(name);
+    if (link != null && link.up) {
+      link.paced(limits, nowMono);
+    }
+  }
+
   /** Makes the pauses between periodic messages on a metered link so many times as long. */
   public void slow(LinkName name, int times) {
     configure(name);

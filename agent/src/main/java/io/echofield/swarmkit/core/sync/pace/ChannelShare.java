@@ -10,8 +10,8 @@ package io.echofield.swarmkit.core.sync.pace;
 public final class ChannelShare {
   private static final long MILLIS_A_SECOND = 1_000;
 
-  // fixed; 0 bytes per second: unlimited
-  private final long bytesPerSecond;
+  // 0: unlimited
+  private long bytesPerSecond;
   private final long burst;
 
   // thousandths of a byte, so that every millisecond counts; negative: a debt
@@ -72,6 +72,14 @@ public final class ChannelShare {
     if (bytesPerSecond > 0) {
       fill(nowMono);
       left -= bytes * MILLIS_A_SECOND;
+    }
+  }
+
+  /** Changes the rate of a limited share from now on. */
+  void fillAt(int newBytesPerSecond, long nowMono) {
+    if (bytesPerSecond > 0) {
+      fill(nowMono);
+      bytesPerSecond = Math.max(1, newBytesPerSecond);
     }
   }
 

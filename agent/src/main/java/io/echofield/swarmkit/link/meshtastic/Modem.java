@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.core.sync.AirShare;
+
+/**
+ * How a Meshtastic radio puts a frame on the air, and how long that takes. Source: Semtech's SX126x
+ * data sheet, section 6.1.4, with a header, a checksum and the firmware's preamble.
+ *
+ * @param codingRate 5 to 8, for 4/5 to 4/8
+ * @param signs whether the radio signs each packet that has room for it, as firmware 2.8 does
+ */
+public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean signs)
+    implements AirShare.Cost {
+  /** Most bytes of a frame in one packet of 255. */
+  public static final int FRAME_BYTES_MAX = 231;
+
+  /** Most bytes of a frame that leaves room for the radio's signature. */
+  static final int SIGNED_BYTES_MAX = 165;
+
+  private static final int SIGNATURE_BYTES = 66;
+
+  /** The header of 16 bytes, and port number, flags and a short length. */
+  private static final int ENVELOPE_BYTES = 23;
+
+  private static final double PREAMBLE_SYMBOLS = 16 + 4.25;
+
+  /** From this length on a symbol carries two bits less. */
+  private static final double SLOW_SYMBOL_MICROS = 16_000;
+
+  /** Returns the preset that most radios use. */
+  public static Modem longFast(boolean signs) {
+    return new Modem(250_000, 11, 5, signs);
+  }
+
+  @Override
+  public int micros(int frameBytes) {
+    int bytes = frameBytes + ENVELOPE_BYTES + (frameBytes < 128 ? 0 : 1);
+    bytes += signs && frameBytes <= SIGNED_BYTES_MAX ? SIGNATURE_BYTES : 0;
+    double blocks = Math.ceil((8.0 * bytes - 4 * spreadFactor + 44) / (4 * symbolBits()));
+    return (int) ((PREAMBLE_SYMBOLS + 8 + blocks * codingRate) * symbolMicros());
+  }
+
+  /** Returns the rate within a packet. */
+  int bitsPerSecond() {
+    return (int) (1e6 / symbolMicros() * symbolBits() * 4 / codingRate);
+  }
+
+  private double symbolMicros() {
+    return 1e6 * (1 << spreadFactor) / bandwidthHz;
+  }
+
+  private int symbolBits() {
+    return symbolMicros() >= SLOW_SYMBOL_MICROS ? spreadFactor - 2 : spreadFactor;
+  }
+}
