@@ -58,6 +58,7 @@ class ArchitectureTest {
           "link.mqtt",
           "link.http",
           "link.drop",
+          "link.meshtastic",
           "link.nearby",
           "store.mapdb",
           "check.host",
@@ -218,7 +219,8 @@ class ArchitectureTest {
 
   @ParameterizedTest(name = "only {0} sees {1}")
   @CsvSource({
-    "wire, com.google.protobuf..",
+    "wire link.meshtastic, com.google.protobuf..",
+    "link.meshtastic, io.echofield.swarmkit.wire.meshtastic..",
     "wire, io.echofield.swarmkit.wire.v1..",
     "link.mqtt, org.eclipse.paho..",
     "link.nearby, javax.jmdns..",
@@ -229,11 +231,14 @@ class ArchitectureTest {
     "app, jakarta.inject..",
     "app, org.snakeyaml.."
   })
-  void eachLibraryIsUsedByOnePackageOnly(String room, String library) {
+  void eachLibraryIsUsedByItsPackagesOnly(String rooms, String library) {
     check(
         noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "." + room, ROOT + "." + room + "..")
+            .resideOutsideOfPackages(
+                Stream.of(rooms.split(" "))
+                    .map(room -> ROOT + "." + room + "..")
+                    .toArray(String[]::new))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(library));

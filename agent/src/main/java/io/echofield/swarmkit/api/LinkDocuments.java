@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.sync.PendingEntries;
 import io.echofield.swarmkit.link.Airtime;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.link.SetAside;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -40,6 +41,7 @@ final class LinkDocuments {
         .with("retained", link.limits().retained())
         .with("limits_known", wasUp(link.status()))
         .with("airtime", link.airtime().map(LinkDocuments::airtime))
+        .with("radio", link.radio().map(LinkDocuments::radio))
         .with("set_aside", setAside(link))
         .ok();
   }
@@ -62,6 +64,21 @@ final class LinkDocuments {
         .with("hour_budget_pct", rounded(used.usedPercent()))
         .with("all_bytes", used.allBytes())
         .with("all_seconds", rounded(used.seconds(used.allBytes())));
+  }
+
+  private static Map<String, Object> radio(RadioState radio) {
+    return new Row()
+        .with("device", radio.device())
+        .with("air", radio.air())
+        .with("channel_index", radio.channelIndex())
+        .withSaid("remove_channel", radio.removal())
+        .with("busy_pct", rounded(radio.busyPercent()))
+        .with("sent_pct", rounded(radio.sentPercent()))
+        .with("allowed_pct", rounded(radio.allowedPercent()))
+        .with("share_pct", rounded(radio.sharePercent()))
+        .with("frames_per_hour", Math.max(1, Math.round(radio.framesPerHour())))
+        .with("skipped_bytes", radio.skippedBytes())
+        .with("broken_reports", radio.brokenReports());
   }
 
   private static BigDecimal rounded(double value) {

@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A configured way to other nodes. */
-public sealed interface LinkSetting permits MqttLinkSetting, DropLinkSetting, HttpLinkSetting {
+public sealed interface LinkSetting
+    permits MqttLinkSetting, DropLinkSetting, HttpLinkSetting, MeshtasticLinkSetting {
   LinkName name();
 
   /** What it is linked to, without secrets: {@code mqtt://mast-1:1883}. */
@@ -18,6 +19,17 @@ public sealed interface LinkSetting permits MqttLinkSetting, DropLinkSetting, Ht
   }
 
   /** Calls the one function that fits. */
+  default <R> R fold(
+      Function<MqttLinkSetting, R> mqtt,
+      Function<DropLinkSetting, R> drop,
+      Function<HttpLinkSetting, R> http,
+      Function<MeshtasticLinkSetting, R> meshtastic) {
+    return this instanceof MeshtasticLinkSetting radio
+        ? meshtastic.apply(radio)
+        : fold(mqtt, drop, http);
+  }
+
+  /** For programs made for an earlier version, which had no links over Meshtastic radios. */
   <R> R fold(
       Function<MqttLinkSetting, R> mqtt,
       Function<DropLinkSetting, R> drop,

@@ -103,6 +103,11 @@ public interface Link {
     return Optional.empty();
   }
 
+  /** Returns what the link's radio tells of itself, while it works. Any thread. */
+  default Optional<RadioState> radio() {
+    return Optional.empty();
+  }
+
   /**
    * Returns whether the link is down because the other side does not let this node in, with the
    * words that it sent; they may be empty. Any thread.

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.DropLinkSetting;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.ProxySetting;
@@ -13,6 +14,7 @@ import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.HttpPassport;
 import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.yaml.FileText;
 import io.echofield.swarmkit.broker.BrokerAccounts;
@@ -25,6 +27,8 @@ import io.echofield.swarmkit.link.drop.DropLink;
 import io.echofield.swarmkit.link.drop.DropLinkSettings;
 import io.echofield.swarmkit.link.http.HttpLink;
 import io.echofield.swarmkit.link.http.HttpLinkSettings;
+import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
+import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
@@ -38,18 +42,22 @@ import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.MemberPassword;
+import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,7 +168,7 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates a link that is not started yet. */
   public Link link(LinkSetting setting) {
-    return setting.fold(this::mqtt, this::drop, this::http);
+    return setting.fold(this::mqtt, this::drop, this::http, this::meshtastic);
   }
 
   /**
@@ -298,6 +306,26 @@ public final class LinkModule extends AbstractModule {
             proxies(settings.proxy()).evenLocal(),
             setting.tariff());
     return new HttpLink(http, passport, new SecureRandom());
+  }
+
+  private Link meshtastic(MeshtasticLinkSetting radio) {
+    return new MeshtasticLink(
+        new MeshtasticSettings(
+            radio.name(),
+            radio.radio(),
+            radio.channel(),
+            radio.frameBytes(),
+            radio.airtimePercent(),
+            this::channelKeys));
+  }
+
+  /** Whoever holds a radio can read its channel's key, but learns no key of the swarm from it. */
+  private List<Bytes> channelKeys() {
+    FrameKeys keys = identity.keys().get();
+    byte[] purpose = "meshtastic channel v1".getBytes(StandardCharsets.US_ASCII);
+    return Stream.concat(Stream.of(keys.current()), keys.earlier().stream())
+        .map(key -> Secrets.hmac(key, purpose))
+        .toList();
   }
 
   private DropLinkSettings folder(DropLinkSetting setting) {

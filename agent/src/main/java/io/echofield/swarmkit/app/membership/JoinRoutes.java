@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.Origin;
@@ -130,6 +131,12 @@ final class JoinRoutes {
       LinkDraft draft = KeptSettings.draft(text, Origin.flag("--link"), base);
       LinkName name = routes.unusedName(draft.proposal());
       LinkSetting link = draft.make().apply(name);
+      if (link instanceof MeshtasticLinkSetting) {
+        throw new AgentException(
+            Exit.USAGE,
+            "invitations do not travel by radio",
+            "join over another link, then add the radio to the configuration");
+      }
       boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
       if (!there) {
         routes.links.put(name, module.link(link));
@@ -139,6 +146,9 @@ final class JoinRoutes {
       }
     }
     for (LinkSetting link : settings.links()) {
+      if (link instanceof MeshtasticLinkSetting) {
+        continue; // its channel has a key of the swarm, which this machine lacks
+      }
       LinkName name = routes.unusedName(link.name().text());
       routes.links.put(name, module.link(link));
       routes.addresses.put(name, link.address());

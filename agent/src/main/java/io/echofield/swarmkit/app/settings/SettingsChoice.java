@@ -334,7 +334,8 @@ public final class SettingsChoice {
         http ->
             http.address()
                 + http.userName().map(user -> " user " + user).orElse("")
-                + http.passwordFile().map(password -> " password in " + password).orElse(""));
+                + http.passwordFile().map(password -> " password in " + password).orElse(""),
+        radio -> radio.address() + radio.channel().map(name -> " channel " + name).orElse(""));
   }
 
   private CheckSettings checks(long cycleMillis) {

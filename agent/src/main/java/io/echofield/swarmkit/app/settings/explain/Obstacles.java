@@ -194,7 +194,8 @@ public final class Obstacles {
         link.fold(
             mqtt -> mqtt.security().client(),
             drop -> Client.NOTHING,
-            http -> http.security().client());
+            http -> http.security().client(),
+            radio -> Client.NOTHING);
     return Stream.concat(client.certificate().stream(), client.key().stream())
         .filter(file -> !Files.isReadable(file))
         .findFirst()
@@ -207,6 +208,9 @@ public final class Obstacles {
 
   private static Optional<Path> password(LinkSetting link) {
     return link.fold(
-        MqttLinkSetting::passwordFile, drop -> Optional.empty(), HttpLinkSetting::passwordFile);
+        MqttLinkSetting::passwordFile,
+        drop -> Optional.empty(),
+        HttpLinkSetting::passwordFile,
+        radio -> Optional.empty());
   }
 }

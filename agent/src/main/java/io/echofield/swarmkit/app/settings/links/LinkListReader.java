@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.RadioAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,13 +67,17 @@ public final class LinkListReader {
     if (link.entry("http").isPresent()) {
       http(link, name);
     }
+    boolean isRadio = isThere(link, MeshtasticUri.KIND);
+    if (isRadio) {
+      meshtastic(link, name);
+    }
     boolean otherKind = KINDS_OF_OTHER_VERSIONS.stream().anyMatch(kind -> isThere(link, kind));
     boolean isMqtt = isThere(link, "mqtt");
     boolean isFiles = isThere(link, "files");
     boolean isHttp = isThere(link, "http");
-    if (Stream.of(isMqtt, isFiles, isHttp).filter(there -> there).count() > 1) {
+    if (Stream.of(isMqtt, isFiles, isHttp, isRadio).filter(there -> there).count() > 1) {
       link.fault(link.at(), link.name() + ": a link leads to one place; make two links");
-    } else if (!isMqtt && !isFiles && !isHttp && !otherKind) {
+    } else if (!isMqtt && !isFiles && !isHttp && !isRadio && !otherKind) {
       link.fault(
           link.at(), link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");
     } else {
@@ -115,6 +120,15 @@ public final class LinkListReader {
       Decoded<LinkDraft> read = uri.get().value().draft(beside, link.at(), link.name() + ": ");
       accept(link, "http", uri.get().origin(), read).ifPresent(drafts::add);
     }
+  }
+
+  private void meshtastic(Section link, Optional<LinkName> name) {
+    Optional<RadioAddress> radio = link.given(MeshtasticUri.KIND, MeshtasticUri::address);
+    // The other keys are read also beside a wrong address, so that they do not count as unknown.
+    LinkDraft draft =
+        MeshtasticUri.draft(
+            radio.orElse(new RadioAddress.Usb()), name, link::given, link.at(), link.name() + ": ");
+    radio.ifPresent(any -> drafts.add(draft));
   }
 
   /** Returns what was read, or reports the reason as a fault of a key. */

@@ -86,7 +86,11 @@ public final class LinkTexts {
 
   /** How much of a radio's channel a node may use. */
   static Decoded<Integer> airtime(String text) {
-    return ValueReader.whole(text.replaceFirst(ValueReader.PER_CENT + "$", ""), 1, 100);
+    return airtime(text, 100);
+  }
+
+  static Decoded<Integer> airtime(String text, int percentMax) {
+    return ValueReader.whole(text.replaceFirst(ValueReader.PER_CENT + "$", ""), 1, percentMax);
   }
 
   /**
@@ -165,6 +169,9 @@ public final class LinkTexts {
   public static Decoded<LinkDraft> uri(String text, Origin at, Path base, Path home) {
     if (text.startsWith(FILE)) {
       return file(text.substring(FILE.length()), at, base, home);
+    }
+    if (text.startsWith(MeshtasticUri.KIND + ":")) {
+      return MeshtasticUri.parse(text.substring(MeshtasticUri.KIND.length() + 1), at);
     }
     if (HttpUri.isOne(text)) {
       return HttpUri.parse(text, base, home)

@@ -87,12 +87,12 @@ public final class AgentExams {
     for (Doc link : answer.docs("links")) {
       String what = "link " + link.text("name");
       String state = link.text("state");
-      if (state.equals("up")) {
+      if (state.equals("up") && link.text("reason").isEmpty()) {
         exams.add(
             Exam.ok(what, "up, reaches " + Counted.of(link.texts("listeners").size(), "node")));
       } else {
         String next = link.text("next");
-        boolean typed = next.startsWith("echofield ");
+        boolean typed = next.matches("(echofield|meshtastic) [^;]*");
         exams.add(
             new Exam(
                 what,

@@ -32,6 +32,10 @@ public final class LinkPages {
         .labelled("  reason    ", link.text("reason"))
         .labelled("  next      ", link.text("next"))
         .add("  address   " + link.text("address"))
+        .all(
+            answer.has("radio")
+                ? radio(answer.doc("radio"), link.number("owed"), paint)
+                : List.of())
         .add("  carries   " + (known ? carries + retains : unknown))
         .add("  sent      " + traffic(link, "sent"))
         .add("  received  " + traffic(link, "received"))
@@ -44,6 +48,29 @@ public final class LinkPages {
         .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
         .add("  pending   " + link.counted("owed", "entry") + outbox)
         .all(setAside(answer, paint))
+        .fit(paint);
+  }
+
+  private static List<String> radio(Doc radio, long pending, Paint paint) {
+    String allowed = radio.real("allowed_pct") < 100 ? ", allowed {allowed_pct} %" : "";
+    String pace = radio.fill("{share_pct} % of the channel: {frames_per_hour} full frames an hour");
+    long hours = Math.round((double) pending / radio.number("frames_per_hour"));
+    String slow = "; at one frame each, the pending entries take " + Counted.of(hours, "hour");
+    String added = ", added by EchoField. To remove it, stop the agent, then: {remove_channel}";
+    return new Lines()
+        .add(radio.fill("  radio     {device}"))
+        .labelled("  air       ", radio.text("air"))
+        .labelled(
+            "  channel   ",
+            radio.fill("number {channel_index}" + (radio.has("remove_channel") ? added : "")))
+        .add(radio.fill("  busy      {busy_pct} %, sent {sent_pct} % of the last hour" + allowed))
+        .labelled("  pace      ", pace + (hours > 0 ? slow : ""))
+        .addIf(
+            radio.number("skipped_bytes") > 0,
+            "  skipped   "
+                + Lists.bytes(radio.number("skipped_bytes"))
+                + " of log text or junk, "
+                + radio.counted("broken_reports", "broken message"))
         .fit(paint);
   }
 

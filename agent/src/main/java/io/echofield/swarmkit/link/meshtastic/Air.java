@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import com.google.protobuf.ByteString;
+import io.echofield.swarmkit.wire.meshtastic.Settings;
+import java.util.List;
+
+/**
+ * How and where a radio sends, by the tables of firmware 2.8.
+ *
+ * @param text region, preset and frequency; radios with the same text hear each other
+ * @param preset also the name of a channel that has none
+ * @param dutyPercent of an hour in which it may send
+ */
+record Air(String text, String preset, Modem modem, double dutyPercent) {
+  /** By number: name, duty cycle in per cent, width in kHz (0: the slots follow other rules). */
+  private static final List<String> REGIONS =
+      List.of(
+          """
+          UNSET 100 0,US 100 26000,EU_433 10 1000,EU_868 10 250,CN 100 40000,JP 100 3000,\
+          ANZ 100 13000,KR 100 3000,TW 100 5000,RU 100 500,IN 100 2000,NZ_865 100 4000,\
+          TH 10 5000,LORA_24 100 83500,UA_433 10 1700,UA_868 1 600,MY_433 100 2000,\
+          MY_919 100 5000,SG_923 100 8000,PH_433 100 1700,PH_868 100 1400,PH_915 100 3000,\
+          ANZ_433 100 1740,KZ_433 100 1700,KZ_863 100 5000,NP_865 100 3000,BR_902 100 5500,\
+          ITU1_2M 100 0,ITU2_2M 100 0,EU_866 2.5 0,EU_874 2.5 0,EU_917 2.5 0,EU_N_868 10 0\
+          """
+              .split(",", -1));
+
+  /** By number: name, bandwidth in Hz, spread factor, coding rate. */
+  private static final List<String> PRESETS =
+      List.of(
+          """
+          LongFast 250000 11 5,LongSlow 125000 12 8,VeryLongSlow 62500 12 8,\
+          MediumSlow 250000 10 5,MediumFast 250000 9 5,ShortSlow 250000 8 5,ShortFast 250000 7 5,\
+          LongMod 125000 11 8,ShortTurbo 500000 7 5,LongTurbo 500000 11 8,LiteFast 125000 9 5,\
+          LiteSlow 125000 10 5,NarrowFast 62500 7 6,NarrowSlow 62500 8 6,TinyFast 15600 7 5,\
+          TinySlow 15600 8 6,MediumTurbo 500000 9 5\
+          """
+              .split(",", -1));
+
+  /** At 2.4 GHz each preset is this many times as wide. */
+  private static final double WIDE = 3.25;
+
+  private static final double ROUTER_DUTY_PERCENT = 10;
+
+  /** Takes a cautious guess for a region or a preset of a later firmware. */
+  static Air of(Settings.Lora lora, ByteString primaryName, boolean router, boolean signs) {
+    String[] region = row(REGIONS, lora.getRegion(), "region-%s 2.5 0");
+    String[] preset = row(PRESETS, lora.getPreset(), "preset-%s 125000 12 8");
+    Modem modem =
+        lora.getUsesPreset()
+            ? new Modem(
+                (int) (Integer.parseInt(preset[1]) * (region[0].equals("LORA_24") ? WIDE : 1)),
+                Integer.parseInt(preset[2]),
+                within(
+                    lora.getCodingRate(),
+                    Integer.parseInt(preset[3]),
+                    8,
+                    Integer.parseInt(preset[3])),
+                signs)
+            : new Modem(
+                1_000 * within(lora.getBandwidthKhz(), 7, 1_625, 250),
+                within(lora.getSpreadFactor(), 5, 12, 11),
+                within(lora.getCodingRate(), 5, 8, 5),
+                signs);
+    String name = lora.getUsesPreset() ? preset[0] : "Custom";
+    String how =
+        lora.getUsesPreset()
+            ? name
+            : modem.bandwidthHz() / 1_000 + " kHz SF" + modem.spreadFactor();
+    long slots = Math.round(1_000.0 * Integer.parseInt(region[2]) / modem.bandwidthHz());
+    String where =
+        frequency(lora, primaryName.isEmpty() ? ByteString.copyFromUtf8(name) : primaryName, slots);
+    double duty =
+        router && region[0].equals("EU_866") ? ROUTER_DUTY_PERCENT : Double.parseDouble(region[1]);
+    return new Air(region[0] + " " + how + " " + where, name, modem, duty);
+  }
+
+  /**
+   * Unless one is set, the radio chooses its slot by the djb2 hash of the primary channel's name.
+   */
+  private static String frequency(Settings.Lora lora, ByteString name, long slots) {
+    if (lora.getFrequencyMhz() > 0) {
+      return lora.getFrequencyMhz() + " MHz";
+    } else if (lora.getSlot() != 0) {
+      return "slot "
+          + (slots == 0 ? lora.getSlot() : 1 + Math.floorMod(lora.getSlot() - 1L, slots));
+    }
+    int hash = 5_381;
+    for (byte each : name) {
+      hash = 33 * hash + Byte.toUnsignedInt(each);
+    }
+    return slots == 0 ? "default slot" : "slot " + (1 + Integer.toUnsignedLong(hash) % slots);
+  }
+
+  private static String[] row(List<String> table, int number, String unknown) {
+    boolean known = number >= 0 && number < table.size();
+    return (known ? table.get(number) : unknown.replace("%s", Integer.toString(number)))
+        .split(" ", -1);
+  }
+
+  private static int within(int value, int min, int max, int otherwise) {
+    return value >= min && value <= max ? value : otherwise;
+  }
+}

@@ -1,0 +1,25 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.RadioAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * What a link needs to know of its radio.
+ *
+ * @param channel a channel of the radio; empty: the link adds its own
+ * @param airtimePercent this node's share of the channel; empty: by the radio's region
+ * @param keys of the link's own channel, 32 bytes each: the one in force, then earlier ones. Any
+ *     thread
+ */
+public record MeshtasticSettings(
+    LinkName name,
+    RadioAddress address,
+    Optional<String> channel,
+    int frameBytes,
+    OptionalInt airtimePercent,
+    Supplier<List<Bytes>> keys) {}

@@ -1,0 +1,140 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import com.google.protobuf.ByteString;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.wire.meshtastic.Packet;
+import io.echofield.swarmkit.wire.meshtastic.Report;
+import io.echofield.swarmkit.wire.meshtastic.Request;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Talks to a radio over an open port. The link's thread; a thread of its own reads. */
+final class RadioClient {
+  static final long ANSWER_MILLIS = 10_000;
+
+  /** Asks for the settings without the list of all radios. */
+  private static final int ONLY_SETTINGS = 69_420;
+
+  /** A radio that has just started misses the request. */
+  private static final long ASK_AGAIN_MILLIS = 2_500;
+
+  /** Old firmware lists up to 250 radios; a port that talks for longer has no radio. */
+  private static final long SETTINGS_MILLIS_MAX = 60_000;
+
+  private static final int REPORTS_MAX = 512;
+
+  final RadioPort port;
+  private final LinkThread thread;
+  private final BlockingQueue<Report> reports = new ArrayBlockingQueue<>(REPORTS_MAX);
+  private final Thread reader;
+  private volatile boolean ended;
+
+  RadioClient(RadioPort port, Framing framing, LinkThread thread) {
+    this.port = port;
+    this.thread = thread;
+    this.reader = Daemons.start(Thread.currentThread().getName() + "-read", () -> read(framing));
+  }
+
+  private void read(Framing framing) {
+    byte[] buffer = new byte[Framing.MESSAGE_BYTES_MAX];
+    try {
+      for (int count = 0; count >= 0; count = port.in().read(buffer)) {
+        for (Report report :
+            framing.take(Bytes.copyOf(buffer, 0, count), LinkThread.monoMillis())) {
+          reports.put(report);
+          thread.wake();
+        }
+      }
+    } catch (IOException | InterruptedException e) {
+      // The port is closed, which the link's thread learns from the end.
+    } finally {
+      ended = true;
+      thread.wake();
+    }
+  }
+
+  /** Returns the next report; empty after this time, or earlier if the thread was woken. */
+  Optional<Report> next(long millis) throws RadioFault, InterruptedException {
+    if (reports.isEmpty() && !ended) {
+      thread.sleep(millis);
+    }
+    if (ended && reports.isEmpty()) {
+      throw gone();
+    }
+    return Optional.ofNullable(reports.poll());
+  }
+
+  /** Returns the radio's settings; empty if the link is being stopped. */
+  Optional<RadioSettings> settings() throws RadioFault, InterruptedException {
+    RadioSettings settings = new RadioSettings();
+    long begin = LinkThread.monoMillis();
+    long heard = begin;
+    long askMono = begin;
+    for (long now = begin; !thread.isStopping(); now = LinkThread.monoMillis()) {
+      if (now - heard > ANSWER_MILLIS || now - begin > SETTINGS_MILLIS_MAX) {
+        throw new RadioFault(
+            "the radio at " + port.name() + " does not answer",
+            "plug it in again; in its app, switch on \"serial console\"");
+      } else if (now >= askMono) {
+        write(Framing.filler());
+        send(Request.newBuilder().setWantSettings(ONLY_SETTINGS));
+        askMono = now + ASK_AGAIN_MILLIS;
+      }
+      Optional<Report> report = next(askMono - now);
+      if (report.isPresent() && settings.take(report.get())) {
+        heard = LinkThread.monoMillis();
+        askMono = heard + ASK_AGAIN_MILLIS;
+      } else if (report.filter(Report::hasSettingsSent).isPresent() && settings.isComplete()) {
+        return Optional.of(settings);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Gives the radio a packet, and returns the ID by which its queue answers. */
+  int send(Packet.Builder packet, int portNumber, ByteString payload) throws RadioFault {
+    // Radios drop a packet whose ID they have seen lately, also from an earlier client.
+    int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+    packet
+        .setId(id)
+        .setContent(Packet.Content.newBuilder().setPort(portNumber).setPayload(payload));
+    send(Request.newBuilder().setPacket(packet));
+    return id;
+  }
+
+  void send(Request.Builder request) throws RadioFault {
+    write(Framing.frame(request.build()));
+  }
+
+  private void write(byte[] bytes) throws RadioFault {
+    try {
+      port.out().write(bytes);
+      port.out().flush();
+    } catch (IOException e) {
+      throw gone();
+    }
+  }
+
+  private RadioFault gone() {
+    return new RadioFault(
+        "the connection to the radio at " + port.name() + " ended",
+        "check its cable and power; a radio serves one program at a time");
+  }
+
+  /** Says goodbye, so that the radio switches Bluetooth on again at once. */
+  void close() throws IOException, InterruptedException {
+    try {
+      send(Request.newBuilder().setGoodbye(true));
+    } catch (RadioFault e) {
+      // It is gone already.
+    }
+    reader.interrupt();
+    port.closing().close();
+    reader.join(ANSWER_MILLIS);
+  }
+}

@@ -1,0 +1,48 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.link.RadioAddress;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.UnknownHostException;
+
+/**
+ * An open connection to a radio.
+ *
+ * @param name of the device or the address
+ * @param option by which the {@code meshtastic} command reaches the same radio
+ * @param closing also ends a read or a write that waits
+ */
+record RadioPort(String name, String option, InputStream in, OutputStream out, Closeable closing) {
+  private static final int CONNECT_MILLIS = 5_000;
+
+  static RadioPort open(RadioAddress address) throws IOException, InterruptedException {
+    if (address instanceof RadioAddress.Network network) {
+      return connect(network);
+    }
+    return SerialPort.open(
+        address instanceof RadioAddress.Device device ? device.path() : UsbRadios.only());
+  }
+
+  private static RadioPort connect(RadioAddress.Network radio) throws IOException {
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    try {
+      socket.connect(new InetSocketAddress(radio.host(), radio.port()), CONNECT_MILLIS);
+      socket.setTcpNoDelay(true);
+      String name = radio.text();
+      return new RadioPort(
+          name, "--host " + name, socket.getInputStream(), socket.getOutputStream(), socket);
+    } catch (IOException e) {
+      socket.close();
+      throw e instanceof UnknownHostException
+          ? new RadioFault("no address is known for " + radio.host(), "check the radio's name")
+          : new RadioFault(
+              "no radio answers at " + radio.text(),
+              "check the address, and that the radio and its Wi-Fi are on");
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.wire.meshtastic.Load;
+import io.echofield.swarmkit.wire.meshtastic.Place;
+import io.echofield.swarmkit.wire.meshtastic.Report;
+import io.echofield.swarmkit.wire.meshtastic.Settings;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Collects what a radio tells of itself, and says whether the link can work with it. */
+final class RadioSettings {
+  private static final int PLACES = 8;
+  private static final Pattern VERSION =
+      Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.[0-9]{1,4}");
+  private static final int OLDEST = 2_005;
+  private static final int SIGNING = 2_008;
+  private static final int ONLY_CORE_PORTS = 5;
+  private static final int STRICT = 2;
+  private static final Set<Integer> ROUTERS = Set.of(2, 11);
+  private static final Map<Integer, String> BOARDS =
+      Map.of(
+          4,
+          "T-Beam",
+          7,
+          "T-Echo",
+          9,
+          "RAK4631",
+          12,
+          "T-Beam Supreme",
+          31,
+          "Station G2",
+          37,
+          "meshtasticd",
+          43,
+          "Heltec V3",
+          50,
+          "T-Deck",
+          69,
+          "Heltec T114",
+          71,
+          "T1000-E");
+
+  final SortedMap<Integer, Place> places = new TreeMap<>();
+  private final Settings.Builder settings = Settings.newBuilder();
+  private OptionalInt number = OptionalInt.empty();
+  private Optional<Report.Device> device = Optional.empty();
+  private Report.Radio own = Report.Radio.getDefaultInstance();
+
+  /** Returns whether the report was a part of the settings. */
+  boolean take(Report report) {
+    switch (report.getKindCase()) {
+      case SELF -> number = OptionalInt.of(report.getSelf().getNumber());
+      case DEVICE -> device = Optional.of(report.getDevice());
+      case SETTINGS -> settings.mergeFrom(report.getSettings());
+      case PLACE -> places.put(report.getPlace().getIndex() & (PLACES - 1), report.getPlace());
+      case RADIO ->
+          own =
+              number.equals(OptionalInt.of(report.getRadio().getNumber()))
+                  ? report.getRadio()
+                  : own;
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether no part was lost: a place that was not seen may be in use. */
+  boolean isComplete() {
+    boolean all = places.size() == PLACES && settings.hasLora() && settings.hasRelaying();
+    return number.isPresent() && device.isPresent() && (all || isLocked());
+  }
+
+  /** A locked radio tells empty settings, without even its version. */
+  private boolean isLocked() {
+    return device.orElseThrow().getFirmware().isEmpty();
+  }
+
+  /** Refuses a radio that cannot carry the link; {@code command} reaches it. */
+  void check(String command) throws RadioFault {
+    if (isLocked()) {
+      throw new RadioFault("the radio is locked", "unlock it in its app");
+    } else if (version() < OLDEST) {
+      throw new RadioFault(
+          "firmware " + firmware() + " is too old", "update the radio to 2.5 or later");
+    } else if (lora().getRegion() == 0) {
+      throw new RadioFault(
+          "the radio may not send: no region is set",
+          "set that of your country, in Europe: " + command + " --set lora.region EU_868");
+    } else if (!lora().getSends()) {
+      throw new RadioFault(
+          "the radio may not send: sending is switched off",
+          command + " --set lora.tx_enabled true");
+    } else if (settings.getRelaying().getMode() == ONLY_CORE_PORTS) {
+      throw new RadioFault(
+          "the radio hides packets of other programs",
+          command + " --set device.rebroadcast_mode ALL");
+    }
+  }
+
+  int number() {
+    return number.orElseThrow();
+  }
+
+  Settings.Lora lora() {
+    return settings.getLora();
+  }
+
+  /** Returns the load that the radio last measured. */
+  Load load() {
+    return own.getLoad();
+  }
+
+  boolean isManaged() {
+    return settings.getSecurity().getManaged();
+  }
+
+  /** Whether it works under an amateur's licence, and so without keys. */
+  boolean isLicensed() {
+    return own.getOwner().getLicensed();
+  }
+
+  boolean isStrict() {
+    return settings.getSecurity().getSignaturePolicy() == STRICT;
+  }
+
+  Air air() {
+    boolean router = ROUTERS.contains(settings.getRelaying().getRole());
+    return Air.of(lora(), places.get(0).getChannel().getName(), router, version() >= SIGNING);
+  }
+
+  String device() {
+    int board = device.orElseThrow().getBoard();
+    return BOARDS.getOrDefault(board, "board " + board) + ", firmware " + firmware();
+  }
+
+  /** Returns the version without the commit that follows it. */
+  private String firmware() {
+    Matcher version = VERSION.matcher(device.orElseThrow().getFirmware().toStringUtf8());
+    return version.find() ? version.group() : "unknown";
+  }
+
+  /** Returns 2,007 for 2.7; a version in another form is taken as a new one. */
+  private int version() {
+    Matcher version = VERSION.matcher(firmware());
+    return version.matches()
+        ? 1_000 * Integer.parseInt(version.group(1)) + Integer.parseInt(version.group(2))
+        : Integer.MAX_VALUE;
+  }
+}

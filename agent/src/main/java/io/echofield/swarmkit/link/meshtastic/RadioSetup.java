@@ -1,0 +1,105 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.RadioAddress;
+import io.echofield.swarmkit.wire.meshtastic.Admin;
+import io.echofield.swarmkit.wire.meshtastic.Packet;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A radio that is ready to carry the link.
+ *
+ * @param number by which the radio is known to others
+ * @param hops how often other radios may relay a packet
+ * @param strict whether it ignores packets that a radio has not signed
+ * @param command how a command line begins that changes this radio
+ */
+record RadioSetup(
+    int number,
+    String device,
+    Air air,
+    SwarmChannel channel,
+    int hops,
+    boolean strict,
+    boolean licensed,
+    String command) {
+  private static final Logger LOG = LoggerFactory.getLogger(RadioSetup.class);
+  private static final int ADMIN_PORT = 6;
+
+  /**
+   * Checks a radio, and adds the swarm's channel unless the configuration names another one.
+   *
+   * @param radio its present settings
+   * @param keys of the channel: the one in force, then earlier ones
+   * @return empty if the link is being stopped
+   */
+  static Optional<RadioSetup> of(
+      RadioClient client, RadioSettings radio, MeshtasticSettings link, List<Bytes> keys)
+      throws RadioFault, InterruptedException {
+    String command =
+        "meshtastic"
+            + (link.address() instanceof RadioAddress.Usb ? "" : " " + client.port.option());
+    radio.check(command);
+    Optional<SwarmChannel> channel =
+        link.channel().isPresent()
+            ? Optional.of(SwarmChannel.named(link.channel().get(), radio))
+            : SwarmChannel.own(keys.get(0), radio);
+    boolean adds = channel.isEmpty();
+    Optional<RadioSetup> setup =
+        (adds ? add(client, radio, keys) : channel)
+            .map(
+                found ->
+                    new RadioSetup(
+                        radio.number(),
+                        radio.device(),
+                        radio.air(),
+                        found,
+                        radio.lora().getHops(),
+                        radio.isStrict(),
+                        radio.isLicensed(),
+                        command));
+    setup
+        .filter(any -> adds)
+        .ifPresent(
+            made ->
+                LOG.info(
+                    "link={} radio=changed channel={} index={} remove=\"{}\"",
+                    link.name(),
+                    SwarmChannel.NAME,
+                    made.channel.index(),
+                    made.removal()));
+    return setup;
+  }
+
+  /** A radio that ignores the change acknowledges it too, so only its settings prove it. */
+  private static Optional<SwarmChannel> add(
+      RadioClient client, RadioSettings radio, List<Bytes> keys)
+      throws RadioFault, InterruptedException {
+    if (!radio.isManaged()) {
+      Admin change = Admin.newBuilder().setSetPlace(SwarmChannel.addition(keys, radio)).build();
+      int unused =
+          client.send(Packet.newBuilder().setTo(radio.number()), ADMIN_PORT, change.toByteString());
+      // The radio may tell its settings before it has made the change.
+      for (int look = 0; look < 2; look++) {
+        Optional<RadioSettings> changed = client.settings();
+        Optional<SwarmChannel> channel = changed.flatMap(now -> SwarmChannel.own(keys.get(0), now));
+        if (changed.isEmpty() || channel.isPresent()) {
+          return channel;
+        }
+      }
+    }
+    throw new RadioFault(
+        "the radio refuses the channel "
+            + SwarmChannel.NAME
+            + (radio.isManaged() ? ": it is managed" : ""),
+        "switch off its managed mode, or name one of its channels by `channel:`");
+  }
+
+  /** Returns the command that undoes what the link changed; empty if it changed nothing. */
+  String removal() {
+    return channel.added() ? command + " --ch-index " + channel.index() + " --ch-del" : "";
+  }
+}

@@ -1,0 +1,147 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.sync.AirShare;
+import io.echofield.swarmkit.link.RadioState;
+import io.echofield.swarmkit.wire.meshtastic.Load;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * Follows what a working radio reports, and tells people what holds the link back. Any thread;
+ * times are monotonic milliseconds.
+ */
+final class RadioWatch {
+  /** Members report four times in this time. */
+  static final long ALONE_MILLIS = 3_600_000;
+
+  private static final int STRANGERS_MAX = 1_000;
+  private static final String FASTER = "choose a faster preset on all radios";
+  private static final Map<Integer, String> PARTS =
+      Map.of(2, "half", 4, "a quarter", 8, "an eighth");
+
+  final RadioSetup setup;
+
+  // guarded by this
+  private Pace pace;
+  private Load load;
+  private boolean refused;
+  private long memberMono;
+  private final Set<Integer> strangers = new HashSet<>();
+
+  /** Something that an operator should know. */
+  record Note(String reason, String next) {}
+
+  RadioWatch(RadioSetup setup, OptionalInt airtimePercent, Load load, long nowMono) {
+    this.setup = setup;
+    this.pace = Pace.of(setup.air().modem(), setup.air().dutyPercent(), airtimePercent);
+    this.memberMono = nowMono;
+    boolean unused = measured(load);
+  }
+
+  /** Takes the radio's report of a minute; returns whether it changed the pace. */
+  synchronized boolean measured(Load reported) {
+    Pace before = pace;
+    load =
+        Load.newBuilder()
+            .setBusy(percent(reported.getBusy()))
+            .setSent(percent(reported.getSent()))
+            .build();
+    pace = pace.after(load.getBusy(), load.getSent());
+    return !pace.equals(before);
+  }
+
+  private static float percent(float reported) {
+    return reported > 0 ? Math.min(reported, 100) : 0;
+  }
+
+  synchronized AirShare share() {
+    return pace.share();
+  }
+
+  /** Notes whether the radio refused the last frame for its duty cycle. */
+  synchronized void refused(boolean now) {
+    refused = now;
+  }
+
+  synchronized boolean isRefused() {
+    return refused;
+  }
+
+  /** Notes a packet of another radio. */
+  synchronized void heard(int radio, boolean ofSwarm, long nowMono) {
+    if (ofSwarm) {
+      memberMono = nowMono;
+      strangers.clear();
+    } else if (strangers.size() < STRANGERS_MAX) {
+      strangers.add(radio);
+    }
+  }
+
+  synchronized List<Note> notes(long nowMono) {
+    List<Note> notes = new ArrayList<>();
+    String slower =
+        pace.slower() == 1
+            ? ""
+            : "; this node sends at "
+                + PARTS.getOrDefault(pace.slower(), "1/" + pace.slower())
+                + " of its pace";
+    String duty = Reading.decimal(Math.round(1_000 * pace.dutyPercent())) + " %";
+    if (refused) {
+      notes.add(new Note("the radio has used its " + duty + " of this hour", "wait, or " + FASTER));
+    } else if (pace.isNearDutyCycle(load.getSent())) {
+      notes.add(
+          new Note(
+              "the radio has used most of its " + duty + " of this hour" + slower,
+              "wait, or " + FASTER));
+    } else if (load.getBusy() >= Pace.BUSY_PERCENT) {
+      notes.add(
+          new Note("the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER));
+    }
+    if (setup.strict()) {
+      notes.add(
+          new Note(
+              "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
+              "stop the agent, then: "
+                  + setup.command()
+                  + " --set security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED"));
+    }
+    if (setup.channel().readable()) {
+      notes.add(
+          new Note(
+              "everyone in range can read the tasks",
+              setup.licensed() ? "switch off the radio's ham mode" : "remove `channel:`"));
+    }
+    if (nowMono - memberMono >= ALONE_MILLIS && !strangers.isEmpty()) {
+      notes.add(
+          new Note(
+              "hears "
+                  + strangers.size()
+                  + (strangers.size() == 1 ? " radio" : " radios")
+                  + ", none of this swarm",
+              "compare the line `air` of echofield link show on both machines"));
+    }
+    return notes;
+  }
+
+  synchronized RadioState state(int frameBytes, Framing framing) {
+    AirShare share = pace.share();
+    SwarmChannel channel = setup.channel();
+    return new RadioState(
+        setup.device(),
+        setup.air().text() + ", channel " + channel.name() + " " + channel.mark(),
+        channel.index(),
+        setup.removal(),
+        load.getBusy(),
+        load.getSent(),
+        pace.dutyPercent(),
+        pace.sharePercent() / pace.slower(),
+        3_600.0 * share.microsPerSecond() / share.cost().micros(frameBytes),
+        framing.skippedBytes.sum(),
+        framing.brokenReports.sum());
+  }
+}

@@ -1,0 +1,117 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Opens a serial port of Linux through a shell and two {@code cat}s, which end with this process.
+ *
+ * <p>Java cannot open it itself: it lacks {@code O_NOCTTY}, so the port would become the terminal
+ * of a service, and unplugging the radio would end the node by SIGHUP.
+ */
+final class SerialPort {
+  private static final int LOCKED = 11;
+  private static final int NO_TERMINAL = 12;
+  private static final int NO_PROGRAM = 13;
+  private static final long END_MILLIS = 500;
+
+  /**
+   * The port is opened for reading first, which creates no file if it has just vanished. The {@code
+   * meshtastic} command takes the same lock. Without {@code hupcl}, closing the port does not make
+   * the next opening restart an ESP32.
+   */
+  private static final String SCRIPT =
+      """
+      trap '' INT HUP
+      for program in flock stty cat; do command -v $program >/dev/null || exit 13; done
+      exec 3<"$1" 4>/proc/self/fd/3
+      flock -n 3 || exit 11
+      stty 115200 raw -echo -hupcl clocal -crtscts cs8 -cstopb min 1 time 0 <&3 || exit 12
+      echo
+      cat <&3 &
+      exec >&4
+      cat
+      kill $!
+      """;
+
+  private SerialPort() {}
+
+  static RadioPort open(Path device) throws IOException, InterruptedException {
+    check(device);
+    ProcessBuilder builder =
+        new ProcessBuilder("/bin/sh", "-c", SCRIPT, "radio", device.toString());
+    builder.environment().clear();
+    builder
+        .environment()
+        .put("PATH", "/usr/bin:/bin:" + System.getenv().getOrDefault("PATH", "/usr/sbin"));
+    Process shell = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    if (shell.getInputStream().read() < 0) {
+      end(shell);
+      throw fault(device, shell.waitFor());
+    }
+    return new RadioPort(
+        device.toString(),
+        "--port " + device,
+        shell.getInputStream(),
+        shell.getOutputStream(),
+        () -> end(shell));
+  }
+
+  private static void check(Path device) throws IOException {
+    if (!Files.exists(device)) {
+      throw RadioFault.absent("there is no " + device, "plug the radio in, or name its port");
+    }
+    PosixFileAttributes file = Files.readAttributes(device, PosixFileAttributes.class);
+    if (!file.isOther()) {
+      throw fault(device, NO_TERMINAL);
+    } else if (!Files.isReadable(device) || !Files.isWritable(device)) {
+      String user = ThisUser.name();
+      String group = file.group().getName();
+      throw new RadioFault(
+          user + " may not open " + device,
+          group.equals("root") || !file.permissions().contains(PosixFilePermission.GROUP_WRITE)
+              ? "give a group of " + user + " the right to it, by a rule for udev"
+              : "sudo usermod -aG "
+                  + group
+                  + " "
+                  + user
+                  + "; then log in again, or restart the service");
+    }
+  }
+
+  private static RadioFault fault(Path device, int exit) {
+    return switch (exit) {
+      case LOCKED ->
+          new RadioFault("another program uses the radio at " + device, "end that program");
+      case NO_TERMINAL ->
+          new RadioFault(device + " is not a serial port", "name one like /dev/ttyACM0");
+      case NO_PROGRAM ->
+          new RadioFault("flock, stty or cat is missing", "install util-linux and coreutils");
+      default ->
+          new RadioFault(
+              device + " cannot be opened",
+              "end other programs that use it, or plug the radio in again");
+    };
+  }
+
+  /** Lets the last bytes reach the radio, unless it takes none. */
+  private static void end(Process shell) {
+    List<ProcessHandle> cats = shell.descendants().toList();
+    try {
+      shell.getOutputStream().close();
+      boolean unused = shell.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (IOException e) {
+      // It has ended already.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    cats.forEach(ProcessHandle::destroyForcibly);
+    shell.destroyForcibly();
+  }
+}

@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds radios among the serial ports on USB by their maker, without opening any: a modem or a GPS
+ * receiver must not be disturbed.
+ */
+final class UsbRadios {
+  /** Adafruit and RAK, Espressif, Seeed, Raspberry Pi, Nordic. */
+  private static final Set<String> BOARDS = Set.of("239a", "303a", "2886", "2e8a", "1915");
+
+  /** Silicon Labs and WCH: converters that older boards have, and many other devices. */
+  private static final Set<String> CONVERTERS = Set.of("10c4", "1a86");
+
+  private UsbRadios() {}
+
+  static Path only() throws IOException {
+    return only(Path.of("/sys/class/tty"));
+  }
+
+  /** Returns the port of the only device that may be a radio. */
+  static Path only(Path terminals) throws IOException {
+    List<Path> radios = new ArrayList<>();
+    for (Path port : KernelFiles.list(terminals, "tty{ACM,USB}*")) {
+      // The USB device is one folder above the interface of ttyACM, and two above ttyUSB.
+      Stream.of("device/../idVendor", "device/../../idVendor")
+          .flatMap(file -> KernelFiles.text(port.resolve(file)).stream())
+          .findFirst()
+          .map(String::strip)
+          .filter(maker -> BOARDS.contains(maker) || CONVERTERS.contains(maker))
+          .ifPresent(maker -> radios.add(Path.of("/dev").resolve(port.getFileName())));
+    }
+    if (radios.isEmpty()) {
+      throw RadioFault.absent(
+          "no Meshtastic radio on USB",
+          "plug it in with a data cable; if it is, name its port: meshtastic: /dev/ttyACM0");
+    } else if (radios.size() > 1) {
+      throw RadioFault.absent(
+          radios.size() + " devices on USB may be radios",
+          "name one: "
+              + radios.stream()
+                  .map(port -> "meshtastic: " + port)
+                  .collect(Collectors.joining(" or ")));
+    }
+    return radios.get(0);
+  }
+}
