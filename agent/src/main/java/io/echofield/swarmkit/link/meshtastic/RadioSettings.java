@@ -58,7 +58,11 @@ final class RadioSettings {
       case SELF -> number = OptionalInt.of(report.getSelf().getNumber());
       case DEVICE -> device = Optional.of(report.getDevice());
       case SETTINGS -> settings.mergeFrom(report.getSettings());
-      case PLACE -> places.put(report.getPlace().getIndex() & (PLACES - 1), report.getPlace());
+      case PLACE -> {
+        if (Integer.compareUnsigned(report.getPlace().getIndex(), PLACES) < 0) {
+          places.put(report.getPlace().getIndex(), report.getPlace());
+        }
+      }
       case RADIO ->
           own =
               number.equals(OptionalInt.of(report.getRadio().getNumber()))

@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.wire.meshtastic.Load;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class RadioWatchTest {
+  private final RadioWatch watch =
+      new RadioWatch(
+          new RadioSetup(
+              1,
+              "",
+              new Air("", "", new Modem(250_000, 11, 5, false), 10),
+              new SwarmChannel(1, "echofield", "", false, true),
+              3,
+              false,
+              false,
+              ""),
+          OptionalInt.empty(),
+          Load.getDefaultInstance(),
+          0);
+
+  @Test
+  void tellsOfAnHourWithOnlyStrangers() {
+    assertThat(reasons(RadioWatch.ALONE_MILLIS)).as("nobody was heard").isEmpty();
+    List.of(7, 8, 9, 7).forEach(radio -> watch.heard(radio, false, 1));
+
+    assertThat(reasons(RadioWatch.ALONE_MILLIS - 1)).isEmpty();
+    assertThat(reasons(RadioWatch.ALONE_MILLIS))
+        .containsExactly("hears 3 radios, none of this swarm");
+    watch.heard(7, true, RadioWatch.ALONE_MILLIS);
+    assertThat(reasons(RadioWatch.ALONE_MILLIS)).isEmpty();
+  }
+
+  @Test
+  void tellsWhyItIsSlow() {
+    for (int minute = 0; minute < 2; minute++) {
+      assertThat(watch.measured(Load.newBuilder().setBusy(41.2f).build())).isTrue();
+    }
+    assertThat(reasons(0))
+        .containsExactly("the channel is 41 % busy; this node sends at a quarter of its pace");
+    assertThat(watch.measured(Load.newBuilder().setBusy(Float.NaN).setSent(9).build())).isTrue();
+    assertThat(reasons(0))
+        .containsExactly(
+            "the radio has used most of its 10 % of this hour; this node sends at an eighth of its pace");
+  }
+
+  private List<String> reasons(long nowMono) {
+    return watch.notes(nowMono).stream().map(RadioWatch.Note::reason).toList();
+  }
+}
