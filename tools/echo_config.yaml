@@ -41,6 +41,7 @@ broker:
 #  - {name: hq, mqtt: "mqtts://broker.example.org", username: rover-07, password_file: /etc/echofield/hq.password}
 #  - {name: base, mqtt: "mqtts://192.0.2.8", pin: aFxJ1kWvJw0cWm3kTq0pZt7oG5uYb2nS9dRlH4eXyQA}
 #  - {name: hub, mqtt: ["mqtt://hub-1", "mqtt://hub-2"], topic_prefix: fleet/alpha, client_id: rover-07}
+#  - {name: radio, meshtastic: usb}
 #  - {name: mesh, mqtt: "mqtt://127.0.0.1", profile: radio, frame_bytes: 200, rate: 1200bps, airtime: 15%}
 #  - {name: lte, mqtt: "mqtts://lte.example.org", metered: 50MB a month}
 #  - {name: van, http: "https://192.0.2.9:8480", pin: aFxJ1kWvJw0cWm3kTq0pZt7oG5uYb2nS9dRlH4eXyQA}

@@ -29,18 +29,20 @@ final class RadioClient {
   private static final int REPORTS_MAX = 512;
 
   final RadioPort port;
-  private final LinkThread thread;
+  final Framing framing;
+  final LinkThread thread;
   private final BlockingQueue<Report> reports = new ArrayBlockingQueue<>(REPORTS_MAX);
   private final Thread reader;
   private volatile boolean ended;
 
   RadioClient(RadioPort port, Framing framing, LinkThread thread) {
     this.port = port;
+    this.framing = framing;
     this.thread = thread;
-    this.reader = Daemons.start(Thread.currentThread().getName() + "-read", () -> read(framing));
+    this.reader = Daemons.start(Thread.currentThread().getName() + "-read", this::read);
   }
 
-  private void read(Framing framing) {
+  private void read() {
     byte[] buffer = new byte[Framing.MESSAGE_BYTES_MAX];
     try {
       for (int count = 0; count >= 0; count = port.in().read(buffer)) {

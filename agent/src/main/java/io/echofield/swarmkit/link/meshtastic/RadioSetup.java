@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.wire.meshtastic.Admin;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
+import io.echofield.swarmkit.wire.meshtastic.Place;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -29,6 +30,11 @@ record RadioSetup(
   private static final Logger LOG = LoggerFactory.getLogger(RadioSetup.class);
   private static final int ADMIN_PORT = 6;
 
+  /** A radio tells its old settings until it has stored a change. */
+  private static final long CHANGE_MILLIS = 500;
+
+  private static final int LOOKS = 8;
+
   /**
    * Checks a radio, and adds the swarm's channel unless the configuration names another one.
    *
@@ -47,45 +53,40 @@ record RadioSetup(
         link.channel().isPresent()
             ? Optional.of(SwarmChannel.named(link.channel().get(), radio))
             : SwarmChannel.own(keys.get(0), radio);
-    boolean adds = channel.isEmpty();
-    Optional<RadioSetup> setup =
-        (adds ? add(client, radio, keys) : channel)
-            .map(
-                found ->
-                    new RadioSetup(
-                        radio.number(),
-                        radio.device(),
-                        radio.air(),
-                        found,
-                        radio.lora().getHops(),
-                        radio.isStrict(),
-                        radio.isLicensed(),
-                        command));
-    setup
-        .filter(any -> adds)
-        .ifPresent(
-            made ->
-                LOG.info(
-                    "link={} radio=changed channel={} index={} remove=\"{}\"",
-                    link.name(),
-                    SwarmChannel.NAME,
-                    made.channel.index(),
-                    made.removal()));
-    return setup;
+    if (channel.isEmpty()) {
+      Place place = SwarmChannel.addition(keys, radio);
+      channel = add(client, radio, place, keys.get(0));
+      LOG.info(
+          "link={} radio=changed channel={} remove=\"{}\"",
+          link.name(),
+          SwarmChannel.NAME,
+          removal(command, place.getIndex()));
+    }
+    return channel.map(
+        found ->
+            new RadioSetup(
+                radio.number(),
+                radio.device(),
+                radio.air(),
+                found,
+                radio.lora().getHops(),
+                radio.isStrict(),
+                radio.isLicensed(),
+                command));
   }
 
   /** A radio that ignores the change acknowledges it too, so only its settings prove it. */
   private static Optional<SwarmChannel> add(
-      RadioClient client, RadioSettings radio, List<Bytes> keys)
+      RadioClient client, RadioSettings radio, Place place, Bytes key)
       throws RadioFault, InterruptedException {
     if (!radio.isManaged()) {
-      Admin change = Admin.newBuilder().setSetPlace(SwarmChannel.addition(keys, radio)).build();
+      Admin change = Admin.newBuilder().setSetPlace(place).build();
       int unused =
           client.send(Packet.newBuilder().setTo(radio.number()), ADMIN_PORT, change.toByteString());
-      // The radio may tell its settings before it has made the change.
-      for (int look = 0; look < 2; look++) {
+      for (int look = 0; look < LOOKS; look++) {
+        client.thread.pause(CHANGE_MILLIS);
         Optional<RadioSettings> changed = client.settings();
-        Optional<SwarmChannel> channel = changed.flatMap(now -> SwarmChannel.own(keys.get(0), now));
+        Optional<SwarmChannel> channel = changed.flatMap(now -> SwarmChannel.own(key, now));
         if (changed.isEmpty() || channel.isPresent()) {
           return channel;
         }
@@ -100,6 +101,10 @@ record RadioSetup(
 
   /** Returns the command that undoes what the link changed; empty if it changed nothing. */
   String removal() {
-    return channel.added() ? command + " --ch-index " + channel.index() + " --ch-del" : "";
+    return channel.added() ? removal(command, channel.index()) : "";
+  }
+
+  private static String removal(String command, int index) {
+    return command + " --ch-index " + index + " --ch-del";
   }
 }

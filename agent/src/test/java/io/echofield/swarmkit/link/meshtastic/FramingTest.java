@@ -46,7 +46,7 @@ class FramingTest {
     assertThat(reports).hasSize(2);
     Packet packet = reports.get(0).getPacket();
     assertThat(List.of(packet.getFrom(), packet.getPlace(), packet.getContent().getPort()))
-        .containsExactly(0x0a0b0c0d, 1, MeshtasticLink.PORT);
+        .containsExactly(0x0a0b0c0d, 1, RadioSession.PORT);
     assertThat(packet.getContent().getPayload().toByteArray()).containsExactly(0xca, 0xfe);
     assertThat(reports.get(1).getQueue().getRefusal()).isEqualTo(9);
     assertThat(framing.skippedBytes.sum()).isEqualTo(LOG.length() + 1);

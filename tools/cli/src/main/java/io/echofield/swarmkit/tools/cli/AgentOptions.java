@@ -23,7 +23,8 @@ final class AgentOptions {
         "a link; may be repeated:",
         "mqtt://[USER@]HOST[:PORT][?password_file=FILE], mqtts:// over TLS,",
         "mqtt://HOST:PORT?swarm=true for our own swarm's broker here,",
-        "https://HOST:PORT[?pin=KEY] or http:// for a node with --http-links, file:DIR"
+        "https://HOST:PORT[?pin=KEY] or http:// for a node with --http-links, file:DIR,",
+        "meshtastic:usb for a radio"
       })
   private List<String> links;
 

@@ -1,0 +1,193 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.LinkBoard;
+import io.echofield.swarmkit.link.LinkEvents;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.wire.meshtastic.Packet;
+import io.echofield.swarmkit.wire.meshtastic.Report;
+import io.echofield.swarmkit.wire.meshtastic.Request;
+import io.echofield.swarmkit.wire.meshtastic.Telemetry;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Carries frames over a radio that is ready, one at a time. The link's thread, except {@link
+ * #offer}; times are monotonic milliseconds.
+ */
+final class RadioSession {
+  /** One of the private ports, 256 to 511. */
+  static final int PORT = 357;
+
+  private static final int TELEMETRY_PORT = 67;
+  private static final int EVERYONE = 0xffffffff;
+
+  // answers of the radio's queue; some firmware gives 35 for success
+  private static final Set<Integer> TAKEN = Set.of(0, 35);
+  private static final int DUTY_CYCLE = 9;
+  private static final int QUEUE_FULL = 32;
+
+  private static final int FRAMES_MAX = 64;
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /**
+   * A radio reports its load each minute. Heartbeats prove nothing: it answers them also after a
+   * restart, when it passes on no packets.
+   */
+  private static final long SILENT_MILLIS_MAX = 3 * MINUTE_MILLIS;
+
+  /** How often the session looks whether the swarm has a new key. */
+  private static final long LOOK_MILLIS = 5_000;
+
+  // fixed
+  final RadioWatch watch;
+  private final RadioClient client;
+  private final LinkBoard board;
+  private final LinkEvents events;
+  private final BlockingQueue<Bytes> frames = new ArrayBlockingQueue<>(FRAMES_MAX);
+
+  private long sendMono = LinkThread.monoMillis();
+  private long heartbeatMono = LinkThread.monoMillis() + MINUTE_MILLIS;
+
+  /** When the radio's settings must be read again. */
+  private long doubtMono;
+
+  /** The packet with the oldest frame, until the radio has answered; otherwise 0. */
+  private int unanswered;
+
+  /** Shows the link as up. */
+  RadioSession(RadioClient client, RadioWatch watch, LinkBoard board, LinkEvents events) {
+    this.client = client;
+    this.watch = watch;
+    this.board = board;
+    this.events = events;
+    show(LinkThread.monoMillis());
+  }
+
+  boolean offer(Bytes frame) {
+    boolean accepted = !watch.isRefused() && frames.offer(frame);
+    client.thread.wake();
+    return accepted;
+  }
+
+  /** Returns when the link stops, the swarm has another key, or the radio may have changed. */
+  void carry(BooleanSupplier sameKey) throws RadioFault, InterruptedException {
+    long now = LinkThread.monoMillis();
+    doubtMono = now + SILENT_MILLIS_MAX;
+    while (now < doubtMono && !isFinished(now) && sameKey.getAsBoolean()) {
+      if (now >= nextMono()) {
+        send(frames.element(), now);
+      } else if (now >= heartbeatMono) {
+        client.send(Request.newBuilder().setHeartbeat(Request.Heartbeat.getDefaultInstance()));
+        heartbeatMono = now + MINUTE_MILLIS;
+      }
+      Optional<Report> report = client.next(Math.min(now + LOOK_MILLIS, nextMono()) - now);
+      now = LinkThread.monoMillis();
+      if (report.isPresent()) {
+        take(report.get(), now);
+      }
+      show(now);
+    }
+    if (unanswered != 0) {
+      unanswered = 0;
+      frames.remove(); // it may well be on the air
+    }
+  }
+
+  private boolean isFinished(long now) {
+    return client.thread.isGraceOver()
+        || (client.thread.isStopping() && unanswered == 0 && now < nextMono());
+  }
+
+  /** Returns when the next frame goes to the radio. */
+  private long nextMono() {
+    return unanswered == 0 && !frames.isEmpty() ? sendMono : Long.MAX_VALUE;
+  }
+
+  private void send(Bytes frame, long now) throws RadioFault {
+    // A radio relays nothing of a client that leaves the hops out.
+    Packet.Builder packet =
+        Packet.newBuilder()
+            .setTo(EVERYONE)
+            .setPlace(watch.setup.channel().index())
+            .setHopsLeft(watch.setup.hops());
+    unanswered = client.send(packet, PORT, ByteString.copyFrom(frame.toArray()));
+    sendMono = now + watch.share().pauseMillis(frame.size());
+    doubtMono = now + RadioClient.ANSWER_MILLIS;
+  }
+
+  private void take(Report report, long now) {
+    if (report.hasRestarted()) {
+      doubtMono = now;
+    } else if (report.hasPacket()) {
+      doubtMono = unanswered == 0 ? now + SILENT_MILLIS_MAX : doubtMono;
+      take(report.getPacket(), now);
+    } else if (unanswered != 0 && report.getQueue().getPacketId() == unanswered) {
+      unanswered = 0;
+      doubtMono = now + SILENT_MILLIS_MAX;
+      answered(report.getQueue(), now);
+    }
+  }
+
+  /** Takes the radio's answer to the oldest frame. */
+  private void answered(Report.Queue queue, long now) {
+    int refusal = queue.getRefusal();
+    watch.refused(refusal == DUTY_CYCLE);
+    if (TAKEN.contains(refusal)) {
+      int bytes = frames.remove().size();
+      board.sent(bytes);
+      // A queue that is half full needs time to empty.
+      sendMono += queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
+      return;
+    }
+    board.refused(1);
+    if (refusal == DUTY_CYCLE || refusal == QUEUE_FULL) {
+      sendMono = Math.max(sendMono, now + MINUTE_MILLIS);
+    } else {
+      frames.remove();
+      doubtMono = now;
+    }
+  }
+
+  private void take(Packet packet, long now) {
+    Packet.Content content = packet.getContent();
+    if (packet.getFrom() != watch.setup.number()) {
+      boolean ofSwarm =
+          content.getPort() == PORT && packet.getPlace() == watch.setup.channel().index();
+      watch.heard(packet.getFrom(), ofSwarm, now);
+      if (ofSwarm) {
+        Bytes frame = Bytes.copyOf(content.getPayload().toByteArray());
+        board.received(frame.size());
+        board.refused(
+            events.received(new Incoming(Channel.DELTA, Optional.empty(), false, frame)) ? 0 : 1);
+      }
+    } else if (content.getPort() == TELEMETRY_PORT) {
+      try {
+        Telemetry telemetry = Telemetry.parseFrom(content.getPayload());
+        if (telemetry.hasLoad() && watch.measured(telemetry.getLoad())) {
+          events.paced();
+        }
+      } catch (InvalidProtocolBufferException e) {
+        client.framing.brokenReports.increment();
+      }
+    }
+  }
+
+  private void show(long now) {
+    List<RadioWatch.Note> notes = watch.notes(now);
+    board.enter(
+        LinkStatus.State.UP,
+        notes.stream().map(RadioWatch.Note::reason).collect(Collectors.joining("; ")),
+        notes.stream().map(RadioWatch.Note::next).collect(Collectors.joining("; ")));
+  }
+}
