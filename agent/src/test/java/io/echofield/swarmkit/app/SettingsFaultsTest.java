@@ -217,6 +217,18 @@ class SettingsFaultsTest {
             """,
             "2:16: `links[0].bundle` is not supported by this version; remove it"),
         bad(
+            "links over Meshtastic radios",
+            """
+            links:
+              - {meshtastic: true, channel: farm}
+              - {meshtastic: usb, rate: 1200bps}
+              - {meshtastic: usb}
+            """,
+            "2:18: links[0].meshtastic: must be usb, a serial port or the radio's address, not "
+                + "`true`; write it like usb, /dev/ttyACM0 or 192.0.2.30",
+            "3:23: unknown key `links[1].rate`; remove it",
+            "4:5: links[2]: links `radio` and `radio-2` lead to one place; remove one of them"),
+        bad(
             "links to a radio, and to a broker that others run",
             """
             links:

@@ -316,6 +316,7 @@ public final class LinkModule extends AbstractModule {
             radio.channel(),
             radio.frameBytes(),
             radio.airtimePercent(),
+            identity.swarm().open(),
             this::channelKeys));
   }
 

@@ -53,7 +53,7 @@ public final class MeshtasticLink extends BoardLink {
 
   @Override
   public Optional<RadioState> radio() {
-    return session.map(up -> up.watch.state(settings.frameBytes(), framing));
+    return session.map(up -> up.watch.state(framing));
   }
 
   @Override
@@ -128,11 +128,7 @@ public final class MeshtasticLink extends BoardLink {
       } else if (!setup.equals(session.map(up -> up.watch.setup))) {
         leave("the radio has other settings");
         RadioWatch watch =
-            new RadioWatch(
-                setup.get(),
-                settings.airtimePercent(),
-                radio.get().load(),
-                LinkThread.monoMillis());
+            new RadioWatch(setup.get(), settings, radio.get().load(), LinkThread.monoMillis());
         session = Optional.of(new RadioSession(client, watch, board, events));
         LOG.info("link={} state=up air=\"{}\"", name(), radio().orElseThrow().air());
         events.up();

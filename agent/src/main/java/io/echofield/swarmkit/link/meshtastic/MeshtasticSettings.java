@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  *
  * @param channel a channel of the radio; empty: the link adds its own
  * @param airtimePercent this node's share of the channel; empty: by the radio's region
+ * @param openSwarm whether everyone who knows the swarm's name has its keys
  * @param keys of the link's own channel, 32 bytes each: the one in force, then earlier ones. Any
  *     thread
  */
@@ -22,4 +23,5 @@ public record MeshtasticSettings(
     Optional<String> channel,
     int frameBytes,
     OptionalInt airtimePercent,
+    boolean openSwarm,
     Supplier<List<Bytes>> keys) {}

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -25,6 +24,7 @@ final class RadioWatch {
       Map.of(2, "half", 4, "a quarter", 8, "an eighth");
 
   final RadioSetup setup;
+  private final MeshtasticSettings link;
 
   // guarded by this
   private Pace pace;
@@ -36,9 +36,10 @@ final class RadioWatch {
   /** Something that an operator should know. */
   record Note(String reason, String next) {}
 
-  RadioWatch(RadioSetup setup, OptionalInt airtimePercent, Load load, long nowMono) {
+  RadioWatch(RadioSetup setup, MeshtasticSettings link, Load load, long nowMono) {
     this.setup = setup;
-    this.pace = Pace.of(setup.air().modem(), setup.air().dutyPercent(), airtimePercent);
+    this.link = link;
+    this.pace = Pace.of(setup.air().modem(), setup.air().dutyPercent(), link.airtimePercent());
     this.memberMono = nowMono;
     boolean unused = measured(load);
   }
@@ -115,6 +116,11 @@ final class RadioWatch {
           new Note(
               "everyone in range can read the tasks",
               setup.licensed() ? "switch off the radio's ham mode" : "remove `channel:`"));
+    } else if (link.openSwarm() && setup.channel().added()) {
+      notes.add(
+          new Note(
+              "the swarm is open, so other nodes in range can read the tasks",
+              "echofield swarm create NAME"));
     }
     if (nowMono - memberMono >= ALONE_MILLIS && !strangers.isEmpty()) {
       notes.add(
@@ -128,7 +134,7 @@ final class RadioWatch {
     return notes;
   }
 
-  synchronized RadioState state(int frameBytes, Framing framing) {
+  synchronized RadioState state(Framing framing) {
     AirShare share = pace.share();
     SwarmChannel channel = setup.channel();
     return new RadioState(
@@ -140,7 +146,7 @@ final class RadioWatch {
         load.getSent(),
         pace.dutyPercent(),
         pace.sharePercent() / pace.slower(),
-        3_600.0 * share.microsPerSecond() / share.cost().micros(frameBytes),
+        3_600.0 * share.microsPerSecond() / share.cost().micros(link.frameBytes()),
         framing.skippedBytes.sum(),
         framing.brokenReports.sum());
   }

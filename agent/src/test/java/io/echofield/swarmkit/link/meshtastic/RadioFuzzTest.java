@@ -14,7 +14,6 @@ import io.echofield.swarmkit.wire.meshtastic.Settings;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Damaged bytes from a radio's port, read as far as the link reads them. */
@@ -58,8 +57,8 @@ class RadioFuzzTest {
               radio.isStrict(),
               radio.isLicensed(),
               "");
-      RadioWatch watch = new RadioWatch(setup, OptionalInt.empty(), radio.load(), 0);
-      assertThat(watch.state(200, framing).framesPerHour()).isPositive().isFinite();
+      RadioWatch watch = new RadioWatch(setup, RadioWatchTest.link(false), radio.load(), 0);
+      assertThat(watch.state(framing).framesPerHour()).isPositive().isFinite();
       assertThat(watch.notes(0)).allMatch(note -> !note.next().isEmpty());
       return index;
     } catch (RadioFault e) {

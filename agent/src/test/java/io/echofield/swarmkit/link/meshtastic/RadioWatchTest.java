@@ -2,8 +2,11 @@ package io.echofield.swarmkit.link.meshtastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.wire.meshtastic.Load;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +22,7 @@ class RadioWatchTest {
               false,
               false,
               ""),
-          OptionalInt.empty(),
+          link(false),
           Load.getDefaultInstance(),
           0);
 
@@ -50,5 +53,23 @@ class RadioWatchTest {
 
   private List<String> reasons(long nowMono) {
     return watch.notes(nowMono).stream().map(RadioWatch.Note::reason).toList();
+  }
+
+  @Test
+  void warnsOfAnOpenSwarm() {
+    assertThat(new RadioWatch(watch.setup, link(true), Load.getDefaultInstance(), 0).notes(0))
+        .singleElement()
+        .matches(note -> note.next().equals("echofield swarm create NAME"));
+  }
+
+  static MeshtasticSettings link(boolean openSwarm) {
+    return new MeshtasticSettings(
+        new LinkName("radio"),
+        new RadioAddress.Usb(),
+        Optional.empty(),
+        200,
+        OptionalInt.empty(),
+        openSwarm,
+        List::of);
   }
 }

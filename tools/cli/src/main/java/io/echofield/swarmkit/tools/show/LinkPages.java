@@ -32,10 +32,7 @@ public final class LinkPages {
         .labelled("  reason    ", link.text("reason"))
         .labelled("  next      ", link.text("next"))
         .add("  address   " + link.text("address"))
-        .all(
-            answer.has("radio")
-                ? radio(answer.doc("radio"), link.number("owed"), paint)
-                : List.of())
+        .all(answer.has("radio") ? radio(answer.doc("radio"), link.number("owed")) : List.of())
         .add("  carries   " + (known ? carries + retains : unknown))
         .add("  sent      " + traffic(link, "sent"))
         .add("  received  " + traffic(link, "received"))
@@ -51,27 +48,28 @@ public final class LinkPages {
         .fit(paint);
   }
 
-  private static List<String> radio(Doc radio, long pending, Paint paint) {
+  private static List<String> radio(Doc radio, long pending) {
     String allowed = radio.real("allowed_pct") < 100 ? ", allowed {allowed_pct} %" : "";
-    String pace = radio.fill("{share_pct} % of the channel: {frames_per_hour} full frames an hour");
     long hours = Math.round((double) pending / radio.number("frames_per_hour"));
-    String slow = "; at one frame each, the pending entries take " + Counted.of(hours, "hour");
-    String added = ", added by EchoField. To remove it, stop the agent, then: {remove_channel}";
+    String own = ", added by EchoField; to remove it, stop the agent and run";
+    String skipped = Lists.bytes(radio.number("skipped_bytes")) + " of log text or junk, ";
     return new Lines()
-        .add(radio.fill("  radio     {device}"))
-        .labelled("  air       ", radio.text("air"))
-        .labelled(
-            "  channel   ",
-            radio.fill("number {channel_index}" + (radio.has("remove_channel") ? added : "")))
+        .add(radio.fill("  radio     {device}"), radio.fill("  air       {air}"))
+        .add(
+            radio.fill("  channel   number {channel_index}")
+                + (radio.has("remove_channel") ? own : ""))
+        .labelled("            ", radio.text("remove_channel"))
         .add(radio.fill("  busy      {busy_pct} %, sent {sent_pct} % of the last hour" + allowed))
-        .labelled("  pace      ", pace + (hours > 0 ? slow : ""))
+        .add(
+            radio.fill(
+                "  pace      {share_pct} % of the channel: {frames_per_hour} full frames an hour"))
+        .addIf(
+            hours > 0,
+            "            at one frame each, the pending entries take " + Counted.of(hours, "hour"))
         .addIf(
             radio.number("skipped_bytes") > 0,
-            "  skipped   "
-                + Lists.bytes(radio.number("skipped_bytes"))
-                + " of log text or junk, "
-                + radio.counted("broken_reports", "broken message"))
-        .fit(paint);
+            "  skipped   " + skipped + radio.counted("broken_reports", "broken message"))
+        .list();
   }
 
   /** Shows the entries that are pending on a link, and the reason. */

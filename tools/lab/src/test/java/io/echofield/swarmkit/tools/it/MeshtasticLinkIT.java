@@ -56,7 +56,13 @@ class MeshtasticLinkIT {
       link =
           new MeshtasticLink(
               new MeshtasticSettings(
-                  new LinkName("radio"), address, channel, 200, OptionalInt.empty(), () -> keys));
+                  new LinkName("radio"),
+                  address,
+                  channel,
+                  200,
+                  OptionalInt.empty(),
+                  false,
+                  () -> keys));
       ends.add(this);
       link.start(new LinkHello(new NodeId("van"), 1, Bytes.EMPTY), this);
     }

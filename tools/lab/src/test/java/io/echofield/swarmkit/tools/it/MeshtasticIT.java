@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.tools.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What people see of a node's radio. */
+class MeshtasticIT extends InLab {
+  @Test
+  void commandsExplainTheRadioAndAKilledNodeLeavesItFree() throws Exception {
+    try (SimulatedRadios radios =
+        SimulatedRadios.start(folder.resolve("radios"), "--speed", "30")) {
+      String device = (String) radios.add("a", Map.of("role", "ROUTER")).get("device");
+      String command = "meshtastic --port " + device;
+      Path file =
+          Files.writeString(folder.resolve("van.yaml"), "links: [{meshtastic: '" + device + "'}]");
+      Lab.Node van = lab.agent("van", "--config", file.toString());
+
+      awaitReason(van, "the radio hides packets of other programs");
+      assertThat(lab.run("doctor").out())
+          .containsPattern("link radio +fix +down: the radio hides packets")
+          .contains("\n  " + command + " --set device.rebroadcast_mode ALL\n");
+
+      radios.set("a", Map.of("rebroadcast_mode", "ALL"));
+      radios.call(Map.of("do", "busy", "percent", 45));
+      awaitReason(van, "an eighth of its pace");
+      assertThat(lab.run("link", "list").out())
+          .containsPattern("radio is up: the channel is [0-9]+ % busy");
+      assertThat(lab.run("doctor").out()).containsPattern("link radio +note +up: the channel is");
+      assertThat(lab.run("link", "show").out())
+          .contains("  radio     T-Beam, firmware 2.7.26\n", "the swarm is open")
+          .containsPattern("  air       EU_868 LongFast slot 1, channel echofield [0-9a-f]{4}\n")
+          .contains(command + " --ch-index 1 --ch-del\n", "% of the last hour, allowed 10.0 %\n")
+          .contains("  pace      0.3 % of the channel: 6 full frames an hour\n");
+      assertThat(van.log()).content().contains("remove=\"" + command + " --ch-index 1 --ch-del\"");
+
+      List<String> lock = List.of("flock", "--nonblock", device, "true");
+      assertThat(lab.runProgram(lock).exit()).isEqualTo(1);
+      van.kill9();
+      await("the port is free").atMost(Lab.START_MAX).until(() -> lab.runProgram(lock).exit() == 0);
+    }
+  }
+
+  private static void awaitReason(Lab.Node node, String part) {
+    await(part)
+        .atMost(Lab.START_MAX)
+        .until(
+            () -> node.ask("link.show", Map.of()).doc("link").text("reason"),
+            reason -> reason.contains(part));
+  }
+}
