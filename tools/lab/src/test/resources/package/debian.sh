@@ -22,7 +22,8 @@ as() {
     HOME="$(getent passwd "$1" | cut -d: -f6)" "${@:2}"
 }
 
-step 'install where a node was set up by hand'
+step 'install where a node was set up by hand, and no group owns the serial ports'
+groupdel dialout
 mkdir /etc/echofield
 printf 'node_id: station\ndata_dir: /var/lib/echofield/node\n' >/etc/echofield/echo_config.yaml
 dpkg -i "$packages"/echofield_*.deb "$packages"/echofield-broker_*.deb >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
@@ -236,6 +237,25 @@ for words in status 'keys init' 'task add noop'; do
 done
 [[ $(echofield keys init --dry-run) == *' /var/lib/echofield/node/keys'* ]] || fail "$(echofield keys init --dry-run)"
 
+step 'plug in a radio'
+groupadd --system dialout
+mountpoint -q /dev/pts || mount -t devpts -o newinstance terminals /dev/pts
+[[ -e /dev/ptmx ]] || ln -s pts/ptmx /dev/ptmx
+mount -t tmpfs -o mode=755 terminals /sys/class/tty
+mkdir -p /sys/class/tty/{ttyACM0,usb/interface}
+ln -s ../usb/interface /sys/class/tty/ttyACM0/device
+echo 303a >/sys/class/tty/usb/idVendor
+coproc radios { python3 "${BASH_SOURCE[0]%/*}/../radio/meshtastic/radios.py"; }
+radio() {
+  local said
+  echo "{\"do\": \"$1\", \"radio\": \"usb\"${2:+, $2}}" >&"${radios[1]}"
+  read -r said <&"${radios[0]}"
+  [[ $said != '{"error"'* ]] || fail "$said"
+}
+radio add '"device": "/dev/ttyACM0", "device_group": "dialout"'
+[[ $(stat -L -c '%U:%G %a' /dev/ttyACM0) == 'root:dialout 660' ]] || fail "$(ls -lL /dev/ttyACM0)"
+echo 'links: [{name: radio, meshtastic: usb}]' >>/etc/echofield/service.yaml
+
 step upgrade
 before=$(echofield task list -o jsonl | sort)
 mkdir /tmp/next
@@ -249,6 +269,34 @@ grep -q '^node_id: station' /etc/echofield/service.yaml || fail 'the upgrade cha
 fine echofield status
 [[ $(echofield status -o json) != *'"restored"'* ]] || fail 'the folder looks restored'
 [[ $(echofield task list -o jsonl | sort | grep -c noop) == $(grep -c noop <<<"$before") ]] || fail 'tasks are missing'
+
+step 'use the radio, also after it was unplugged'
+link_has() { [[ $(echofield link list -o json) == *"$1"* ]]; }
+await link_has '"state":"up"'
+agent=$(systemctl show -P MainPID echofield)
+radio unplug
+await link_has '"state":"down"'
+radio plug
+await link_has '"state":"up"'
+[[ $(systemctl show -P MainPID echofield) == "$agent" ]] || fail 'the node ended with its radio'
+
+step 'free the radio after a stop, and after kill -9'
+is_locked() { ! flock -n /dev/ttyACM0 true; }
+is_free() { ! is_locked && ! pgrep -u echofield; }
+is_locked || fail 'the port is not locked'
+systemctl stop echofield
+is_free || fail 'the stop left the lock or a process'
+systemctl start echofield
+await is_locked
+kill -KILL "$(systemctl show -P MainPID echofield)"
+await is_free
+
+step 'stay without the right to serial ports once it is taken away'
+gpasswd -d echofield dialout >/dev/null
+systemctl stop echofield # or the start would wait for RestartSec
+# As in the next upgrade, without its 20 s for the class archive.
+sed '/^ *make_class_archive$/d' /var/lib/dpkg/info/echofield.postinst | sh -s configure 99
+await link_has '"reason":"echofield may not open /dev/ttyACM0","next":"sudo usermod -aG dialout echofield'
 
 step 'take orders that another machine gave while it was away'
 install -d -m 2775 -g echofield /srv/swarm

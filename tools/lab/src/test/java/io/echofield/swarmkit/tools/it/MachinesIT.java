@@ -31,6 +31,11 @@ class MachinesIT extends InLab {
         "package/debian.sh",
         "package/archive.sh",
         "fleet/steps.sh");
+    for (String name : names(Path.of("src/test/resources/radio/meshtastic"))) {
+      if (name.endsWith(".py")) {
+        Lab.copyScripts(shared, "radio/meshtastic/" + name);
+      }
+    }
   }
 
   @Test
@@ -43,7 +48,10 @@ class MachinesIT extends InLab {
     assertThat(again.exit()).as("two runs of tools/package: %s", again).isZero();
   }
 
-  /** Also: the service runs a script by an order that another node gave while it was away. */
+  /**
+   * Also: the service uses a radio on USB, and runs a script by an order that another node gave
+   * while it was away.
+   */
   @Test
   void debianPackagesInstallRunUpgradeAndLeaveTheDataBehind() throws Exception {
     allStepsWork("package/debian.sh", "--systemd");
