@@ -46,6 +46,34 @@ class MeshtasticIT extends InLab {
     }
   }
 
+  /** With the fastest preset. By hand, the script also runs on LongFast, which takes hours. */
+  @Test
+  void twoMachinesOfAClosedSwarmStayInSyncAndStrangersReadNothing() throws Exception {
+    String script = Path.of("../radio-trial").toAbsolutePath().toString();
+    String program = lab.home().resolve("bin/echofield").toString();
+
+    Lab.Result trial =
+        lab.runProgram(
+            List.of(
+                script,
+                "--simulated",
+                "--echofield",
+                program,
+                "--preset",
+                "SHORT_TURBO",
+                "--region",
+                "US",
+                "2",
+                "4",
+                "6"),
+            600);
+
+    assertThat(trial.exit()).as(trial.toString()).isZero();
+    assertThat(trial.out())
+        .contains("pass  each reaches the other")
+        .doesNotContainIgnoringCase(" fail ");
+  }
+
   private static void awaitReason(Lab.Node node, String part) {
     await(part)
         .atMost(Lab.START_MAX)
