@@ -42,7 +42,6 @@ import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.MemberPassword;
-import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
@@ -53,11 +52,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -317,16 +314,13 @@ public final class LinkModule extends AbstractModule {
             radio.frameBytes(),
             radio.airtimePercent(),
             identity.swarm().open(),
-            this::channelKeys));
+            this::channelKey));
   }
 
   /** Whoever holds a radio can read its channel's key, but learns no key of the swarm from it. */
-  private List<Bytes> channelKeys() {
-    FrameKeys keys = identity.keys().get();
+  private Bytes channelKey() {
     byte[] purpose = "meshtastic channel v1".getBytes(StandardCharsets.US_ASCII);
-    return Stream.concat(Stream.of(keys.current()), keys.earlier().stream())
-        .map(key -> Secrets.hmac(key, purpose))
-        .toList();
+    return Secrets.hmac(identity.keys().get().current(), purpose);
   }
 
   private DropLinkSettings folder(DropLinkSetting setting) {

@@ -39,9 +39,9 @@ final class Framing {
     return frame.put(FIRST).put(SECOND).putShort((short) message.length).put(message).array();
   }
 
-  /** Returns bytes that wake a radio, and complete a request that an earlier client cut off. */
-  static byte[] filler() {
-    byte[] filler = new byte[HEAD_BYTES + MESSAGE_BYTES_MAX];
+  /** Returns bytes that wake a radio, and help to complete a request that was cut off. */
+  static byte[] filler(int count) {
+    byte[] filler = new byte[count];
     Arrays.fill(filler, SECOND);
     return filler;
   }

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RadioState;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,8 +120,8 @@ public final class MeshtasticLink extends BoardLink {
   private void serve(RadioClient client) throws RadioFault, InterruptedException {
     board.at(client.port.name());
     for (var radio = client.settings(); radio.isPresent(); radio = client.settings()) {
-      List<Bytes> keys = settings.keys().get();
-      Optional<RadioSetup> setup = RadioSetup.of(client, radio.get(), settings, keys);
+      Bytes key = settings.key().get();
+      Optional<RadioSetup> setup = RadioSetup.of(client, radio.get(), settings, key);
       if (setup.isEmpty()) {
         return;
       } else if (!setup.equals(session.map(up -> up.watch.setup))) {
@@ -133,7 +132,7 @@ public final class MeshtasticLink extends BoardLink {
         LOG.info("link={} state=up air=\"{}\"", name(), radio().orElseThrow().air());
         events.up();
       }
-      session.orElseThrow().carry(() -> keys.get(0).equals(settings.keys().get().get(0)));
+      session.orElseThrow().carry(() -> key.equals(settings.key().get()));
     }
   }
 }

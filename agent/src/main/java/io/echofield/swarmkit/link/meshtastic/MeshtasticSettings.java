@@ -3,7 +3,6 @@ package io.echofield.swarmkit.link.meshtastic;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -14,8 +13,7 @@ import java.util.function.Supplier;
  * @param channel a channel of the radio; empty: the link adds its own
  * @param airtimePercent this node's share of the channel; empty: by the radio's region
  * @param openSwarm whether everyone who knows the swarm's name has its keys
- * @param keys of the link's own channel, 32 bytes each: the one in force, then earlier ones. Any
- *     thread
+ * @param key of the link's own channel, 32 bytes; it changes with the swarm's. Any thread
  */
 public record MeshtasticSettings(
     LinkName name,
@@ -24,4 +22,4 @@ public record MeshtasticSettings(
     int frameBytes,
     OptionalInt airtimePercent,
     boolean openSwarm,
-    Supplier<List<Bytes>> keys) {}
+    Supplier<Bytes> key) {}

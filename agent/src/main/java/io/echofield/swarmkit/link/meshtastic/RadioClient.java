@@ -9,13 +9,15 @@ import io.echofield.swarmkit.wire.meshtastic.Report;
 import io.echofield.swarmkit.wire.meshtastic.Request;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Talks to a radio over an open port. The link's thread; a thread of its own reads. */
 final class RadioClient {
-  static final long ANSWER_MILLIS = 10_000;
+  /** An ESP32-S3 on USB pauses for up to 20 s at times. */
+  static final long ANSWER_MILLIS = 25_000;
 
   /** Asks for the settings without the list of all radios. */
   private static final int ONLY_SETTINGS = 69_420;
@@ -28,12 +30,19 @@ final class RadioClient {
 
   private static final int REPORTS_MAX = 512;
 
+  // with a request, both fit the 256 bytes that a radio buffers
+  private static final int WAKE_BYTES = 32;
+  private static final int WAKE_AGAIN_BYTES = 200;
+
   final RadioPort port;
   final Framing framing;
   final LinkThread thread;
   private final BlockingQueue<Report> reports = new ArrayBlockingQueue<>(REPORTS_MAX);
   private final Thread reader;
   private volatile boolean ended;
+
+  /** Packets that arrived while the settings were read. */
+  private final Queue<Report> held = new ArrayBlockingQueue<>(REPORTS_MAX);
 
   RadioClient(RadioPort port, Framing framing, LinkThread thread) {
     this.port = port;
@@ -62,6 +71,10 @@ final class RadioClient {
 
   /** Returns the next report; empty after this time, or earlier if the thread was woken. */
   Optional<Report> next(long millis) throws RadioFault, InterruptedException {
+    return held.isEmpty() ? poll(millis) : Optional.of(held.remove());
+  }
+
+  private Optional<Report> poll(long millis) throws RadioFault, InterruptedException {
     if (reports.isEmpty() && !ended) {
       thread.sleep(millis);
     }
@@ -83,11 +96,12 @@ final class RadioClient {
             "the radio at " + port.name() + " does not answer",
             "plug it in again; in its app, switch on \"serial console\"");
       } else if (now >= askMono) {
-        write(Framing.filler());
+        write(Framing.filler(now == begin ? WAKE_BYTES : WAKE_AGAIN_BYTES));
         send(Request.newBuilder().setWantSettings(ONLY_SETTINGS));
         askMono = now + ASK_AGAIN_MILLIS;
       }
-      Optional<Report> report = next(askMono - now);
+      Optional<Report> report = poll(askMono - now);
+      report.filter(Report::hasPacket).ifPresent(held::offer);
       if (report.isPresent() && settings.take(report.get())) {
         heard = LinkThread.monoMillis();
         askMono = heard + ASK_AGAIN_MILLIS;

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
 import io.echofield.swarmkit.wire.meshtastic.Report;
-import io.echofield.swarmkit.wire.meshtastic.Request;
 import io.echofield.swarmkit.wire.meshtastic.Telemetry;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +40,16 @@ final class RadioSession {
   private static final long MINUTE_MILLIS = 60_000;
 
   /**
-   * A radio reports its load each minute. Heartbeats prove nothing: it answers them also after a
-   * restart, when it passes on no packets.
+   * The settings are read again after this time. That keeps the radio's session alive, and renews
+   * it after a restart; a heartbeat would be answered without one.
    */
-  private static final long SILENT_MILLIS_MAX = 3 * MINUTE_MILLIS;
+  private static final long SETTINGS_MILLIS = 5 * MINUTE_MILLIS;
+
+  /**
+   * The same before a frame. Another client may move the radio's channels, and a packet names only
+   * the place: it could go out on a public one.
+   */
+  private static final long FRESH_MILLIS = 30_000;
 
   /** How often the session looks whether the swarm has a new key. */
   private static final long LOOK_MILLIS = 5_000;
@@ -57,9 +62,9 @@ final class RadioSession {
   private final BlockingQueue<Bytes> frames = new ArrayBlockingQueue<>(FRAMES_MAX);
 
   private long sendMono = LinkThread.monoMillis();
-  private long heartbeatMono = LinkThread.monoMillis() + MINUTE_MILLIS;
 
-  /** When the radio's settings must be read again. */
+  // when the radio's settings were read, and must be read again
+  private long readMono;
   private long doubtMono;
 
   /** The packet with the oldest frame, until the radio has answered; otherwise 0. */
@@ -80,16 +85,17 @@ final class RadioSession {
     return accepted;
   }
 
-  /** Returns when the link stops, the swarm has another key, or the radio may have changed. */
+  /** Returns when the link stops, the swarm has another key, or the settings are to be read. */
   void carry(BooleanSupplier sameKey) throws RadioFault, InterruptedException {
     long now = LinkThread.monoMillis();
-    doubtMono = now + SILENT_MILLIS_MAX;
+    readMono = now;
+    doubtMono = now + SETTINGS_MILLIS;
     while (now < doubtMono && !isFinished(now) && sameKey.getAsBoolean()) {
       if (now >= nextMono()) {
+        if (now - readMono > FRESH_MILLIS) {
+          return;
+        }
         send(frames.element(), now);
-      } else if (now >= heartbeatMono) {
-        client.send(Request.newBuilder().setHeartbeat(Request.Heartbeat.getDefaultInstance()));
-        heartbeatMono = now + MINUTE_MILLIS;
       }
       Optional<Report> report = client.next(Math.min(now + LOOK_MILLIS, nextMono()) - now);
       now = LinkThread.monoMillis();
@@ -101,6 +107,7 @@ final class RadioSession {
     if (unanswered != 0) {
       unanswered = 0;
       frames.remove(); // it may well be on the air
+      watch.refused(false);
     }
   }
 
@@ -130,11 +137,11 @@ final class RadioSession {
     if (report.hasRestarted()) {
       doubtMono = now;
     } else if (report.hasPacket()) {
-      doubtMono = unanswered == 0 ? now + SILENT_MILLIS_MAX : doubtMono;
+
       take(report.getPacket(), now);
     } else if (unanswered != 0 && report.getQueue().getPacketId() == unanswered) {
       unanswered = 0;
-      doubtMono = now + SILENT_MILLIS_MAX;
+      doubtMono = readMono + SETTINGS_MILLIS;
       answered(report.getQueue(), now);
     }
   }
@@ -170,6 +177,8 @@ final class RadioSession {
         board.received(frame.size());
         board.refused(
             events.received(new Incoming(Channel.DELTA, Optional.empty(), false, frame)) ? 0 : 1);
+      } else if (content.getPort() == PORT && now - readMono > FRESH_MILLIS) {
+        doubtMono = now;
       }
     } else if (content.getPort() == TELEMETRY_PORT) {
       try {
@@ -184,10 +193,10 @@ final class RadioSession {
   }
 
   private void show(long now) {
-    List<RadioWatch.Note> notes = watch.notes(now);
+    List<RadioNote> notes = watch.notes(now);
     board.enter(
         LinkStatus.State.UP,
-        notes.stream().map(RadioWatch.Note::reason).collect(Collectors.joining("; ")),
-        notes.stream().map(RadioWatch.Note::next).collect(Collectors.joining("; ")));
+        notes.stream().map(RadioNote::reason).collect(Collectors.joining("; ")),
+        notes.stream().map(RadioNote::next).collect(Collectors.joining("; ")));
   }
 }

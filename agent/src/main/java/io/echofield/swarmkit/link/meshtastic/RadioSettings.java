@@ -4,6 +4,8 @@ import io.echofield.swarmkit.wire.meshtastic.Load;
 import io.echofield.swarmkit.wire.meshtastic.Place;
 import io.echofield.swarmkit.wire.meshtastic.Report;
 import io.echofield.swarmkit.wire.meshtastic.Settings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,7 +22,9 @@ final class RadioSettings {
       Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.[0-9]{1,4}");
   private static final int OLDEST = 2_005;
   private static final int SIGNING = 2_008;
+  private static final int ONLY_KNOWN_RADIOS = 3;
   private static final int ONLY_CORE_PORTS = 5;
+  private static final String RELAY_ALL = "device.rebroadcast_mode ALL";
   private static final int STRICT = 2;
   private static final Set<Integer> ROUTERS = Set.of(2, 11);
   private static final Map<Integer, String> BOARDS =
@@ -103,8 +107,7 @@ final class RadioSettings {
           command + " --set lora.tx_enabled true");
     } else if (settings.getRelaying().getMode() == ONLY_CORE_PORTS) {
       throw new RadioFault(
-          "the radio hides packets of other programs",
-          command + " --set device.rebroadcast_mode ALL");
+          "the radio hides packets of other programs", command + " --set " + RELAY_ALL);
     }
   }
 
@@ -130,8 +133,21 @@ final class RadioSettings {
     return own.getOwner().getLicensed();
   }
 
-  boolean isStrict() {
-    return settings.getSecurity().getSignaturePolicy() == STRICT;
+  /** Returns what holds a link back that works; {@code command} reaches the radio. */
+  List<RadioNote> notes(String command) {
+    List<RadioNote> notes = new ArrayList<>();
+    String set = "stop the agent, then: " + command + " --set ";
+    if (settings.getSecurity().getSignaturePolicy() == STRICT) {
+      notes.add(
+          new RadioNote(
+              "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
+              set + "security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED"));
+    }
+    if (settings.getRelaying().getMode() == ONLY_KNOWN_RADIOS) {
+      notes.add(
+          new RadioNote("the radio ignores radios that it does not know yet", set + RELAY_ALL));
+    }
+    return notes;
   }
 
   Air air() {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param number by which the radio is known to others
  * @param hops how often other radios may relay a packet
- * @param strict whether it ignores packets that a radio has not signed
+ * @param notes what its settings cost the link
  * @param command how a command line begins that changes this radio
  */
 record RadioSetup(
@@ -24,8 +24,7 @@ record RadioSetup(
     Air air,
     SwarmChannel channel,
     int hops,
-    boolean strict,
-    boolean licensed,
+    List<RadioNote> notes,
     String command) {
   private static final Logger LOG = LoggerFactory.getLogger(RadioSetup.class);
   private static final int ADMIN_PORT = 6;
@@ -39,11 +38,11 @@ record RadioSetup(
    * Checks a radio, and adds the swarm's channel unless the configuration names another one.
    *
    * @param radio its present settings
-   * @param keys of the channel: the one in force, then earlier ones
+   * @param key of the link's own channel
    * @return empty if the link is being stopped
    */
   static Optional<RadioSetup> of(
-      RadioClient client, RadioSettings radio, MeshtasticSettings link, List<Bytes> keys)
+      RadioClient client, RadioSettings radio, MeshtasticSettings link, Bytes key)
       throws RadioFault, InterruptedException {
     String command =
         "meshtastic"
@@ -52,10 +51,10 @@ record RadioSetup(
     Optional<SwarmChannel> channel =
         link.channel().isPresent()
             ? Optional.of(SwarmChannel.named(link.channel().get(), radio))
-            : SwarmChannel.own(keys.get(0), radio);
+            : SwarmChannel.own(key, radio);
     if (channel.isEmpty()) {
-      Place place = SwarmChannel.addition(keys, radio);
-      channel = add(client, radio, place, keys.get(0));
+      Place place = SwarmChannel.addition(key, radio);
+      channel = add(client, radio, place, key);
       LOG.info(
           "link={} radio=changed channel={} remove=\"{}\"",
           link.name(),
@@ -70,9 +69,28 @@ record RadioSetup(
                 radio.air(),
                 found,
                 radio.lora().getHops(),
-                radio.isStrict(),
-                radio.isLicensed(),
+                notes(radio, found, link.openSwarm(), command),
                 command));
+  }
+
+  private static List<RadioNote> notes(
+      RadioSettings radio, SwarmChannel channel, boolean openSwarm, String command) {
+    List<RadioNote> notes = radio.notes(command);
+    if (channel.readable()) {
+      String next = radio.isLicensed() ? "switch off the radio's ham mode" : "remove `channel:`";
+      notes.add(new RadioNote("everyone in range can read the tasks", next));
+    } else if (openSwarm && channel.added()) {
+      notes.add(
+          new RadioNote(
+              "the swarm is open, so other nodes in range can read the tasks",
+              "echofield swarm create NAME"));
+    }
+    if (channel.published()) {
+      notes.add(
+          new RadioNote(
+              "the radio may pass the tasks on to MQTT", "switch off the channel's uplink"));
+    }
+    return List.copyOf(notes);
   }
 
   /** A radio that ignores the change acknowledges it too, so only its settings prove it. */

@@ -33,9 +33,6 @@ final class RadioWatch {
   private long memberMono;
   private final Set<Integer> strangers = new HashSet<>();
 
-  /** Something that an operator should know. */
-  record Note(String reason, String next) {}
-
   RadioWatch(RadioSetup setup, MeshtasticSettings link, Load load, long nowMono) {
     this.setup = setup;
     this.link = link;
@@ -83,8 +80,8 @@ final class RadioWatch {
     }
   }
 
-  synchronized List<Note> notes(long nowMono) {
-    List<Note> notes = new ArrayList<>();
+  synchronized List<RadioNote> notes(long nowMono) {
+    List<RadioNote> notes = new ArrayList<>();
     String slower =
         pace.slower() == 1
             ? ""
@@ -93,38 +90,22 @@ final class RadioWatch {
                 + " of its pace";
     String duty = Reading.decimal(Math.round(1_000 * pace.dutyPercent())) + " %";
     if (refused) {
-      notes.add(new Note("the radio has used its " + duty + " of this hour", "wait, or " + FASTER));
+      notes.add(
+          new RadioNote("the radio has used its " + duty + " of this hour", "wait, or " + FASTER));
     } else if (pace.isNearDutyCycle(load.getSent())) {
       notes.add(
-          new Note(
+          new RadioNote(
               "the radio has used most of its " + duty + " of this hour" + slower,
               "wait, or " + FASTER));
     } else if (load.getBusy() >= Pace.BUSY_PERCENT) {
       notes.add(
-          new Note("the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER));
+          new RadioNote(
+              "the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER));
     }
-    if (setup.strict()) {
-      notes.add(
-          new Note(
-              "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
-              "stop the agent, then: "
-                  + setup.command()
-                  + " --set security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED"));
-    }
-    if (setup.channel().readable()) {
-      notes.add(
-          new Note(
-              "everyone in range can read the tasks",
-              setup.licensed() ? "switch off the radio's ham mode" : "remove `channel:`"));
-    } else if (link.openSwarm() && setup.channel().added()) {
-      notes.add(
-          new Note(
-              "the swarm is open, so other nodes in range can read the tasks",
-              "echofield swarm create NAME"));
-    }
+    notes.addAll(setup.notes());
     if (nowMono - memberMono >= ALONE_MILLIS && !strangers.isEmpty()) {
       notes.add(
-          new Note(
+          new RadioNote(
               "hears "
                   + strangers.size()
                   + (strangers.size() == 1 ? " radio" : " radios")

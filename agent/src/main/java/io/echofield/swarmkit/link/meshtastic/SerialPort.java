@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.meshtastic;
 
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +20,15 @@ final class SerialPort {
   private static final int LOCKED = 11;
   private static final int NO_TERMINAL = 12;
   private static final int NO_PROGRAM = 13;
+  private static final long OPEN_MILLIS = 10_000;
+  private static final long LOOK_MILLIS = 20;
   private static final long END_MILLIS = 500;
 
   /**
    * The port is opened for reading first, which creates no file if it has just vanished. The {@code
    * meshtastic} command takes the same lock. Without {@code hupcl}, closing the port does not make
-   * the next opening restart an ESP32.
+   * the next opening restart an ESP32. {@code -drain}, which only GNU has, does not wait for a
+   * radio that reads nothing.
    */
   private static final String SCRIPT =
       """
@@ -32,7 +36,8 @@ final class SerialPort {
       for program in flock stty cat; do command -v $program >/dev/null || exit 13; done
       exec 3<"$1" 4>/proc/self/fd/3
       flock -n 3 || exit 11
-      stty 115200 raw -echo -hupcl clocal -crtscts cs8 -cstopb min 1 time 0 <&3 || exit 12
+      set -- 115200 raw -echo -hupcl clocal -crtscts cs8 -cstopb min 1 time 0
+      stty -drain "$@" <&3 || stty "$@" <&3 || exit 12
       echo
       cat <&3 &
       exec >&4
@@ -51,9 +56,15 @@ final class SerialPort {
         .environment()
         .put("PATH", "/usr/bin:/bin:" + System.getenv().getOrDefault("PATH", "/usr/sbin"));
     Process shell = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    if (shell.getInputStream().read() < 0) {
+    long endMono = LinkThread.monoMillis() + OPEN_MILLIS;
+    boolean waits = true;
+    while (waits && shell.getInputStream().available() == 0) {
+      waits =
+          !shell.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS) && LinkThread.monoMillis() < endMono;
+    }
+    if (!waits || shell.getInputStream().read() < 0) {
       end(shell);
-      throw fault(device, shell.waitFor());
+      throw fault(device, shell.isAlive() ? 1 : shell.exitValue());
     }
     return new RadioPort(
         device.toString(),

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -15,13 +14,18 @@ import java.util.zip.CRC32;
  *
  * @param mark shows whether two radios have the same key, without revealing it
  * @param readable whether it has no key, or one that is published
+ * @param published whether the radio passes its packets on to an MQTT broker
  * @param added whether the link made it
  */
-record SwarmChannel(int index, String name, String mark, boolean readable, boolean added) {
+record SwarmChannel(
+    int index, String name, String mark, boolean readable, boolean published, boolean added) {
   static final String NAME = "echofield";
 
   private static final int UNUSED = 0;
   private static final int SECONDARY = 2;
+
+  /** What the published keys begin with, if they are written in full. */
+  private static final ByteString PUBLIC = ByteString.fromHex("d4f1bb3a20290759f0bcffabcf4e69");
 
   /** Returns a channel that the configuration names; without a name it has the preset's. */
   static SwarmChannel named(String name, RadioSettings radio) throws RadioFault {
@@ -42,20 +46,19 @@ record SwarmChannel(int index, String name, String mark, boolean readable, boole
 
   /** Returns the link's own channel, if the radio has it with this key. */
   static Optional<SwarmChannel> own(Bytes key, RadioSettings radio) {
-    return placeOf(List.of(key(key, radio)), radio).map(place -> of(place, NAME, radio, true));
+    return placeOf(radio)
+        .filter(place -> place.getChannel().getKey().equals(key(key, radio)))
+        .map(place -> of(place, NAME, radio, true));
   }
 
   /**
-   * Returns what adds the link's own channel: where it has an earlier key of this swarm, or else in
-   * the first free place. A channel that is only switched off keeps its place.
+   * Returns what adds the link's own channel: where it is with another key, or else in the first
+   * free place. A channel that is only switched off keeps its place.
    */
-  static Place addition(List<Bytes> keys, RadioSettings radio) throws RadioFault {
-    // A radio in ham mode has erased the key.
-    List<ByteString> own =
-        Stream.concat(keys.stream().map(key -> key(key, radio)), Stream.of(ByteString.EMPTY))
-            .toList();
+  static Place addition(Bytes key, RadioSettings radio) throws RadioFault {
+
     Place place =
-        placeOf(own, radio)
+        placeOf(radio)
             .or(() -> radio.places.values().stream().filter(SwarmChannel::isFree).findFirst())
             .orElseThrow(
                 () ->
@@ -68,7 +71,7 @@ record SwarmChannel(int index, String name, String mark, boolean readable, boole
         .setChannel(
             Place.Channel.newBuilder()
                 .setName(ByteString.copyFromUtf8(NAME))
-                .setKey(key(keys.get(0), radio))
+                .setKey(key(key, radio))
                 .setSharing(Place.Sharing.getDefaultInstance()))
         .build();
   }
@@ -81,11 +84,10 @@ record SwarmChannel(int index, String name, String mark, boolean readable, boole
         && channel.getKey().isEmpty();
   }
 
-  private static Optional<Place> placeOf(List<ByteString> keys, RadioSettings radio) {
+  private static Optional<Place> placeOf(RadioSettings radio) {
     return radio.places.values().stream()
         .filter(place -> place.getRole() == SECONDARY)
         .filter(place -> place.getChannel().getName().toStringUtf8().equals(NAME))
-        .filter(place -> keys.contains(place.getChannel().getKey()))
         .findFirst();
   }
 
@@ -111,7 +113,8 @@ record SwarmChannel(int index, String name, String mark, boolean readable, boole
     CRC32 sum = new CRC32();
     sum.update(key.toByteArray());
     String mark = HexFormat.of().toHexDigits((short) sum.getValue());
+    boolean readable = key.size() <= 1 || key.startsWith(PUBLIC) || radio.isLicensed();
     return new SwarmChannel(
-        place.getIndex(), name, mark, key.size() <= 1 || radio.isLicensed(), added);
+        place.getIndex(), name, mark, readable, place.getChannel().getToMqtt(), added);
   }
 }

@@ -30,8 +30,7 @@ class FramingTest {
   @Test
   void writesRequestsAsTheRadioReadsThem() {
     assertThat(hex(Request.newBuilder().setWantSettings(69_420))).isEqualTo("94c3000418ac9e04");
-    assertThat(hex(Request.newBuilder().setHeartbeat(Request.Heartbeat.getDefaultInstance())))
-        .isEqualTo("94c300023a00");
+    assertThat(hex(Request.newBuilder().setGoodbye(true))).isEqualTo("94c300022001");
     assertThat(
             hex(
                 Request.newBuilder()

@@ -45,7 +45,7 @@ class RadioFuzzTest {
     }
     try {
       radio.check("meshtastic");
-      int index = SwarmChannel.addition(List.of(KEY), radio).getIndex();
+      int index = SwarmChannel.addition(KEY, radio).getIndex();
       assertThat(index).isBetween(1, 7);
       RadioSetup setup =
           new RadioSetup(
@@ -54,10 +54,9 @@ class RadioFuzzTest {
               radio.air(),
               SwarmChannel.named("LongFast", radio),
               3,
-              radio.isStrict(),
-              radio.isLicensed(),
+              radio.notes(""),
               "");
-      RadioWatch watch = new RadioWatch(setup, RadioWatchTest.link(false), radio.load(), 0);
+      RadioWatch watch = new RadioWatch(setup, RadioWatchTest.link(), radio.load(), 0);
       assertThat(watch.state(framing).framesPerHour()).isPositive().isFinite();
       assertThat(watch.notes(0)).allMatch(note -> !note.next().isEmpty());
       return index;

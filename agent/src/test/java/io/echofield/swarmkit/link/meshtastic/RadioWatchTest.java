@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.meshtastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.wire.meshtastic.Load;
@@ -17,12 +18,11 @@ class RadioWatchTest {
               1,
               "",
               new Air("", "", new Modem(250_000, 11, 5, false), 10),
-              new SwarmChannel(1, "echofield", "", false, true),
+              new SwarmChannel(1, "echofield", "", false, false, true),
               3,
-              false,
-              false,
+              List.of(),
               ""),
-          link(false),
+          link(),
           Load.getDefaultInstance(),
           0);
 
@@ -52,24 +52,17 @@ class RadioWatchTest {
   }
 
   private List<String> reasons(long nowMono) {
-    return watch.notes(nowMono).stream().map(RadioWatch.Note::reason).toList();
+    return watch.notes(nowMono).stream().map(RadioNote::reason).toList();
   }
 
-  @Test
-  void warnsOfAnOpenSwarm() {
-    assertThat(new RadioWatch(watch.setup, link(true), Load.getDefaultInstance(), 0).notes(0))
-        .singleElement()
-        .matches(note -> note.next().equals("echofield swarm create NAME"));
-  }
-
-  static MeshtasticSettings link(boolean openSwarm) {
+  static MeshtasticSettings link() {
     return new MeshtasticSettings(
         new LinkName("radio"),
         new RadioAddress.Usb(),
         Optional.empty(),
         200,
         OptionalInt.empty(),
-        openSwarm,
-        List::of);
+        false,
+        () -> Bytes.EMPTY);
   }
 }

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The link alone, on simulated radios whose minute takes two seconds. */
 class MeshtasticLinkIT {
+  private static final int SPEED = 30;
   private static final Bytes KEY = Bytes.ofHex("11".repeat(32));
   private static final Bytes FRAME = Bytes.ofHex("94c3" + "0a0d1113037f".repeat(30));
   private static final Map<String, Object> FAST =
@@ -44,7 +45,7 @@ class MeshtasticLinkIT {
   @TempDir Path folder;
   private SimulatedRadios radios;
   private final List<End> ends = new ArrayList<>();
-  private volatile List<Bytes> keys = List.of(KEY);
+  private volatile Bytes key = KEY;
 
   /** A link and what it reported. */
   private final class End implements LinkEvents {
@@ -62,7 +63,7 @@ class MeshtasticLinkIT {
                   200,
                   OptionalInt.empty(),
                   false,
-                  () -> keys));
+                  () -> key));
       ends.add(this);
       link.start(new LinkHello(new NodeId("van"), 1, Bytes.EMPTY), this);
     }
@@ -118,7 +119,7 @@ class MeshtasticLinkIT {
 
   @BeforeEach
   void start() throws IOException {
-    radios = SimulatedRadios.start(folder, "--speed", "30");
+    radios = SimulatedRadios.start(folder, "--speed", "" + SPEED);
   }
 
   @AfterEach
@@ -182,7 +183,7 @@ class MeshtasticLinkIT {
   void takesOnlyAFreePlaceAndReplacesOnlyItsOwnKey() {
     List<Object> channels =
         List.of(
-            channel(1, "echofield", "22".repeat(32)),
+            channel(1, "farm", "22".repeat(32)),
             Map.of("index", 2, "name", "off", "psk", "33".repeat(16), "role", "DISABLED"));
     radios.add("a", Map.of("channels", channels));
     Doc before = show("a");
@@ -192,7 +193,7 @@ class MeshtasticLinkIT {
         .isEqualTo("meshtastic --port " + folder.resolve("a") + " --ch-index 3 --ch-del");
     String air = state(end).air();
 
-    keys = List.of(Bytes.ofHex("44".repeat(32)), KEY);
+    key = Bytes.ofHex("44".repeat(32));
     patiently().until(() -> end.link.radio().filter(now -> !now.air().equals(air)).isPresent());
 
     Doc after = show("a");
@@ -216,11 +217,17 @@ class MeshtasticLinkIT {
     End one = byTcp("a", farm, Optional.of("farm"));
     End other = byTcp("b", farm, Optional.of("farm"));
     End open = byTcp("c", farm, Optional.of("ShortFast"));
+    End full =
+        byTcp(
+            "e",
+            Map.of("channels", List.of(channel(1, "town", "d4f1bb3a20290759f0bcffabcf4e6901"))),
+            Optional.of("town"));
     End wrong = byTcp("d", farm, Optional.of("barn"));
 
     other.says("UP");
     one.reaches(other);
     assertThat(open.says("UP everyone in range can read the tasks")).isEqualTo("remove `channel:`");
+    full.says("UP everyone in range can read the tasks");
     assertThat(wrong.says("DOWN the radio has no channel barn"))
         .startsWith("name one of ShortFast, farm;");
     assertThat(open.frames).as("frames of another channel").isEmpty();
@@ -230,7 +237,7 @@ class MeshtasticLinkIT {
   }
 
   @Test
-  void saysWhatIsWrongWithARadio() throws IOException {
+  void saysWhatIsWrongWithARadio() throws Exception {
     record Row(Map<String, Object> settings, String says, String next) {}
     List<Object> full =
         IntStream.range(1, 8).<Object>mapToObj(i -> channel(i, "c" + i, "01")).toList();
@@ -262,7 +269,11 @@ class MeshtasticLinkIT {
                 "UP the radio ignores frames above 165 bytes",
                 "POLICY_BALANCED"),
             new Row(Map.of("ham", true), "UP everyone in range can read the tasks", "ham mode"),
-            new Row(Map.of("firmware", "2.5.0"), "UP", ""));
+            new Row(Map.of("firmware", "2.5.0"), "UP", ""),
+            new Row(
+                Map.of("rebroadcast_mode", "KNOWN_ONLY"),
+                "UP .* does not know yet",
+                "rebroadcast_mode ALL"));
     List<End> links =
         IntStream.range(0, rows.size())
             .mapToObj(i -> byUsb("r" + i, rows.get(i).settings()))
@@ -270,6 +281,9 @@ class MeshtasticLinkIT {
     End file =
         new End(
             new RadioAddress.Device(Files.createFile(folder.resolve("file"))), Optional.empty());
+    assertThat(new ProcessBuilder("mkfifo", folder.resolve("pipe").toString()).start().waitFor())
+        .isZero();
+    End stuck = new End(new RadioAddress.Device(folder.resolve("pipe")), Optional.empty());
     End nothing = new End(new RadioAddress.Device(Path.of("/dev/null")), Optional.empty());
 
     for (int i = 0; i < rows.size(); i++) {
@@ -279,6 +293,7 @@ class MeshtasticLinkIT {
     }
     file.says("DOWN .* is not a serial port");
     nothing.says("DOWN /dev/null is not a serial port");
+    stuck.says("DOWN .* cannot be opened");
     new End(new RadioAddress.Device(folder.resolve("r10")), Optional.empty())
         .says("DOWN another program uses the radio at .*");
   }
@@ -301,6 +316,24 @@ class MeshtasticLinkIT {
     assertThat(end.says("UP the radio has used its 10 % of this hour")).startsWith("wait");
     assertThat(end.send()).isFalse();
     assertThat(show("a").doc("refused").number("duty_cycle")).isEqualTo(1);
+  }
+
+  @Test
+  void followsItsChannelWhenAnotherClientMovesIt() {
+    End end = byTcp("a", FAST, Optional.empty());
+    radios.add(
+        "ear", Map.of("preset", "SHORT_FAST", "channels", List.of(channel(1, "town", "01"))));
+    end.says("UP");
+    String own = show("a").docs("channels").get(1).text("psk");
+
+    radios.set(
+        "a", Map.of("channels", List.of(channel(1, "town", "01"), channel(2, "echofield", own))));
+    double second = show("a").real("second");
+    patiently().until(() -> show("a").real("second") > second + 31 * SPEED);
+
+    patiently().until(() -> end.send() && !show("ear").docs("heard").isEmpty());
+    assertThat(show("ear").docs("heard")).noneMatch(packet -> packet.has("payload"));
+    assertThat(state(end).removal()).endsWith("--ch-index 2 --ch-del");
   }
 
   private static Map<String, Object> channel(int index, String name, String key) {
