@@ -72,6 +72,7 @@ final class EventHandler implements Event.Visitor {
     Decoded<Frame> decoded = node.parts.frameCodec().decode(received.bytes());
     if (decoded instanceof Decoded.Accepted<Frame> frame) {
       frame.value().sender().ifPresent(node.rejections::recovered);
+      node.engine.on(received.link()).frame(received.bytes().size(), node.now.monoMillis());
       core.messages.take(received, frame.value());
     } else {
       refuse(received.bytes(), ((Decoded.Rejected<Frame>) decoded).reason());

@@ -4,7 +4,7 @@ package io.echofield.swarmkit.core.sync;
  * A node's share of a radio channel on which a frame costs its time on the air, not its length.
  *
  * @param microsPerSecond time on the air that the node may use on average
- * @param peakMicrosPerSecond the same during a burst; not less than the average
+ * @param peakMicrosPerSecond the same for all members together; not less than the average
  */
 public record AirShare(Cost cost, int microsPerSecond, int peakMicrosPerSecond) {
   /** Tells how long the radio sends. */

@@ -125,6 +125,11 @@ public record LinkLimits(
     return medium == Medium.RADIO;
   }
 
+  /** Whether this is a radio that tells its time on the air. */
+  public boolean onAir() {
+    return air.isPresent();
+  }
+
   public boolean metered() {
     return medium == Medium.METERED;
   }

@@ -21,7 +21,10 @@ public record Pace(Modem modem, double dutyPercent, double sharePercent, int slo
   private static final double OF_DUTY_CYCLE = 0.25;
 
   private static final double NEAR_DUTY_CYCLE = 0.8;
-  private static final double PEAK_PERCENT = 7;
+
+  /** Of all members together: with their relays, the channel stays below {@link #BUSY_PERCENT}. */
+  private static final double PEAK_PERCENT = 10;
+
   private static final int SLOWER_MAX = 8;
   private static final int MICROS_A_PERCENT = 10_000;
 

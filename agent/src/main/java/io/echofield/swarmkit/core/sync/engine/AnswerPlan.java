@@ -99,6 +99,12 @@ final class AnswerPlan implements Duty {
     return dueMono != NEVER;
   }
 
+  /** Removes entries from the answer that the outbox sent on the air. */
+  void sent(List<Entry> entries) {
+    pending.sent(entries);
+    dueMono = pending.isEmpty() ? NEVER : dueMono;
+  }
+
   /** Removes entries from the answer that another member sent on this link. */
   void overheard(List<Entry> entries, long nowMono) {
     if (!pending.isEmpty() && !entries.isEmpty() && pending.sent(entries)) {
@@ -168,6 +174,11 @@ final class AnswerPlan implements Duty {
     for (Packer.Unit unit : units) {
       unit.frames().forEach(frame -> link.send(Channel.DELTA, 0, frame, nowMono));
       pending.sent(unit.entries());
+      if (link.limits.onAir()) {
+        entries.stream()
+            .filter(stored -> unit.entries().contains(stored.entry()))
+            .forEach(link.outbox::answered);
+      }
     }
     if (!radio && !chosen.isEmpty()) {
       link.outbox.handedOver(SeqRanges.ofAscending(chosen.keySet()), nowMono);

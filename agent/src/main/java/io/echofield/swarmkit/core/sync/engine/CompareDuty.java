@@ -54,6 +54,11 @@ final class CompareDuty implements Duty {
    */
   private static final long TALK_WAITS_MAX = 10;
 
+  /**
+   * On the air a backlog lasts for hours; this long after the last comparison the next may begin.
+   */
+  private static final long AIR_TALK_MILLIS_MAX = 3_600_000;
+
   /** A beacon that differs from what this node holds. */
   private record Differing(Author sender, long salt, Digests.Digest digest) {}
 
@@ -73,6 +78,8 @@ final class CompareDuty implements Duty {
   // the last and the first message of the current reconciliation
   private long talkMono = -NEVER / 2;
   private long talkFromMono = -NEVER / 2;
+  // the last RANGES or equal digest
+  private long comparedMono;
   // came before the index was built; a later one takes its place
   private Optional<Message.Ranges> unread = Optional.empty();
   private long readMono = NEVER;
@@ -84,6 +91,7 @@ final class CompareDuty implements Duty {
 
   @Override
   public void linkUp(long nowMono) {
+    comparedMono = nowMono;
     begun.clear();
     joined.clear();
     others.clear();
@@ -130,7 +138,8 @@ final class CompareDuty implements Duty {
   }
 
   /** Drops a planned reconciliation with a member that now holds the same. */
-  void agrees(Author sender) {
+  void agrees(Author sender, long nowMono) {
+    comparedMono = nowMono;
     if (differing.filter(d -> d.sender().equals(sender)).isPresent()) {
       forget();
     }
@@ -164,6 +173,12 @@ final class CompareDuty implements Duty {
    */
   boolean talking(long nowMono) {
     long waitMillis = link.backoffMaxMillis();
+    if (link.limits.onAir()) {
+      boolean busy =
+          link.answers.busy() || link.outbox.hasNews() || link.reports.dueMono() != NEVER;
+      return (busy || nowMono - talkMono < waitMillis)
+          && nowMono - comparedMono < AIR_TALK_MILLIS_MAX;
+    }
     return link.limits.radio()
         && (link.answers.busy() || nowMono - talkMono < waitMillis)
         && nowMono - talkFromMono < TALK_WAITS_MAX * waitMillis;
@@ -188,6 +203,7 @@ final class CompareDuty implements Duty {
     readMono = NEVER;
     forget();
     talks(nowMono);
+    comparedMono = nowMono;
     boolean mine = mine(theirs.salt());
     boolean perhaps = mine || begun.contains(theirs.salt());
     if (!outgoing.isEmpty() && outgoingSalt == theirs.salt() && !perhaps) {
@@ -237,6 +253,7 @@ final class CompareDuty implements Duty {
     List<Range> ranges = outgoing.removeFirst();
     Message.Stamp stamp = link.context.sessions().next();
     joined.add(outgoingSalt);
+    comparedMono = nowMono;
     talks(nowMono);
     link.send(Channel.SYNC, 0, new Message.Ranges(space, stamp, outgoingSalt, ranges), nowMono);
     sendMono = outgoing.isEmpty() ? NEVER : nowMono;

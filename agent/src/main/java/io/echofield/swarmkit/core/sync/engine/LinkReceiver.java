@@ -30,6 +30,11 @@ public final class LinkReceiver {
     this.context = link.context;
   }
 
+  /** Notes any frame of the swarm, before its message is taken. */
+  public void frame(int bytes, long nowMono) {
+    link.heard(bytes, nowMono);
+  }
+
   /**
    * Takes a beacon of a peer.
    *
@@ -66,10 +71,10 @@ public final class LinkReceiver {
       link.tail.changed(true, nowMono);
     }
     if (equal || liveEqual) {
-      link.live.agrees(sender);
+      link.live.agrees(sender, nowMono);
     }
     if (headsEqual) {
-      link.heads.agrees(sender);
+      link.heads.agrees(sender, nowMono);
       link.head.agreed();
     }
     // Over a metered link an old digest is no reason to send something: HEADs and tails follow it.
@@ -157,6 +162,9 @@ public final class LinkReceiver {
     if (live) {
       reached(sender, heads.stamp(), nowMono);
       // Duties drop what this message reports too, even if it is late: requests find the rest.
+      if (link.limits.onAir()) {
+        link.talks(nowMono);
+      }
       link.head.overheard(heads);
       link.reports.overheard(heads, nowMono);
       link.reports.heard(heads, nowMono);
@@ -274,6 +282,9 @@ public final class LinkReceiver {
         context.confirmed().forget(sender);
         link.outbox.forgetHandedOver();
         link.beacon.introduce(nowMono);
+        if (link.limits.onAir()) {
+          link.status.changed(nowMono); // or it waits 15 minutes to see this node
+        }
       }
       case KNOWN -> {}
     }

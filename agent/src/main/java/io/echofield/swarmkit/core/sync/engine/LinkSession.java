@@ -35,6 +35,9 @@ public final class LinkSession {
   /** 20 times the air time of a frame, at a node's planned share of 15 % of the channel. */
   private static final long RADIO_BACKOFF_FRAMES = 3;
 
+  /** Room for one status between two frames of an answer. */
+  private static final long AIR_BACKOFF_FRAMES = 2;
+
   /** A reachable member is heard by radio at least once while its status is due this many times. */
   private static final long STATUSES_MISSED = 4;
 
@@ -156,9 +159,15 @@ public final class LinkSession {
 
   public void linkUp(LinkLimits newLimits, long nowMono) {
     up = true;
+    if (limits.onAir() && newLimits.onAir()) {
+      share.follow(newLimits, nowMono); // a loose plug must not bring a new burst each time
+    } else {
+      share = new LinkShare(newLimits, nowMono);
+    }
     limits = newLimits;
+    share.spread(context.random(), SMALL_GROUP, nowMono); // all may start when power returns
     packer = new Packer(context.codec(), limits.frameBytesMax());
-    share = new LinkShare(limits, nowMono);
+
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
     peers.clear();
     duties.forEach(duty -> duty.linkUp(nowMono));
@@ -168,6 +177,12 @@ public final class LinkSession {
   void paced(LinkLimits paced, long nowMono) {
     limits = paced;
     share.follow(paced, nowMono);
+  }
+
+  /** Notes a frame of the swarm that came over this link. */
+  void heard(int bytes, long nowMono) {
+    share.heard(bytes, nowMono);
+    share.spread(context.random(), peers.count(), nowMono);
   }
 
   /** Notes an entry that came over this link. */
@@ -220,6 +235,9 @@ public final class LinkSession {
   }
 
   private void takeTurns(long nowMono, boolean storing) {
+    if (limits.onAir() && status.dueMono() <= nowMono && maySpeak(nowMono)) {
+      status.perform(nowMono); // a round of turns may take longer than peers wait
+    }
     int idle = 0;
     while (idle < duties.size() && maySpeak(nowMono)) {
       Duty duty = duties.get(turn);
@@ -260,6 +278,7 @@ public final class LinkSession {
 
   void send(Channel channel, int slot, Message message, boolean signed, long nowMono) {
     share.take(context.host().send(name, channel, slot, message, signed), nowMono);
+    share.spread(context.random(), peers.count(), nowMono);
   }
 
   /** Returns a beacon with as many leases as fit this link. */
@@ -345,7 +364,8 @@ public final class LinkSession {
 
   long backoffMaxMillis() {
     if (limits.radio()) {
-      return Math.max(1, share.millisFor(RADIO_BACKOFF_FRAMES));
+      return Math.max(
+          1, share.millisFor(limits.onAir() ? AIR_BACKOFF_FRAMES : RADIO_BACKOFF_FRAMES));
     }
     return small() ? SMALL_BACKOFF_MILLIS : LinkLimits.LAN_BACKOFF_MILLIS;
   }

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Sends new entries over one link immediately, and replays the pending ones if a new peer may lack
@@ -39,6 +40,9 @@ final class Outbox implements Duty {
 
   /** Within this time a slow link has room for a frame again. */
   private static final long REFUSED_PAUSE_MILLIS_MAX = 60_000;
+
+  /** A longer replay takes hours on the air, and peers may have most of it: they reconcile. */
+  private static final long AIR_REPLAY_ENTRIES_MAX = 256;
 
   private static final int PAGE_ENTRIES = 512;
 
@@ -70,6 +74,7 @@ final class Outbox implements Duty {
   private boolean resync;
   // while the link is up
   private long sent;
+  private SeqRanges answered = SeqRanges.NONE;
   private long replayMono = NEVER;
   private long confirmMono = NEVER;
   private long sliceMono = -NEVER;
@@ -91,7 +96,7 @@ final class Outbox implements Duty {
   public void linkUp(long nowMono) {
     sent = link.context.ledger().arrivals();
     replayMono =
-        link.isFeed()
+        link.isFeed() || link.limits.onAir()
             ? NEVER
             : nowMono + (link.limits.radio() ? REPLAY_DELAY_MILLIS : MEETING_MILLIS);
     pausedUntilMono = nowMono;
@@ -246,12 +251,16 @@ final class Outbox implements Duty {
     return cursor > before;
   }
 
+  /** Returns whether entries have arrived that the outbox has not looked at yet. */
+  boolean hasNews() {
+    return sent < link.context.ledger().arrivals();
+  }
+
   @Override
   public long dueMono() {
-    boolean news = sent < link.context.ledger().arrivals();
     long burstOver =
         burstBytes < burstBytesMax ? burstMono : burstMono + LinkLimits.BURST_PAUSE_MILLIS;
-    long sendMono = news ? Math.max(sliceMono, Math.max(pausedUntilMono, burstOver)) : NEVER;
+    long sendMono = hasNews() ? Math.max(sliceMono, Math.max(pausedUntilMono, burstOver)) : NEVER;
     return Math.min(confirmMono, Math.min(replayMono, sendMono));
   }
 
@@ -271,9 +280,11 @@ final class Outbox implements Duty {
    */
   private void replay() {
     replayMono = NEVER;
+    answered = SeqRanges.NONE;
     if (tooFar()) {
       resync = true;
-    } else {
+    } else if (!link.limits.onAir()
+        || link.context.ledger().arrivals() - cursor <= AIR_REPLAY_ENTRIES_MAX) {
       sent = Math.min(sent, cursor);
     }
   }
@@ -296,13 +307,13 @@ final class Outbox implements Duty {
       for (StoredEntry stored : page) {
         int cost = link.packer.costBytes(stored);
         boolean due = due(stored);
-        if (left <= 0 || (due && !batch.isEmpty() && cost > left && link.limits.radio())) {
+        if (left <= 0 || (due && !batch.isEmpty() && !fits(batch, stored, cost <= left))) {
           left = 0;
           break;
         }
         if (due) {
           batch.add(stored);
-          left -= cost;
+          left -= link.limits.onAir() ? 0 : cost;
           burstBytes += cost;
         }
         sent = stored.arrival();
@@ -313,7 +324,27 @@ final class Outbox implements Duty {
     }
     for (Packer.Unit unit : link.packer.pack(batch)) {
       unit.frames().forEach(frame -> link.send(Channel.DELTA, 0, frame, nowMono));
+      if (link.limits.onAir()) {
+        link.answers.sent(unit.entries());
+      }
     }
+  }
+
+  /**
+   * Returns whether a batch has room for one more entry; on the air, if one frame holds them all.
+   */
+  private boolean fits(List<StoredEntry> batch, StoredEntry next, boolean byBytes) {
+    if (!link.limits.onAir()) {
+      return byBytes || !link.limits.radio();
+    }
+    List<Packer.Unit> units =
+        link.packer.pack(Stream.concat(batch.stream(), Stream.of(next)).toList());
+    return units.size() == 1;
+  }
+
+  /** Notes an entry that an answer sent on the air, so that the outbox leaves it out. */
+  void answered(StoredEntry stored) {
+    answered = answered.plus(stored.arrival()).above(sent);
   }
 
   /** Notes entries that were sent just now, here or in an answer. */
@@ -352,7 +383,12 @@ final class Outbox implements Duty {
    * it is still live.
    */
   private boolean due(StoredEntry stored) {
-    return !link.learnedHere.contains(stored.arrival()) && (!link.limits.radio() || live(stored));
+    // A gap in its own log would cost more to find than to fill.
+    boolean own = link.limits.onAir() && stored.entry().author().equals(link.context.self());
+
+    return !link.learnedHere.contains(stored.arrival())
+        && !answered.contains(stored.arrival())
+        && (!link.limits.radio() || own || live(stored));
   }
 
   private boolean live(StoredEntry stored) {
@@ -408,6 +444,7 @@ final class Outbox implements Duty {
   private void advance(long arrival) {
     if (arrival > cursor) {
       cursor = arrival;
+      sent = link.limits.onAir() ? Math.max(sent, arrival) : sent;
       link.learnedHere = link.learnedHere.above(arrival);
       resync = resync && arrival < link.context.ledger().arrivals();
       link.context.host().cursor(link.name, arrival);

@@ -12,6 +12,9 @@ final class SignatureDuty implements Duty {
   /** Logs whose signature waits; HEADS report the others, and peers request theirs. */
   static final int LOGS_MAX = 1_024;
 
+  /** Longest time that a signature waits on the air until the outbox is empty. */
+  private static final long AFTER_ENTRIES_MILLIS_MAX = 1_800_000;
+
   private final LinkSession link;
   private final NavigableSet<LogId> logs = new TreeSet<>();
   // logs take turns: one that is signed all the time would hold others back
@@ -43,7 +46,9 @@ final class SignatureDuty implements Duty {
 
   @Override
   public long dueMono() {
-    return logs.isEmpty() ? NEVER : dueMono;
+    // On the air a signature costs as much as the entries, and the next one replaces it.
+    boolean early = link.limits.onAir() && link.outbox.hasNews();
+    return logs.isEmpty() ? NEVER : dueMono + (early ? AFTER_ENTRIES_MILLIS_MAX : 0);
   }
 
   @Override

@@ -58,6 +58,8 @@ final class StatusDuty implements Duty {
     boolean signed = status.goodbye() || !status.leases().isEmpty();
     link.sendBeacon(status, signed, nowMono);
     lastMono = nowMono;
-    dueMono = nowMono + STATUS_MILLIS;
+    // On the air, nodes that start together would otherwise collide again and again.
+    long early = link.limits.onAir() ? link.context.random().nextLong(CHANGE_MILLIS) : 0;
+    dueMono = nowMono + STATUS_MILLIS - early;
   }
 }

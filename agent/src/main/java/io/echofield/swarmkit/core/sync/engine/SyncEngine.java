@@ -306,6 +306,7 @@ public final class SyncEngine {
   public void sendShutdownNotice(long nowMono) {
     for (LinkSession link : links.values()) {
       if (link.up) {
+        link.share.hurry();
         link.status.now(nowMono);
         link.beacon.introduce(nowMono); // retained until the next start
         link.beacon.now(nowMono);
@@ -476,9 +477,15 @@ public final class SyncEngine {
     return links.keySet().stream().anyMatch(this::isFed);
   }
 
-  /** Returns how long this node may hear nobody on a link, because it does not listen. */
+  /**
+   * Returns how long this node may hear nothing of a peer on a link: it does not listen, or peers
+   * report seldom.
+   */
   public long deafMillis(LinkName name) {
     LinkSession link = links.get(name);
+    if (link != null && link.limits.onAir()) {
+      return StatusDuty.STATUS_MILLIS;
+    }
     return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
   }
 

@@ -148,6 +148,9 @@ public final class WantPlan implements Duty {
 
   /** Returns the shortest pause before the same is requested again. */
   private long pauseMillis() {
+    if (link.limits.onAir()) {
+      return link.backoffMaxMillis(); // minutes already
+    }
     return link.limits.radio() ? 4 * link.backoffMaxMillis() : PAUSE_MILLIS;
   }
 
