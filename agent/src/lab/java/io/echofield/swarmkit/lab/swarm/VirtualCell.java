@@ -42,6 +42,9 @@ public final class VirtualCell {
   /** Capacity of the transport, for all nodes together; 0: unlimited. */
   public long bytesPerSecond;
 
+  /** Radios that carry the frames in place of a broker; set before the first node starts. */
+  public Optional<VirtualAir> air = Optional.empty();
+
   private final SortedMap<VirtualNode, Long> arrivals = new TreeMap<>();
   private final VirtualSwarm swarm;
   private final LinkName name;
@@ -261,6 +264,25 @@ public final class VirtualCell {
   void disconnect(VirtualNode node) {
     connected.remove(node);
     waiting.remove(node);
+    air.ifPresent(radios -> radios.disconnect(node));
+  }
+
+  /** Whether frames from one node can reach another: it is not mute, and the other is not deaf. */
+  public boolean carries(VirtualNode from, VirtualNode to) {
+    return up && !mute(from) && !deaf(to);
+  }
+
+  /** Delivers a frame that a node's radio received, if its link is up. */
+  public void heard(VirtualNode node, Channel channel, NodeId writer, Bytes frame) {
+    if (connected(node)) {
+      swarm.record(node, channel, frame);
+      node.received(this, channel, writer, false, frame);
+    }
+  }
+
+  /** Reports to a node that its link has another share of the channel. */
+  public void paced(VirtualNode node) {
+    node.links().paced(this);
   }
 
   /** Announces that a node's connection broke, whether true or not. */

@@ -35,6 +35,10 @@ final class VirtualLinks {
     lost(cell, "cut");
   }
 
+  boolean isCut(VirtualCell cell) {
+    return cut.contains(cell);
+  }
+
   void heal(VirtualCell cell) {
     cut.remove(cell);
     found(cell);
@@ -42,7 +46,8 @@ final class VirtualLinks {
 
   /** Returns the limits of this node's link to a cell. */
   LinkLimits limits(VirtualCell cell) {
-    return listening.containsKey(cell) ? cell.limits().asMetered() : cell.limits();
+    LinkLimits limits = cell.air.map(air -> air.limits(node)).orElse(cell.limits());
+    return listening.containsKey(cell) ? limits.asMetered() : limits;
   }
 
   /** Sets what a metered link receives; the retained frames of further topics follow. */
@@ -112,6 +117,7 @@ final class VirtualLinks {
     }
     VirtualProcess connecting = node.process();
     listening.remove(cell);
+    cell.air.ifPresent(air -> air.connect(node));
     if (node.metered && !cell.limits().radio()) {
       listening.put(cell, Listening.FEED);
     }
@@ -124,6 +130,11 @@ final class VirtualLinks {
     if (!connecting.ended() && !node.link(cell).up()) {
       connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));
     }
+  }
+
+  /** A radio has another share of its channel. */
+  void paced(VirtualCell cell) {
+    event(cell, now -> new Event.LinkPaced(now, cell.name(), limits(cell)));
   }
 
   /** The transport refused a frame. */

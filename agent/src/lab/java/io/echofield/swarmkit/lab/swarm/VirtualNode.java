@@ -25,6 +25,7 @@ import io.echofield.swarmkit.core.sync.LinkView;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -319,6 +320,10 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     links.cut(cell);
   }
 
+  public boolean isCut(VirtualCell cell) {
+    return links.isCut(cell);
+  }
+
   public void heal(VirtualCell cell) {
     links.heal(cell);
   }
@@ -363,8 +368,19 @@ public final class VirtualNode implements Comparable<VirtualNode> {
       int attemptsMax,
       Optional<TaskId> after,
       boolean exclusive) {
+    return add(target, action, Map.of(), attemptsMax, after, exclusive);
+  }
+
+  /** Creates a task with parameters. */
+  public Optional<TaskId> add(
+      Optional<VirtualNode> target,
+      String action,
+      Map<String, String> parameters,
+      int attemptsMax,
+      Optional<TaskId> after,
+      boolean exclusive) {
     int attempts = exclusive ? 1 : attemptsMax;
-    Spec spec = new Spec(1, Spec.PRIORITY_DEFAULT, 0, attempts, new TreeMap<>());
+    Spec spec = new Spec(1, Spec.PRIORITY_DEFAULT, 0, attempts, new TreeMap<>(parameters));
     Command.AddTask command =
         new Command.AddTask(
             new ActionName(action),

@@ -321,9 +321,11 @@ public final class VirtualSwarm {
       throw new IllegalStateException(
           "a frame of " + frame.size() + " bytes is too large for " + cell.name());
     }
-    if (channel.retained() && cell.limits().retained() && cell.busyMillis() > LATER_MILLIS) {
+    if (cell.air.isPresent() && cell.air.get().offer(sender, channel, frame)) {
+      cell.count(channel, frame);
+    } else if (channel.retained() && cell.limits().retained() && cell.busyMillis() > LATER_MILLIS) {
       later(sender, cell, new VirtualCell.Topic(channel, sender.id(), slot), frame);
-    } else if (cell.takes(frame)) {
+    } else if (cell.air.isEmpty() && cell.takes(frame)) {
       carry(sender, cell, channel, slot, frame);
     } else {
       cell.count(channel, frame);
@@ -394,7 +396,7 @@ public final class VirtualSwarm {
     }
   }
 
-  private void record(VirtualNode receiver, Channel channel, Bytes frame) {
+  void record(VirtualNode receiver, Channel channel, Bytes frame) {
     if (!settings.frugal()) {
       traced.clear();
       traced.putLong(nowMillis);

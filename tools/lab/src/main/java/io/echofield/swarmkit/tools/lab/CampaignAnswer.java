@@ -63,6 +63,7 @@ final class CampaignAnswer {
                 shortest.text().lines().map("    "::concat).forEach(lines::add);
               });
     }
+    summary.air().ifPresent(use -> lines.addAll(use.lines()));
     lines.add(
         Texts.format(
             "%s, %s, %s, %d failed%s",

@@ -23,7 +23,11 @@ public final class BuiltInScenarios {
           "gateway",
           "months-away",
           "any-taker",
-          "radio");
+          "radio",
+          "meshtastic-2",
+          "meshtastic-5",
+          "meshtastic-10",
+          "meshtastic-backlog");
 
   private BuiltInScenarios() {}
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.sim;
 
 import com.google.common.base.Throwables;
+import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** Runs one scenario per seed, several at a time; each simulation stays on one thread. */
 public final class Campaign {
@@ -43,7 +45,7 @@ public final class Campaign {
     }
   }
 
-  /** The result of all seeds. */
+  /** The result of all seeds; {@code air}: the worst figures of their Meshtastic channels. */
   public record Summary(
       long schedules,
       long statements,
@@ -51,7 +53,8 @@ public final class Campaign {
       long bytes,
       long virtualMillis,
       long nanos,
-      List<Failure> failures) {
+      List<Failure> failures,
+      Optional<AirUse> air) {
     public Summary {
       failures = List.copyOf(failures);
     }
@@ -142,6 +145,7 @@ public final class Campaign {
     private long frames;
     private long bytes;
     private long virtualMillis;
+    private Optional<AirUse> air = Optional.empty();
 
     synchronized void add(One one) {
       SimRun.Result result = one.result();
@@ -150,6 +154,7 @@ public final class Campaign {
       frames += result.frames();
       bytes += result.bytes();
       virtualMillis += result.virtualMillis();
+      air = Stream.concat(air.stream(), result.air().stream()).reduce(AirUse::worst);
       if (!result.passed()) {
         failures.add(new Failure(one.seed(), result.violations(), one.shortest()));
       }
@@ -159,7 +164,7 @@ public final class Campaign {
     synchronized Summary summary() {
       failures.sort(Comparator.comparingLong(Failure::seed));
       long nanos = System.nanoTime() - begunNanos;
-      return new Summary(schedules, statements, frames, bytes, virtualMillis, nanos, failures);
+      return new Summary(schedules, statements, frames, bytes, virtualMillis, nanos, failures, air);
     }
   }
 

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -22,22 +23,30 @@ import java.util.function.Supplier;
 /**
  * Logs the statements, marked by &gt;, and the resulting events, as lines that people can read and
  * tests can compare. A task has its name from the scenario, even in lines from before it was named.
+ * Tasks that one statement added many times are left out.
  */
 final class EventLog implements SwarmWatcher, SimRun.Onlooker {
+  /** {@code task}: the one that it is about. */
+  private record Line(Optional<TaskKey> task, Supplier<String> text) {}
+
   private Simulation simulation;
 
   /** Formatted when they are read: by then each task has its name. */
-  private final List<Supplier<String>> lines = new ArrayList<>();
+  private final List<Line> lines = new ArrayList<>();
 
   private final SortedMap<String, String> seen = new TreeMap<>();
 
   /** Returns the lines so far, and the traffic of each cell. */
   List<String> lines() {
-    List<String> all = new ArrayList<>(lines.stream().map(Supplier::get).toList());
+    List<String> all = new ArrayList<>();
+    lines.stream()
+        .filter(line -> line.task().filter(simulation::isOneOfMany).isEmpty())
+        .forEach(line -> all.add(line.text().get()));
     for (Map.Entry<String, VirtualCell> cell : simulation.cells().entrySet()) {
       String frames = cell.getValue().frames.toString();
       all.add(cell.getKey() + " carried " + cell.getValue().bytes + " bytes in frames " + frames);
     }
+    simulation.airUse().ifPresent(use -> all.addAll(use.lines()));
     all.add("trace " + simulation.swarm().trace());
     return all;
   }
@@ -50,20 +59,20 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
 
   @Override
   public void does(Statement statement) {
-    line(">", statement::text);
+    line(">", Optional.empty(), statement::text);
   }
 
   private void say(VirtualNode node, String text) {
-    say(node, () -> text);
+    line(simulation.nameOf(node), Optional.empty(), () -> text);
   }
 
-  private void say(VirtualNode node, Supplier<String> text) {
-    line(simulation.nameOf(node), text);
+  private void say(VirtualNode node, TaskKey task, Supplier<String> text) {
+    line(simulation.nameOf(node), Optional.of(task), text);
   }
 
-  private void line(String who, Supplier<String> text) {
+  private void line(String who, Optional<TaskKey> task, Supplier<String> text) {
     String begin = "%14s  %s ".formatted(Times.seconds(simulation.swarm().nowMillis()), who);
-    lines.add(() -> begin + text.get());
+    lines.add(new Line(task, () -> begin + text.get()));
   }
 
   @Override
@@ -91,12 +100,15 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
   @Override
   public void started(VirtualNode node, Job.RunRemedy job) {
     String action = job.action().text();
-    say(node, () -> "carries out " + nameOf(job.task().key(), action) + " in term " + job.term());
+    say(
+        node,
+        job.task().key(),
+        () -> "carries out " + nameOf(job.task().key(), action) + " in term " + job.term());
   }
 
   @Override
   public void acknowledged(VirtualNode node, TaskId task) {
-    say(node, () -> "has " + nameOf(task.key(), "it") + " on disk");
+    say(node, task.key(), () -> "has " + nameOf(task.key(), "it") + " on disk");
   }
 
   @Override
@@ -113,7 +125,7 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
     String what = view.body().action().text() + " of " + creator(view);
     String now = view.status().word();
     if (!now.equals(seen.put(simulation.nameOf(node) + " " + key, now))) {
-      say(node, () -> "sees " + nameOf(key, what) + " " + now);
+      say(node, key, () -> "sees " + nameOf(key, what) + " " + now);
     }
   }
 

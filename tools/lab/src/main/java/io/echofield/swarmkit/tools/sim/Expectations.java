@@ -1,12 +1,18 @@
 package io.echofield.swarmkit.tools.sim;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks what a scenario expects. A failed expectation violates the invariant that it is about. */
 final class Expectations {
@@ -24,7 +30,8 @@ final class Expectations {
 
   /**
    * expect equal within TIME, expect different, expect silent for TIME, expect task TASK STATUS [at
-   * NODE] [within TIME], expect runs TASK NUMBER, expect notice NODE.
+   * NODE] [within TIME], expect runs TASK NUMBER, expect notice NODE, and those of the methods
+   * below.
    */
   void check(Statement s) {
     switch (s.word(1)) {
@@ -34,6 +41,9 @@ final class Expectations {
       case "task" -> task(s);
       case "runs" -> runs(s);
       case "notice" -> notice(s);
+      case "reachable" -> reachable(s);
+      case "finished" -> finished(s);
+      case "air" -> air(s);
       default -> throw new ScenarioException("what is expected?");
     }
   }
@@ -83,6 +93,83 @@ final class Expectations {
         node.running() && node.core().continuity(node.wallMillis()).shown().isPresent(),
         s,
         "nothing is noticed");
+  }
+
+  /** expect reachable within|throughout TIME. */
+  private void reachable(Statement s) {
+    if (s.has("within")) {
+      simulation.runUntil(() -> unreachable().isEmpty(), time(s, "within"));
+    } else {
+      simulation.runUntil(() -> unreachable().isPresent(), time(s, "throughout"));
+    }
+    unreachable().ifPresent(who -> hold(false, s, who));
+  }
+
+  /**
+   * Names a running node that another one on its cell does not list as reachable, or shows as gone.
+   */
+  private Optional<String> unreachable() {
+    for (VirtualNode node : simulation.running()) {
+      for (VirtualCell cell : node.cells()) {
+        List<Author> listed = node.link(cell).peers();
+        for (VirtualNode peer : cell.connected()) {
+          if (cell.connected(node)
+              && !peer.id().equals(node.id())
+              && !(listed.contains(peer.author()) && isThere(node, peer))) {
+            return Optional.of(
+                simulation.nameOf(node) + " does not list " + simulation.nameOf(peer));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isThere(VirtualNode node, VirtualNode peer) {
+    return node.core()
+        .board()
+        .view(peer.author(), node.wallMillis())
+        .filter(view -> view.state().isThere())
+        .isPresent();
+  }
+
+  /** expect finished within TIME. */
+  private void finished(Statement s) {
+    simulation.runUntil(() -> unfinished().isEmpty(), time(s, "within"));
+    unfinished().ifPresent(what -> hold(false, s, what));
+    List<TaskId> runs =
+        simulation.nodes().values().stream()
+            .flatMap(node -> node.executed.stream())
+            .map(Job.RunRemedy::task)
+            .toList();
+    int again = runs.size() - Set.copyOf(runs).size();
+    hold(again == 0, s, Counted.of(again, "run") + " too many");
+  }
+
+  /** Names a running node that has pending entries, or that added a task which is not done. */
+  private Optional<String> unfinished() {
+    for (VirtualNode node : simulation.running()) {
+      if (node.core().pendingEntries() > 0) {
+        return Optional.of(simulation.nameOf(node) + " has pending entries");
+      }
+    }
+    return simulation.running().stream()
+        .filter(
+            node -> !node.acknowledged.stream().allMatch(task -> status(node, task).equals("done")))
+        .map(node -> "a task of " + simulation.nameOf(node) + " is not done")
+        .findFirst();
+  }
+
+  /** expect air CELL below COUNT percent. */
+  private void air(Statement s) {
+    AirUse use =
+        Simulation.airUse(simulation.cell(s.word(2)))
+            .orElseThrow(() -> new ScenarioException(s.word(2) + " is no Meshtastic channel"));
+    hold(use.overDutyCycle() == 0, s, "a radio reached its duty cycle");
+    hold(
+        use.minutePercent() < Numbers.number(s.word(4)),
+        s,
+        Texts.format("one minute was %.1f %% busy", use.minutePercent()));
   }
 
   private void hold(boolean holds, Statement s, String instead) {

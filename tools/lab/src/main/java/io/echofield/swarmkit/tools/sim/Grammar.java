@@ -25,6 +25,8 @@ final class Grammar {
           "seed NUMBER",
           "cell NAME [forgetful] [frame COUNT] [rate COUNT]",
           "cell NAME radio [frame COUNT] [share COUNT] [rate COUNT]",
+          "cell NAME meshtastic [preset LongFast|MediumFast|ShortFast] [region EU_868|EU_866|US]"
+              + " [signed] [frame COUNT] [airtime COUNT]",
           "bridge NAME CELL CELL",
           "node NAME [metered|earlier] on CELL...",
           "start all|NODE",
@@ -57,7 +59,12 @@ final class Grammar {
           "expect task TASK STATUS within TIME at NODE",
           "expect runs TASK COUNT",
           "expect notice NODE",
+          "expect reachable within|throughout TIME",
+          "expect finished within TIME",
+          "expect air CELL below COUNT percent",
           "NODE adds ACTION for any|NODE [after TASK] [exclusive] [as TASK]",
+          "NODE adds ACTION for any|NODE [as TASK] text WORD...",
+          "NODE adds COUNT times ACTION for any|NODE [text WORD...]",
           "NODE cancels|reopens|retries TASK");
 
   /** A shorter word could begin too many verbs. */
@@ -73,6 +80,7 @@ final class Grammar {
           Map.entry("NODE", NAME),
           Map.entry("TASK", NAME),
           Map.entry("ACTION", NAME),
+          Map.entry("WORD", "\\S+"),
           Map.entry("TIME", TIME),
           Map.entry("SHIFT", "[+-]" + TIME),
           Map.entry("COUNT", "\\d{1,9}"),

@@ -25,6 +25,9 @@ import java.util.function.Consumer;
 final class Interpreter {
   private static final int ATTEMPTS_MAX = 2;
 
+  /** Most tasks that one statement adds. */
+  private static final int TIMES_MAX = 10_000;
+
   /** How long actions take after {@code heal all}. */
   private static final long ACTION_MILLIS = 50;
 
@@ -84,20 +87,32 @@ final class Interpreter {
     }
   }
 
-  /** NODE adds ACTION for NODE|any [after TASK] [exclusive] [as TASK]. */
-  private void add(Statement s) {
+  /**
+   * NODE adds [COUNT times] ACTION for NODE|any [after TASK] [exclusive] [as TASK] [text WORD...].
+   */
+  private void add(Statement whole) {
+    Statement s = whole.withoutText();
     VirtualNode author = simulation.node(s.word(0));
     Optional<VirtualNode> target = s.after("for").filter(t -> !t.equals(ANY)).map(simulation::node);
-    String action = legal(() -> new ActionName(s.word(2))).text();
-    if (NodeStatements.awake(author)) {
-      author
-          .add(
+    boolean many = s.word(3).equals("times");
+    int times = many ? Numbers.positive(s.word(2)) : 1;
+    if (times > TIMES_MAX) {
+      throw new ScenarioException("at most " + TIMES_MAX + " tasks at once");
+    }
+    String action = legal(() -> new ActionName(s.word(many ? 4 : 2))).text();
+    String text = whole.from(Math.min(s.size() + 1, whole.size())).text();
+    Map<String, String> parameters = text.isEmpty() ? Map.of() : Map.of("text", text);
+    for (int i = 0; i < times && NodeStatements.awake(author); i++) {
+      Optional<TaskId> added =
+          author.add(
               target,
               action,
+              parameters,
               ATTEMPTS_MAX,
               s.after("after").flatMap(simulation::task),
-              s.has("exclusive"))
-          .ifPresent(id -> s.after("as").ifPresent(name -> simulation.add(name, id)));
+              s.has("exclusive"));
+      added.ifPresent(id -> s.after("as").ifPresent(name -> simulation.add(name, id)));
+      added.filter(id -> many).ifPresent(simulation::addOneOfMany);
     }
   }
 

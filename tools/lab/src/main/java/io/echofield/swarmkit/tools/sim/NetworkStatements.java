@@ -6,6 +6,9 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.meshtastic.Modem;
+import io.echofield.swarmkit.link.meshtastic.Pace;
+import io.echofield.swarmkit.tools.sim.air.Mesh;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,6 +19,13 @@ final class NetworkStatements {
 
   /** A node's share of a radio channel unless the scenario sets another, in bytes per second. */
   private static final int RADIO_SHARE = 200;
+
+  private static final int PRESET_HZ = 250_000;
+  private static final int PRESET_CODING_RATE = 5;
+  private static final Map<String, Integer> SPREAD_FACTORS =
+      Map.of("LongFast", 11, "MediumFast", 9, "ShortFast", 7);
+  private static final Map<String, Double> DUTY_PERCENT =
+      Map.of("EU_868", 10.0, "EU_866", 2.5, "US", 100.0);
 
   private final Simulation simulation;
   private final VirtualSwarm swarm;
@@ -46,10 +56,30 @@ final class NetworkStatements {
 
   private void cell(Statement s) {
     Simulation.checkFree(s.word(1), simulation.cells());
+    if (s.word(2).equals("meshtastic")) {
+      simulation.add(s.word(1), legal(() -> meshtastic(s.word(1), s.from(2))));
+      return;
+    }
     VirtualCell cell = legal(() -> swarm.cell(s.word(1), s.has("radio") ? radio(s) : lan(s)));
     cell.wills = !s.has("radio");
     cell.bytesPerSecond = s.after("rate").map(Numbers::number).orElse(0L);
     simulation.add(s.word(1), cell);
+  }
+
+  private VirtualCell meshtastic(String name, Statement s) {
+    int frameBytes = s.after("frame").map(Numbers::positive).orElse(RADIO_FRAME_BYTES);
+    if (frameBytes > Modem.FRAME_BYTES_MAX) {
+      throw new ScenarioException("a packet has room for " + Modem.FRAME_BYTES_MAX + " bytes");
+    }
+    int spreadFactor = SPREAD_FACTORS.get(s.after("preset").orElse("LongFast"));
+    Pace pace =
+        Pace.of(
+            new Modem(PRESET_HZ, spreadFactor, PRESET_CODING_RATE, s.has("signed")),
+            DUTY_PERCENT.get(s.after("region").orElse("EU_868")),
+            s.after("airtime").stream().mapToInt(Numbers::positive).findAny());
+    VirtualCell cell = swarm.cell(name, LinkLimits.radio(frameBytes, pace.share()));
+    cell.air = Optional.of(new Mesh(swarm, cell, pace));
+    return cell;
   }
 
   private static LinkLimits lan(Statement s) {
@@ -68,6 +98,9 @@ final class NetworkStatements {
 
   private void bridge(Statement s) {
     Simulation.checkFree(s.word(1), simulation.bridges());
+    if (simulation.cell(s.word(2)).air.isPresent() || simulation.cell(s.word(3)).air.isPresent()) {
+      throw new ScenarioException("a Meshtastic channel has no broker; put a node on both cells");
+    }
     simulation.add(
         s.word(1),
         legal(() -> swarm.bridge(simulation.cell(s.word(2)), simulation.cell(s.word(3)))));

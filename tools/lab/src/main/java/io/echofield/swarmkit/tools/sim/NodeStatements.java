@@ -15,6 +15,9 @@ final class NodeStatements {
   /** A node restarts this long after a crash at a commit, in milliseconds. */
   private static final long RESTART_MILLIS = 2_000;
 
+  /** The agent's default of {@code sync.max_age}; other simulated nodes have a shorter one. */
+  private static final long AGENT_MAX_AGE_MILLIS = 900_000;
+
   private final Simulation simulation;
   private final VirtualSwarm swarm;
 
@@ -48,6 +51,9 @@ final class NodeStatements {
     Simulation.checkFree(s.word(1), simulation.nodes());
     VirtualNode node = legal(() -> swarm.node(s.word(1), cellsAfterOn(s)));
     node.restartMillis = RESTART_MILLIS;
+    if (node.cells().stream().anyMatch(cell -> cell.air.isPresent())) {
+      node.maxAgeMillis = AGENT_MAX_AGE_MILLIS;
+    }
     node.metered = s.word(2).equals("metered");
     node.earlier = s.word(2).equals("earlier");
     simulation.add(s.word(1), node);

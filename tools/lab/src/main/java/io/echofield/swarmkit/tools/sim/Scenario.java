@@ -74,6 +74,7 @@ public record Scenario(
       return once.add(SEED) ? Optional.empty() : Optional.of("the seed is set above");
     }
     return statement
+        .withoutText()
         .after("as")
         .filter(name -> statement.has("adds") && !once.add("task " + name))
         .map(name -> "another task is called " + name);

@@ -5,7 +5,9 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,6 +37,7 @@ public record SimRun(
    * @param bytes of these frames
    * @param virtualMillis virtual duration
    * @param trace hash over all deliveries
+   * @param air the worst figures of the Meshtastic channels
    */
   public record Result(
       List<Violation> violations,
@@ -42,13 +45,14 @@ public record SimRun(
       long frames,
       long bytes,
       long virtualMillis,
-      String trace) {
+      String trace,
+      Optional<AirUse> air) {
     public Result {
       violations = List.copyOf(violations);
     }
 
     private Result with(List<Violation> others) {
-      return new Result(others, statements, frames, bytes, virtualMillis, trace);
+      return new Result(others, statements, frames, bytes, virtualMillis, trace, air);
     }
 
     public boolean passed() {
@@ -142,6 +146,12 @@ public record SimRun(
       bytes += cell.bytes;
     }
     return new Result(
-        simulation.violations(), done, frames, bytes, swarm.nowMillis(), swarm.trace());
+        simulation.violations(),
+        done,
+        frames,
+        bytes,
+        swarm.nowMillis(),
+        swarm.trace(),
+        simulation.airUse());
   }
 }

@@ -10,6 +10,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.tools.sim.air.AirUse;
+import io.echofield.swarmkit.tools.sim.air.Mesh;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class Simulation {
   private final SortedSet<String> retired = new TreeSet<>();
   private final SortedMap<String, TaskId> tasks = new TreeMap<>();
   private final SortedMap<TaskKey, String> taskNames = new TreeMap<>();
+  private final SortedSet<TaskKey> ofMany = new TreeSet<>();
   private final SortedMap<String, List<List<Write>>> backups = new TreeMap<>();
   private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>> keeps =
       new TreeMap<>();
@@ -207,6 +210,24 @@ public final class Simulation {
 
   Optional<TaskId> task(String name) {
     return Optional.ofNullable(tasks.get(name));
+  }
+
+  /** Notes a task that one statement added with many others. */
+  void addOneOfMany(TaskId task) {
+    ofMany.add(task.key());
+  }
+
+  boolean isOneOfMany(TaskKey task) {
+    return ofMany.contains(task);
+  }
+
+  /** Returns the worst figures of all Meshtastic channels; empty if there is none. */
+  Optional<AirUse> airUse() {
+    return cells.values().stream().flatMap(cell -> airUse(cell).stream()).reduce(AirUse::worst);
+  }
+
+  static Optional<AirUse> airUse(VirtualCell cell) {
+    return cell.air.filter(Mesh.class::isInstance).map(air -> ((Mesh) air).use());
   }
 
   /** Returns a task's name in the scenario. */

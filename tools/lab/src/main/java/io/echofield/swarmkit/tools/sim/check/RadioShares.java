@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.sync.AirShare;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
@@ -22,8 +23,8 @@ final class RadioShares {
 
   private record Line(int node, LinkName link) {}
 
-  /** The unused part of a share in bytes, at a point in time. */
-  private record Left(double bytes, long atMillis) {}
+  /** The unused part of a share at a point in time, in the unit of {@link #cost}. */
+  private record Left(double room, long atMillis) {}
 
   private final Map<Line, Left> shares = new HashMap<>();
   private int entryBytesMax;
@@ -42,16 +43,24 @@ final class RadioShares {
     LinkLimits limits = cell.limits();
     Line line = new Line(node.number(), cell.name());
     long now = node.swarm().nowMillis();
-    Left before = shares.getOrDefault(line, new Left(limits.burstBytes(), now));
-    double given = (now - before.atMillis()) * limits.bytesPerSecond() / MILLIS_A_SECOND;
-    double left = Math.min(limits.burstBytes(), before.bytes() + given) - frame.size();
+    double burst =
+        (double) cost(limits, limits.frameBytesMax())
+            * limits.burstBytes()
+            / limits.frameBytesMax();
+    Left before = shares.getOrDefault(line, new Left(burst, now));
+    // The fastest pace; a radio's reports can only slow it down.
+    int rate = limits.air().map(AirShare::microsPerSecond).orElse(limits.bytesPerSecond());
+    double given = (now - before.atMillis()) * rate / MILLIS_A_SECOND;
+    double left = Math.min(burst, before.room() + given) - cost(limits, frame.size());
     shares.put(line, new Left(left, now));
-    return left >= -1 || left >= -owedMax(node, limits, frame);
+    // A shorter frame costs more than a whole one if the radio signs it.
+    int dearer = Math.max(0, cost(limits, frame.size()) - cost(limits, limits.frameBytesMax()));
+    return left + dearer >= -1 || left + dearer >= -owedMax(node, limits, frame);
   }
 
   /**
-   * Returns by how many bytes the share may be exceeded after this frame: the further fragments of
-   * the largest entry.
+   * Returns by how much the share may be exceeded after this frame: the further fragments of the
+   * largest entry.
    */
   private long owedMax(VirtualNode node, LinkLimits limits, Bytes frame) {
     VirtualSwarm swarm = node.swarm();
@@ -59,6 +68,11 @@ final class RadioShares {
         swarm.decode(frame) instanceof Decoded.Accepted<Frame> good
             && good.value().message() instanceof Message.Frag;
     int room = limits.frameBytesMax() - swarm.frames(node.author()).fragOverheadBytes();
-    return piece ? (long) limits.frameBytesMax() * (entryBytesMax / room) : 0;
+    return piece ? (long) cost(limits, limits.frameBytesMax()) * (entryBytesMax / room) : 0;
+  }
+
+  /** Returns the bytes of a frame, or its microseconds on the air if the radio tells them. */
+  private static int cost(LinkLimits limits, int bytes) {
+    return limits.air().map(air -> air.cost().micros(bytes)).orElse(bytes);
   }
 }

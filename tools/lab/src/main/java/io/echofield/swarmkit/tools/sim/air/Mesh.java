@@ -1,0 +1,158 @@
+package io.echofield.swarmkit.tools.sim.air;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.lab.swarm.VirtualAir;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.meshtastic.Pace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One Meshtastic channel on which every radio is in range of every other. Packets that overlap are
+ * lost to all, so a radio that sends also hears nothing. One thread.
+ */
+public final class Mesh implements VirtualAir {
+  static final long MINUTE_MILLIS = 60_000;
+
+  /** A radio listens for 2.5 symbols, and then needs this long until it sends. */
+  private static final double TURNAROUND_MILLIS = 7.6;
+
+  private static final double LISTEN_SYMBOLS = 2.5;
+
+  private record Transmission(Radio sender, Packet packet, long fromMillis, long toMillis) {}
+
+  // fixed
+  private final VirtualSwarm swarm;
+  private final VirtualCell cell;
+  private final Pace pace;
+
+  // state
+  private final SortedMap<VirtualNode, Radio> radios = new TreeMap<>();
+  private final SortedMap<VirtualNode, RadioLink> links = new TreeMap<>();
+  private final List<Transmission> onAir = new ArrayList<>();
+  private boolean collision;
+  private long packets;
+
+  // results
+  private final BusyTime busy = new BusyTime(MINUTE_MILLIS);
+  private double minutePercentMax;
+  private double hourPercentMax;
+  private long overDutyCycle;
+
+  /** {@code pace}: with which each link comes up. */
+  public Mesh(VirtualSwarm swarm, VirtualCell cell, Pace pace) {
+    this.swarm = swarm;
+    this.cell = cell;
+    this.pace = pace;
+  }
+
+  @Override
+  public void connect(VirtualNode node) {
+    disconnect(node);
+    if (!radios.containsKey(node)) {
+      radios.put(node, new Radio(this, node));
+      radios.get(node).start();
+    }
+    links.put(node, new RadioLink(this, radios.get(node), pace));
+  }
+
+  @Override
+  public void disconnect(VirtualNode node) {
+    Optional.ofNullable(links.remove(node)).ifPresent(link -> link.close());
+  }
+
+  @Override
+  public LinkLimits limits(VirtualNode node) {
+    return link(node).map(RadioLink::limits).orElse(cell.limits());
+  }
+
+  @Override
+  public boolean offer(VirtualNode node, Channel channel, Bytes frame) {
+    return link(node)
+        .map(link -> link.offer(new Packet.Frame(node.id(), channel, frame)))
+        .orElse(false);
+  }
+
+  /** Returns the figures of all the time so far. */
+  public AirUse use() {
+    double mean = 100.0 * busy.totalMillis() / Math.max(1, swarm.nowMillis());
+    return new AirUse(mean, minutePercentMax, hourPercentMax, overDutyCycle);
+  }
+
+  VirtualSwarm swarm() {
+    return swarm;
+  }
+
+  VirtualCell cell() {
+    return cell;
+  }
+
+  Optional<RadioLink> link(VirtualNode node) {
+    return Optional.ofNullable(links.get(node));
+  }
+
+  Packet packet(int bytes, Optional<Packet.Frame> frame) {
+    return new Packet(++packets, Packet.HOP_LIMIT, bytes, frame);
+  }
+
+  /** Returns how long a radio needs to notice that another one has begun to send. */
+  long slotMillis() {
+    double symbolMillis = 1e3 * (1 << pace.modem().spreadFactor()) / pace.modem().bandwidthHz();
+    return (long) (LISTEN_SYMBOLS * symbolMillis + TURNAROUND_MILLIS);
+  }
+
+  /** Returns the busy part of the last minute, 0 to 100. */
+  double busyPercent() {
+    return busy.percent(swarm.nowMillis());
+  }
+
+  /** Returns whether a radio that sent for this part of the last hour may send; counts if not. */
+  boolean admits(double sentPercent) {
+    boolean admitted = sentPercent <= pace.dutyPercent();
+    overDutyCycle += admitted ? 0 : 1;
+    return admitted;
+  }
+
+  /** Returns until when a radio that listens now finds the channel busy; empty if it is free. */
+  OptionalLong busyUntil(Radio listener) {
+    long noticed = swarm.nowMillis() - slotMillis();
+    return onAir.stream()
+        .filter(other -> other.sender() == listener || other.fromMillis() <= noticed)
+        .mapToLong(Transmission::toMillis)
+        .max();
+  }
+
+  void transmit(Radio sender, Packet packet) {
+    long millis = pace.modem().micros(packet.bytes()) / 1_000;
+    Transmission begun =
+        new Transmission(sender, packet, swarm.nowMillis(), swarm.nowMillis() + millis);
+    collision = !onAir.isEmpty();
+    onAir.add(begun);
+    swarm.plan(millis, () -> end(begun));
+  }
+
+  private void end(Transmission ended) {
+    onAir.remove(ended);
+    Radio sender = ended.sender();
+    busy.add(ended.fromMillis(), swarm.nowMillis());
+    sender.sent(ended.fromMillis());
+    minutePercentMax = Math.max(minutePercentMax, busyPercent());
+    hourPercentMax = Math.max(hourPercentMax, sender.sentPercent());
+    for (Radio radio : radios.values()) {
+      if (!collision
+          && radio != sender
+          && cell.carries(sender.node(), radio.node())
+          && swarm.random().nextDouble() >= cell.quality.loss()) {
+        radio.receive(ended.packet());
+      }
+    }
+  }
+}

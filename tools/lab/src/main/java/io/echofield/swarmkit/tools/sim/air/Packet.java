@@ -1,0 +1,28 @@
+package io.echofield.swarmkit.tools.sim.air;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.sync.Channel;
+import java.util.Optional;
+
+/**
+ * A broadcast; its relays have the same number.
+ *
+ * @param hops how often it may still be relayed
+ * @param frame empty in a radio's own telemetry
+ */
+record Packet(long number, int hops, int bytes, Optional<Frame> frame) {
+  /** What a node handed to its link. */
+  record Frame(NodeId writer, Channel channel, Bytes bytes) {}
+
+  /** The firmware's default. */
+  static final int HOP_LIMIT = 3;
+
+  boolean isRelay() {
+    return hops < HOP_LIMIT;
+  }
+
+  Packet relayed() {
+    return new Packet(number, hops - 1, bytes, frame);
+  }
+}

@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.tools.sim.air;
+
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.link.meshtastic.Pace;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/** A node's link to its radio while it is up; it paces frames as the real link does. */
+final class RadioLink {
+  /** A further frame is refused. */
+  private static final int FRAMES_MAX = 64;
+
+  private final Mesh mesh;
+  private final Radio radio;
+  private final Deque<Packet.Frame> frames = new ArrayDeque<>();
+  private Pace pace;
+  private boolean pausing;
+  private boolean overDutyCycle;
+
+  RadioLink(Mesh mesh, Radio radio, Pace pace) {
+    this.mesh = mesh;
+    this.radio = radio;
+    this.pace = pace;
+  }
+
+  LinkLimits limits() {
+    return LinkLimits.radio(mesh.cell().limits().frameBytesMax(), pace.share());
+  }
+
+  boolean offer(Packet.Frame frame) {
+    if (overDutyCycle || frames.size() >= FRAMES_MAX) {
+      return false;
+    }
+    frames.addLast(frame);
+    if (!pausing) {
+      next();
+    }
+    return true;
+  }
+
+  private void next() {
+    pausing = !frames.isEmpty();
+    if (pausing) {
+      int bytes = frames.getFirst().bytes().size();
+      overDutyCycle = !radio.send(mesh.packet(bytes, Optional.of(frames.getFirst())));
+      if (!overDutyCycle) {
+        frames.removeFirst();
+      }
+      long pause = overDutyCycle ? Mesh.MINUTE_MILLIS : pace.share().pauseMillis(bytes);
+      mesh.swarm().plan(pause, this::next);
+    }
+  }
+
+  /** Takes the report that the radio gives each minute. */
+  void reported(double busyPercent, double sentPercent) {
+    Pace before = pace;
+    pace = pace.after(busyPercent, sentPercent);
+    if (!pace.equals(before)) {
+      mesh.cell().paced(radio.node());
+    }
+  }
+
+  void close() {
+    frames.clear();
+  }
+}
