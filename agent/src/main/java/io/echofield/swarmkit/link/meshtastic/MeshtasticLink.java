@@ -67,7 +67,7 @@ public final class MeshtasticLink extends BoardLink {
       return true; // documents for people are too long for a radio
     }
     return outgoing.fits(settings.frameBytes())
-        && session.filter(up -> up.offer(outgoing.payload())).isPresent();
+        && session.filter(up -> up.offer(outgoing)).isPresent();
   }
 
   @Override
@@ -82,6 +82,9 @@ public final class MeshtasticLink extends BoardLink {
         RadioClient client = new RadioClient(RadioPort.open(settings.address()), framing, thread);
         try {
           serve(client);
+          if (session.isPresent()) {
+            session.get().finish();
+          }
         } finally {
           client.close();
         }

@@ -9,14 +9,15 @@ import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
 import io.echofield.swarmkit.wire.meshtastic.Report;
 import io.echofield.swarmkit.wire.meshtastic.Telemetry;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -59,7 +60,7 @@ final class RadioSession {
   private final RadioClient client;
   private final LinkBoard board;
   private final LinkEvents events;
-  private final BlockingQueue<Bytes> frames = new ArrayBlockingQueue<>(FRAMES_MAX);
+  private final BlockingDeque<Outgoing> frames = new LinkedBlockingDeque<>(FRAMES_MAX);
 
   private long sendMono = LinkThread.monoMillis();
 
@@ -79,10 +80,18 @@ final class RadioSession {
     show(LinkThread.monoMillis());
   }
 
-  boolean offer(Bytes frame) {
+  boolean offer(Outgoing frame) {
     boolean accepted = !watch.isRefused() && frames.offer(frame);
     client.thread.wake();
     return accepted;
+  }
+
+  /** Sends the newest frame at once if it is a beacon: a stopping node's last one tells so. */
+  void finish() throws RadioFault {
+    Outgoing last = frames.peekLast();
+    if (last != null && last.channel() == Channel.BEACON) {
+      send(last.payload(), LinkThread.monoMillis());
+    }
   }
 
   /** Returns when the link stops, the swarm has another key, or the settings are to be read. */
@@ -95,7 +104,7 @@ final class RadioSession {
         if (now - readMono > FRESH_MILLIS) {
           return;
         }
-        send(frames.element(), now);
+        send(frames.element().payload(), now);
       }
       Optional<Report> report = client.next(Math.min(now + LOOK_MILLIS, nextMono()) - now);
       now = LinkThread.monoMillis();
@@ -151,7 +160,7 @@ final class RadioSession {
     int refusal = queue.getRefusal();
     watch.refused(refusal == DUTY_CYCLE);
     if (TAKEN.contains(refusal)) {
-      int bytes = frames.remove().size();
+      int bytes = frames.remove().payload().size();
       board.sent(bytes);
       // A queue that is half full needs time to empty.
       sendMono += queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;

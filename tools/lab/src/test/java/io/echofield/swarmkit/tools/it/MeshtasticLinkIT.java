@@ -16,6 +16,7 @@ import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
+import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,6 +181,23 @@ class MeshtasticLinkIT {
   }
 
   @Test
+  void aShutdownNoticeDoesNotWaitForThePause() {
+    End leaving = byUsb("a", Map.of("announces", false));
+    End staying = byTcp("b", Map.of("announces", false), Optional.empty());
+    leaving.says("UP");
+    staying.says("UP");
+    assertThat(leaving.send() && leaving.send()).isTrue();
+    patiently().until(() -> show("a").number("duplicates") == 1);
+    Bytes notice = Bytes.ofHex("01");
+
+    assertThat(leaving.link.offer(new Outgoing(Channel.BEACON, 0, notice))).isTrue();
+    leaving.link.stop(1_000);
+
+    patiently().untilAsserted(() -> assertThat(staying.frames).startsWith(FRAME).endsWith(notice));
+  }
+
+  @Test
+  @Shows("R-8")
   void takesOnlyAFreePlaceAndReplacesOnlyItsOwnKey() {
     List<Object> channels =
         List.of(
