@@ -223,11 +223,14 @@ class SettingsFaultsTest {
               - {meshtastic: true, channel: farm}
               - {meshtastic: usb, rate: 1200bps}
               - {meshtastic: usb}
+              - {meshtastic: mast, channel: twelve-bytes}
             """,
             "2:18: links[0].meshtastic: must be usb, a serial port or the radio's address, not "
                 + "`true`; write it like usb, /dev/ttyACM0 or 192.0.2.30",
             "3:23: unknown key `links[1].rate`; remove it",
-            "4:5: links[2]: links `radio` and `radio-2` lead to one place; remove one of them"),
+            "4:5: links[2]: links `radio` and `radio-2` lead to one place; remove one of them",
+            "5:33: links[3].channel: must be the name of a channel of the radio, at most 11 bytes, "
+                + "not `twelve-bytes`; write it as the radio's app shows it"),
         bad(
             "links to a radio, and to a broker that others run",
             """

@@ -46,28 +46,18 @@ record Air(String text, String preset, Modem modem, double dutyPercent) {
   static Air of(Settings.Lora lora, ByteString primaryName, boolean router, boolean signs) {
     String[] region = row(REGIONS, lora.getRegion(), "region-%s 2.5 0");
     String[] preset = row(PRESETS, lora.getPreset(), "preset-%s 125000 12 8");
-    Modem modem =
-        lora.getUsesPreset()
-            ? new Modem(
-                (int) (Integer.parseInt(preset[1]) * (region[0].equals("LORA_24") ? WIDE : 1)),
-                Integer.parseInt(preset[2]),
-                within(
-                    lora.getCodingRate(),
-                    Integer.parseInt(preset[3]),
-                    8,
-                    Integer.parseInt(preset[3])),
-                signs)
-            : new Modem(
-                1_000 * within(lora.getBandwidthKhz(), 7, 1_625, 250),
-                within(lora.getSpreadFactor(), 5, 12, 11),
-                within(lora.getCodingRate(), 5, 8, 5),
-                signs);
+    int hertz = (int) (Integer.parseInt(preset[1]) * (region[0].equals("LORA_24") ? WIDE : 1));
+    int spread = Integer.parseInt(preset[2]);
+    int coding = Integer.parseInt(preset[3]);
+    if (!lora.getUsesPreset()) {
+      hertz = 1_000 * within(lora.getBandwidthKhz(), 7, 1_625, 250);
+      spread = within(lora.getSpreadFactor(), 5, 12, 11);
+      coding = 5;
+    }
+    Modem modem = new Modem(hertz, spread, within(lora.getCodingRate(), coding, 8, coding), signs);
     String name = lora.getUsesPreset() ? preset[0] : "Custom";
-    String how =
-        lora.getUsesPreset()
-            ? name
-            : modem.bandwidthHz() / 1_000 + " kHz SF" + modem.spreadFactor();
-    long slots = Math.round(1_000.0 * Integer.parseInt(region[2]) / modem.bandwidthHz());
+    String how = lora.getUsesPreset() ? name : hertz / 1_000 + " kHz SF" + spread;
+    long slots = Math.round(1_000.0 * Integer.parseInt(region[2]) / hertz);
     String where =
         frequency(lora, primaryName.isEmpty() ? ByteString.copyFromUtf8(name) : primaryName, slots);
     double duty =

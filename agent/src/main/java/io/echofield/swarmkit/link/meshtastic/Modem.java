@@ -27,22 +27,12 @@ public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean s
   /** From this length on a symbol carries two bits less. */
   private static final double SLOW_SYMBOL_MICROS = 16_000;
 
-  /** Returns the preset that most radios use. */
-  public static Modem longFast(boolean signs) {
-    return new Modem(250_000, 11, 5, signs);
-  }
-
   @Override
   public int micros(int frameBytes) {
     int bytes = frameBytes + ENVELOPE_BYTES + (frameBytes < 128 ? 0 : 1);
     bytes += signs && frameBytes <= SIGNED_BYTES_MAX ? SIGNATURE_BYTES : 0;
     double blocks = Math.ceil((8.0 * bytes - 4 * spreadFactor + 44) / (4 * symbolBits()));
     return (int) ((PREAMBLE_SYMBOLS + 8 + blocks * codingRate) * symbolMicros());
-  }
-
-  /** Returns the rate within a packet. */
-  int bitsPerSecond() {
-    return (int) (1e6 / symbolMicros() * symbolBits() * 4 / codingRate);
   }
 
   private double symbolMicros() {

@@ -13,13 +13,12 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
 import io.echofield.swarmkit.wire.meshtastic.Report;
 import io.echofield.swarmkit.wire.meshtastic.Telemetry;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Carries frames over a radio that is ready, one at a time. The link's thread, except {@link
@@ -202,10 +201,8 @@ final class RadioSession {
   }
 
   private void show(long now) {
-    List<RadioNote> notes = watch.notes(now);
+    Map<String, String> notes = watch.notes(now);
     board.enter(
-        LinkStatus.State.UP,
-        notes.stream().map(RadioNote::reason).collect(Collectors.joining("; ")),
-        notes.stream().map(RadioNote::next).collect(Collectors.joining("; ")));
+        LinkStatus.State.UP, String.join("; ", notes.keySet()), String.join("; ", notes.values()));
   }
 }

@@ -4,8 +4,7 @@ import io.echofield.swarmkit.wire.meshtastic.Load;
 import io.echofield.swarmkit.wire.meshtastic.Place;
 import io.echofield.swarmkit.wire.meshtastic.Report;
 import io.echofield.swarmkit.wire.meshtastic.Settings;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,28 +26,6 @@ final class RadioSettings {
   private static final String RELAY_ALL = "device.rebroadcast_mode ALL";
   private static final int STRICT = 2;
   private static final Set<Integer> ROUTERS = Set.of(2, 11);
-  private static final Map<Integer, String> BOARDS =
-      Map.of(
-          4,
-          "T-Beam",
-          7,
-          "T-Echo",
-          9,
-          "RAK4631",
-          12,
-          "T-Beam Supreme",
-          31,
-          "Station G2",
-          37,
-          "meshtasticd",
-          43,
-          "Heltec V3",
-          50,
-          "T-Deck",
-          69,
-          "Heltec T114",
-          71,
-          "T1000-E");
 
   final SortedMap<Integer, Place> places = new TreeMap<>();
   private final Settings.Builder settings = Settings.newBuilder();
@@ -67,11 +44,7 @@ final class RadioSettings {
           places.put(report.getPlace().getIndex(), report.getPlace());
         }
       }
-      case RADIO ->
-          own =
-              number.equals(OptionalInt.of(report.getRadio().getNumber()))
-                  ? report.getRadio()
-                  : own;
+      case RADIO -> own = report.getRadio().getNumber() == number() ? report.getRadio() : own;
       default -> {
         return false;
       }
@@ -112,7 +85,7 @@ final class RadioSettings {
   }
 
   int number() {
-    return number.orElseThrow();
+    return number.orElse(0);
   }
 
   Settings.Lora lora() {
@@ -134,18 +107,16 @@ final class RadioSettings {
   }
 
   /** Returns what holds a link back that works; {@code command} reaches the radio. */
-  List<RadioNote> notes(String command) {
-    List<RadioNote> notes = new ArrayList<>();
+  Map<String, String> notes(String command) {
+    Map<String, String> notes = new LinkedHashMap<>();
     String set = "stop the agent, then: " + command + " --set ";
     if (settings.getSecurity().getSignaturePolicy() == STRICT) {
-      notes.add(
-          new RadioNote(
-              "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
-              set + "security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED"));
+      notes.put(
+          "the radio ignores frames above " + Modem.SIGNED_BYTES_MAX + " bytes",
+          set + "security.packet_signature_policy PACKET_SIGNATURE_POLICY_BALANCED");
     }
     if (settings.getRelaying().getMode() == ONLY_KNOWN_RADIOS) {
-      notes.add(
-          new RadioNote("the radio ignores radios that it does not know yet", set + RELAY_ALL));
+      notes.put("the radio ignores radios that it does not know yet", set + RELAY_ALL);
     }
     return notes;
   }
@@ -156,8 +127,19 @@ final class RadioSettings {
   }
 
   String device() {
-    int board = device.orElseThrow().getBoard();
-    return BOARDS.getOrDefault(board, "board " + board) + ", firmware " + firmware();
+    return board(device.orElseThrow().getBoard()) + ", firmware " + firmware();
+  }
+
+  private static String board(int number) {
+    return switch (number) {
+      case 4 -> "T-Beam";
+      case 7 -> "T-Echo";
+      case 9 -> "RAK4631";
+      case 37 -> "meshtasticd";
+      case 43 -> "Heltec V3";
+      case 69 -> "Heltec T114";
+      default -> "board " + number;
+    };
   }
 
   /** Returns the version without the commit that follows it. */

@@ -5,7 +5,8 @@ import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.wire.meshtastic.Admin;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
 import io.echofield.swarmkit.wire.meshtastic.Place;
-import java.util.List;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param number by which the radio is known to others
  * @param hops how often other radios may relay a packet
- * @param notes what its settings cost the link
+ * @param notes what its settings cost the link, each with what to do
  * @param command how a command line begins that changes this radio
  */
 record RadioSetup(
@@ -24,7 +25,7 @@ record RadioSetup(
     Air air,
     SwarmChannel channel,
     int hops,
-    List<RadioNote> notes,
+    Map<String, String> notes,
     String command) {
   private static final Logger LOG = LoggerFactory.getLogger(RadioSetup.class);
   private static final int ADMIN_PORT = 6;
@@ -73,24 +74,21 @@ record RadioSetup(
                 command));
   }
 
-  private static List<RadioNote> notes(
+  private static Map<String, String> notes(
       RadioSettings radio, SwarmChannel channel, boolean openSwarm, String command) {
-    List<RadioNote> notes = radio.notes(command);
+    Map<String, String> notes = radio.notes(command);
     if (channel.readable()) {
       String next = radio.isLicensed() ? "switch off the radio's ham mode" : "remove `channel:`";
-      notes.add(new RadioNote("everyone in range can read the tasks", next));
+      notes.put("everyone in range can read the tasks", next);
     } else if (openSwarm && channel.added()) {
-      notes.add(
-          new RadioNote(
-              "the swarm is open, so other nodes in range can read the tasks",
-              "echofield swarm create NAME"));
+      notes.put(
+          "the swarm is open, so other nodes in range can read the tasks",
+          "echofield swarm create NAME");
     }
     if (channel.published()) {
-      notes.add(
-          new RadioNote(
-              "the radio may pass the tasks on to MQTT", "switch off the channel's uplink"));
+      notes.put("the radio may pass the tasks on to MQTT", "switch off the channel's uplink");
     }
-    return List.copyOf(notes);
+    return Collections.unmodifiableMap(notes);
   }
 
   /** A radio that ignores the change acknowledges it too, so only its settings prove it. */

@@ -4,9 +4,8 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.sync.AirShare;
 import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.wire.meshtastic.Load;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -80,37 +79,29 @@ final class RadioWatch {
     }
   }
 
-  synchronized List<RadioNote> notes(long nowMono) {
-    List<RadioNote> notes = new ArrayList<>();
+  /** Returns what an operator should know, each with what to do. */
+  synchronized Map<String, String> notes(long nowMono) {
+    Map<String, String> notes = new LinkedHashMap<>();
     String slower =
         pace.slower() == 1
             ? ""
-            : "; this node sends at "
-                + PARTS.getOrDefault(pace.slower(), "1/" + pace.slower())
-                + " of its pace";
+            : "; this node sends at " + PARTS.get(pace.slower()) + " of its pace";
     String duty = Reading.decimal(Math.round(1_000 * pace.dutyPercent())) + " %";
     if (refused) {
-      notes.add(
-          new RadioNote("the radio has used its " + duty + " of this hour", "wait, or " + FASTER));
+      notes.put("the radio has used its " + duty + " of this hour", "wait, or " + FASTER);
     } else if (pace.isNearDutyCycle(load.getSent())) {
-      notes.add(
-          new RadioNote(
-              "the radio has used most of its " + duty + " of this hour" + slower,
-              "wait, or " + FASTER));
+      notes.put(
+          "the radio has used most of its " + duty + " of this hour" + slower,
+          "wait, or " + FASTER);
     } else if (load.getBusy() >= Pace.BUSY_PERCENT) {
-      notes.add(
-          new RadioNote(
-              "the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER));
+      notes.put("the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER);
     }
-    notes.addAll(setup.notes());
+    notes.putAll(setup.notes());
     if (nowMono - memberMono >= ALONE_MILLIS && !strangers.isEmpty()) {
-      notes.add(
-          new RadioNote(
-              "hears "
-                  + strangers.size()
-                  + (strangers.size() == 1 ? " radio" : " radios")
-                  + ", none of this swarm",
-              "compare the line `air` of echofield link show on both machines"));
+      String radios = strangers.size() + (strangers.size() == 1 ? " radio" : " radios");
+      notes.put(
+          "hears " + radios + ", none of this swarm",
+          "compare the line `air` of echofield link show on both machines");
     }
     return notes;
   }

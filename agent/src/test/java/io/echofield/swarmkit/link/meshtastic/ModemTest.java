@@ -2,7 +2,6 @@ package io.echofield.swarmkit.link.meshtastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,12 +26,7 @@ class ModemTest {
     "231, 2156544, 2156544"
   })
   void aSignatureCostsTimeOnlyWhereItHasRoom(int bytes, int plainMicros, int signedMicros) {
-    assertThat(Modem.longFast(false).micros(bytes)).isEqualTo(plainMicros);
-    assertThat(Modem.longFast(true).micros(bytes)).isEqualTo(signedMicros);
-  }
-
-  @Test
-  void longFastCarriesAboutAKilobitASecond() {
-    assertThat(Modem.longFast(false).bitsPerSecond()).isEqualTo(1_074);
+    assertThat(new Modem(250_000, 11, 5, false).micros(bytes)).isEqualTo(plainMicros);
+    assertThat(new Modem(250_000, 11, 5, true).micros(bytes)).isEqualTo(signedMicros);
   }
 }

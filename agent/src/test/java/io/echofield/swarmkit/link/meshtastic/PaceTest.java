@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The share of a radio that tells its time on the air. */
 @Shows("R-6")
 class PaceTest {
-  private static final Modem MODEM = Modem.longFast(false);
+  private static final Modem MODEM = new Modem(250_000, 11, 5, false);
   private static final Pace EU_868 = Pace.of(MODEM, 10, OptionalInt.empty());
 
   @ParameterizedTest(name = "duty cycle {0} %")

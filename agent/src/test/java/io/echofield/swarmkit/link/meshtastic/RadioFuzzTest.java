@@ -58,7 +58,7 @@ class RadioFuzzTest {
               "");
       RadioWatch watch = new RadioWatch(setup, RadioWatchTest.link(), radio.load(), 0);
       assertThat(watch.state(framing).framesPerHour()).isPositive().isFinite();
-      assertThat(watch.notes(0)).allMatch(note -> !note.next().isEmpty());
+      assertThat(watch.notes(0)).doesNotContainValue("");
       return index;
     } catch (RadioFault e) {
       assertThat(e.next).isNotEmpty();

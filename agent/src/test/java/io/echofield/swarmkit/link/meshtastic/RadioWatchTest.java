@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.wire.meshtastic.Load;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class RadioWatchTest {
               new Air("", "", new Modem(250_000, 11, 5, false), 10),
               new SwarmChannel(1, "echofield", "", false, false, true),
               3,
-              List.of(),
+              Map.of(),
               ""),
           link(),
           Load.getDefaultInstance(),
@@ -52,7 +53,7 @@ class RadioWatchTest {
   }
 
   private List<String> reasons(long nowMono) {
-    return watch.notes(nowMono).stream().map(RadioNote::reason).toList();
+    return List.copyOf(watch.notes(nowMono).keySet());
   }
 
   static MeshtasticSettings link() {

@@ -171,7 +171,7 @@ public final class LinkTexts {
       return file(text.substring(FILE.length()), at, base, home);
     }
     if (text.startsWith(MeshtasticUri.KIND + ":")) {
-      return MeshtasticUri.parse(text.substring(MeshtasticUri.KIND.length() + 1), at);
+      return MeshtasticUri.flag(text.substring(MeshtasticUri.KIND.length() + 1), at);
     }
     if (HttpUri.isOne(text)) {
       return HttpUri.parse(text, base, home)

@@ -8,63 +8,34 @@ import io.echofield.swarmkit.app.settings.PathText;
 import io.echofield.swarmkit.app.settings.ValueReader;
 import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.link.meshtastic.Modem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
-/** Reads a link over a Meshtastic radio, from keys of a file or as {@code meshtastic:usb?...}. */
+/** Reads a link over a Meshtastic radio, from keys of a file or as {@code meshtastic:usb}. */
 final class MeshtasticUri {
   static final String KIND = "meshtastic";
 
-  private static final String CHANNEL = "channel";
   private static final int CHANNEL_BYTES_MAX = 11;
   private static final int AIRTIME_PERCENT_MAX = 25;
-  private static final SortedSet<String> OPTIONS =
-      new TreeSet<>(List.of(MqttUri.NAME, CHANNEL, MqttUri.FRAME_BYTES, MqttUri.AIRTIME));
 
   private MeshtasticUri() {}
 
   /** Reads what follows {@code meshtastic:} in a flag. */
-  static Decoded<LinkDraft> parse(String text, Origin at) {
-    String[] parts = text.split("\\?", 2);
-    Map<String, String> query;
-    try {
-      query = UriOptions.split(parts.length > 1 ? parts[1] : "");
-    } catch (IllegalArgumentException e) {
-      return new Decoded.Rejected<>("has a %-sign that stands alone; write it as %25");
-    }
-    Optional<String> unknown = UriOptions.unknown(query, OPTIONS);
-    return unknown.isPresent()
-        ? new Decoded.Rejected<>(unknown.get())
-        : address(parts[0].replaceFirst("^//", ""))
-            .fold(radio -> draft(radio, new UriOptions(query), at), Decoded.Rejected::new);
+  static Decoded<LinkDraft> flag(String text, Origin at) {
+    return address(text.replaceFirst("^//", ""))
+        .fold(
+            radio -> new Decoded.Accepted<>(draft(radio, new UriOptions(Map.of())::read, at, "")),
+            Decoded.Rejected::new);
   }
 
-  private static Decoded<LinkDraft> draft(RadioAddress radio, UriOptions options, Origin at) {
-    LinkDraft draft =
-        draft(radio, options.read(MqttUri.NAME, LinkTexts::name), options::read, at, "");
-    return options
-        .fault()
-        .<Decoded<LinkDraft>>map(Decoded.Rejected::new)
-        .orElse(new Decoded.Accepted<>(draft));
-  }
-
-  static LinkDraft draft(
-      RadioAddress radio,
-      Optional<LinkName> name,
-      UriOptions.Parts parts,
-      Origin at,
-      String subject) {
-    Optional<String> channel = parts.read(CHANNEL, MeshtasticUri::channel);
+  static LinkDraft draft(RadioAddress radio, UriOptions.Parts parts, Origin at, String subject) {
+    Optional<String> channel = parts.read("channel", MeshtasticUri::channel);
     int frameBytes =
         parts
             .read(
@@ -79,15 +50,15 @@ final class MeshtasticUri {
     return new LinkDraft(
         at,
         subject,
-        name,
+        Optional.empty(),
         "radio",
-        chosen -> new MeshtasticLinkSetting(chosen, radio, channel, frameBytes, airtime));
+        name -> new MeshtasticLinkSetting(name, radio, channel, frameBytes, airtime));
   }
 
   static Decoded<RadioAddress> address(String text) {
     if (text.equalsIgnoreCase("usb")) {
       return new Decoded.Accepted<>(new RadioAddress.Usb());
-    } else if (text.matches("/\\P{C}+")) {
+    } else if (text.matches("/[^\\p{C}?]+")) {
       return PathText.read(text, Path.of("/"), Path.of("/"))
           .fold(
               path -> new Decoded.Accepted<>(new RadioAddress.Device(path)), Decoded.Rejected::new);

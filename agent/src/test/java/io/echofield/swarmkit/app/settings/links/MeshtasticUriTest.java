@@ -14,7 +14,7 @@ class MeshtasticUriTest {
   @ParameterizedTest
   @CsvSource({
     "meshtastic:usb, meshtastic:usb",
-    "meshtastic:USB?channel=farm&airtime=5%25&frame_bytes=231, meshtastic:usb",
+    "meshtastic:USB, meshtastic:usb",
     "meshtastic:/dev/serial/by-path/pci-0000:00:14.0, meshtastic:/dev/serial/by-path/pci-0000:00:14.0",
     "meshtastic:///dev/ttyUSB0, meshtastic:/dev/ttyUSB0",
     "meshtastic://192.0.2.30:4403, meshtastic:192.0.2.30",
@@ -22,10 +22,7 @@ class MeshtasticUriTest {
     "meshtastic:mast.local:4404, meshtastic:mast.local:4404",
     "meshtastic:, 'must be usb, a serial port or the radio'",
     "meshtastic:ttyACM0, 'must be usb, a serial port or the radio'",
-    "meshtastic:usb?rate=5, unknown option `rate`",
-    "meshtastic:usb?frame_bytes=232, 'frame_bytes: must be'",
-    "meshtastic:usb?airtime=5%, has a %-sign",
-    "meshtastic:usb?channel=twelve-bytes, 'channel: must be the name'",
+    "meshtastic:/dev/ttyUSB0?channel=farm, 'must be usb, a serial port or the radio'",
   })
   void givesTheAddressOrTheReason(String written, String beginning) {
     String read =

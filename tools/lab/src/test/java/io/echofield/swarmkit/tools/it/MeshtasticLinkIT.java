@@ -186,7 +186,7 @@ class MeshtasticLinkIT {
     End staying = byTcp("b", Map.of("announces", false), Optional.empty());
     leaving.says("UP");
     staying.says("UP");
-    assertThat(leaving.send() && leaving.send()).isTrue();
+    assertThat(List.of(leaving.send(), leaving.send())).containsOnly(true);
     patiently().until(() -> show("a").number("duplicates") == 1);
     Bytes notice = Bytes.ofHex("01");
 
