@@ -55,8 +55,9 @@ def main() -> int:
             signal.signal(one, lambda number, _: sys.exit(128 + number))
     build = Build(project)
     is_some = bool(options.test or options.changed)
-    order = tests if is_some else longest_first(tests)
-    with Pool(build, order, workers(), [f"-D{one}" for one in options.properties]) as pool:
+    aside = [] if is_some else mostly_waiting(tests)
+    order = tests if is_some else longest_first([test for test in tests if test not in aside])
+    with Pool(build, order, aside, workers(), [f"-D{one}" for one in options.properties]) as pool:
         try:
             if is_some:
                 build_some(build, pool, tests)
@@ -85,6 +86,12 @@ def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
 def workers() -> int:
     """One more than there are cores: tests wait for links, timers and programs a fifth of the time."""
     return len(os.sched_getaffinity(0)) + 1
+
+
+def mostly_waiting(tests: Sequence[Test]) -> list[Test]:
+    """Returns the tests that spend most of their time on timers."""
+    known = Path(__file__).with_name("waiting-tests.txt").read_text("utf-8").split()
+    return [test for test in tests if test.name in known]
 
 
 def longest_first(tests: Sequence[Test]) -> list[Test]:

@@ -107,23 +107,30 @@ class Worker:
 
 
 class Pool:
-    """Workers that take the next test from one list, as soon as its module is built."""
+    """Workers that take the next test from one list, as soon as its module is built.
 
-    def __init__(self, build: Build, tests: Sequence[Test], size: int, properties: Sequence[str]) -> None:
+    One more worker runs the tests `aside`, which mostly wait and so need no core of their own.
+    """
+
+    def __init__(
+        self, build: Build, tests: Sequence[Test], aside: Sequence[Test], size: int, properties: Sequence[str]
+    ) -> None:
         self.build = build
-        self.total = len(tests)
+        self.total = len(tests) + len(aside)
         self.flags = [*_jvm_flags(build.project), *properties]
         self.logs = build.project.root / "target/tests"
         shutil.rmtree(self.logs, ignore_errors=True)
         self.logs.mkdir(parents=True)
-        self.threads = [threading.Thread(target=self._work) for _ in range(min(size, len(tests)))]
         # guarded by the condition
         self.changed = threading.Condition()
         self.waiting = deque(tests)
+        self.aside = deque(aside)
         self.class_folders: dict[Module, Path] = {}
         self.outcomes: list[Outcome] = []
         self.workers: set[Worker] = set()
         self.is_over = False
+        lists = [self.waiting] * min(size, len(tests)) + [self.aside] * min(1, len(aside))
+        self.threads = [threading.Thread(target=self._work, args=(one,)) for one in lists]
 
     def __enter__(self) -> "Pool":
         for thread in self.threads:
@@ -148,13 +155,14 @@ class Pool:
         with self.changed:
             self.is_over = True
             self.waiting.clear()
+            self.aside.clear()
             for worker in self.workers:
                 worker.kill()
             self.changed.notify_all()
 
-    def _work(self) -> None:
+    def _work(self, tests: deque[Test]) -> None:
         worker: Worker | None = None
-        while test := self._next():
+        while test := self._next(tests):
             if worker and (worker.module != test.module or not worker.is_alive):
                 self._end(worker)
                 worker = None
@@ -164,12 +172,12 @@ class Pool:
         if worker:
             self._end(worker)
 
-    def _next(self) -> Test | None:
+    def _next(self, tests: deque[Test]) -> Test | None:
         with self.changed:
-            while self.waiting:
-                for test in self.waiting:
+            while tests:
+                for test in tests:
                     if test.module in self.class_folders:
-                        self.waiting.remove(test)
+                        tests.remove(test)
                         return test
                 self.changed.wait()
             return None
