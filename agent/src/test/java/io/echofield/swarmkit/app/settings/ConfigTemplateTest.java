@@ -47,7 +47,7 @@ class ConfigTemplateTest {
     assertThat(settings.peers()).hasSize(2);
     machine.file(ConfigTemplate.text().replaceAll("(?m)^#(?=\\S|  )", ""));
     Settings whole = machine.settings(AgentFlags.none());
-    assertThat(whole.links()).hasSize(8);
+    assertThat(whole.links()).hasSize(9);
     assertThat(whole.remediation().actions()).hasSize(8);
     assertThat(whole.remediation().rules()).hasSize(5);
     assertThat(whole.notices().to()).hasSize(1);
