@@ -173,9 +173,13 @@ public final class FieldNode implements AutoCloseable {
     return process.threadNanos("node-");
   }
 
-  /** Processor time of the whole agent so far. */
+  /** Processor time of the whole agent so far, with threads that have ended; in steps of 10 ms. */
   public long cpuNanos() throws IOException {
-    return process.threadNanos("");
+    return ProcessHandle.of(process.pid())
+        .flatMap(agent -> agent.info().totalCpuDuration())
+        .orElseThrow(
+            () -> new IOException("the kernel does not tell the processor time of an agent"))
+        .toNanos();
   }
 
   /** Resident memory in bytes. */

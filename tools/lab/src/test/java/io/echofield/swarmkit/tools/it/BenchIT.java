@@ -83,7 +83,11 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("workload").equals("idle"))
         .hasSize(7)
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        // An idle second may take less than the kernel's tick.
+        .allMatch(
+            row ->
+                row.real("median") > 0
+                    || (row.real("median") == 0 && row.text("unit").equals("s/min")));
     assertThat(workloads(benchmark).contains("a quarter of a core"))
         .isEqualTo(benchmark.doc("not_measured").text("a quarter of a core").isEmpty());
     nothingIsLeft();
