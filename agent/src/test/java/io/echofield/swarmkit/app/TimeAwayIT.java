@@ -42,6 +42,9 @@ class TimeAwayIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int DAYS = 3;
 
+  /** More than a refusal. */
+  private static final int ANSWER_BYTES_MIN = 600;
+
   /** What the summaries of {@link PastDays} need on a link, at least and at most. */
   private static final long LEAST_BYTES = DAYS * 5_000;
 
@@ -165,14 +168,7 @@ class TimeAwayIT {
       Agent rover, Agent base, Agent van) {
     long now = System.currentTimeMillis() / 1_000 * 1_000;
 
-    // Each request has another clock, so that no answer serves the next one.
-    for (int i = 0; i < 120; i++) {
-      long clock = now + i % 2 * PastDays.DAY;
-      HistoryMessage request =
-          new HistoryMessage(Kind.REQUEST, key(van), key(van), true, clock, 0, clock, Bytes.EMPTY);
-      deliver(rover, wire(rover).sign(request), van);
-    }
-    until(() -> sentBytes(van) > 900_000);
+    useUpBudget(rover, van, now);
     assertThat(codes(ok(base, "health.fetch", Map.of("node", "van", "wait_s", 30))))
         .containsExactly("limit");
     assertThat(sentBytes(van)).isLessThan(1_050_000);
@@ -213,6 +209,30 @@ class TimeAwayIT {
 
     assertThat(base.api().call("health.history", Map.of("node", "vna")).exit())
         .isEqualTo(Exit.USAGE);
+  }
+
+  /**
+   * Asks until the van refuses: at last for half a day, so that too little is left for all days.
+   * Each request has another clock, so that no answer serves the next one.
+   */
+  private static void useUpBudget(Agent rover, Agent van, long now) {
+    boolean answered = true;
+    for (int i = 0; answered || sentBytes(van) < 950_000; i++) {
+      assertThat(i).as("requests").isLessThan(250);
+      long before = sentBytes(van);
+      long clock = now + i % 2 * PastDays.DAY;
+      long from = before < 950_000 ? 0 : clock - PastDays.DAY / 2;
+      HistoryMessage request =
+          new HistoryMessage(
+              Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
+      deliver(rover, wire(rover).sign(request), van);
+      long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> sentBytes(van) > before + ANSWER_BYTES_MIN || System.nanoTime() > endNanos);
+      answered = sentBytes(van) > before + ANSWER_BYTES_MIN;
+    }
   }
 
   private static void deliver(Agent from, Bytes message, Agent to) {
