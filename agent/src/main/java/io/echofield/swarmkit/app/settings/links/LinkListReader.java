@@ -127,11 +127,8 @@ public final class LinkListReader {
     // The other keys are read also beside a wrong address, so that they do not count as unknown.
     LinkDraft draft =
         MeshtasticUri.draft(
-            radio.orElse(new RadioAddress.Usb()), link::given, link.at(), link.name() + ": ");
-    radio.ifPresent(
-        any ->
-            drafts.add(
-                new LinkDraft(draft.at(), draft.subject(), name, draft.proposal(), draft.make())));
+            radio.orElse(new RadioAddress.Usb()), name, link::given, link.at(), link.name() + ": ");
+    radio.ifPresent(any -> drafts.add(draft));
   }
 
   /** Returns what was read, or reports the reason as a fault of a key. */

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.settings.PathText;
 import io.echofield.swarmkit.app.settings.ValueReader;
 import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.link.meshtastic.Modem;
@@ -30,11 +31,18 @@ final class MeshtasticUri {
   static Decoded<LinkDraft> flag(String text, Origin at) {
     return address(text.replaceFirst("^//", ""))
         .fold(
-            radio -> new Decoded.Accepted<>(draft(radio, new UriOptions(Map.of())::read, at, "")),
+            radio ->
+                new Decoded.Accepted<>(
+                    draft(radio, Optional.empty(), new UriOptions(Map.of())::read, at, "")),
             Decoded.Rejected::new);
   }
 
-  static LinkDraft draft(RadioAddress radio, UriOptions.Parts parts, Origin at, String subject) {
+  static LinkDraft draft(
+      RadioAddress radio,
+      Optional<LinkName> name,
+      UriOptions.Parts parts,
+      Origin at,
+      String subject) {
     Optional<String> channel = parts.read("channel", MeshtasticUri::channel);
     int frameBytes =
         parts
@@ -50,9 +58,9 @@ final class MeshtasticUri {
     return new LinkDraft(
         at,
         subject,
-        Optional.empty(),
+        name,
         "radio",
-        name -> new MeshtasticLinkSetting(name, radio, channel, frameBytes, airtime));
+        chosen -> new MeshtasticLinkSetting(chosen, radio, channel, frameBytes, airtime));
   }
 
   static Decoded<RadioAddress> address(String text) {

@@ -161,10 +161,10 @@ public final class LinkReceiver {
     }
     if (live) {
       reached(sender, heads.stamp(), nowMono);
-      // Duties drop what this message reports too, even if it is late: requests find the rest.
       if (link.limits.onAir()) {
         link.talks(nowMono);
       }
+      // Duties drop what this message reports too, even if it is late: requests find the rest.
       link.head.overheard(heads);
       link.reports.overheard(heads, nowMono);
       link.reports.heard(heads, nowMono);
