@@ -16,8 +16,12 @@
     </license>
   </licenses>
 
-  <!-- tools/lab -> tools/cli -> broker-embed -> agent -> proto. Versions and plugins are pinned here, not in children. -->
+  <!--
+    tools/lab -> tools/cli -> broker-embed -> agent -> proto; their tests -> tools/testkit. Versions and plugins are
+    pinned here, not in children. tools/check and tools/echofield choose among the profiles at the end.
+  -->
   <modules>
+    <module>tools/testkit</module>
     <module>proto</module>
     <module>agent</module>
     <module>broker-embed</module>
@@ -33,6 +37,8 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSSZ</maven.build.timestamp.format>
+    <build.began>${maven.build.timestamp}</build.began>
     <maven.compiler.release>17</maven.compiler.release>
 
     <!-- libraries -->
@@ -42,18 +48,21 @@
     <jmdns.version>3.6.5</jmdns.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <mapdb.version>3.1.0</mapdb.version>
+    <lz4.version>1.14.1</lz4.version>
     <kotlin.version>1.9.25</kotlin.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <jackson.version>2.22.3</jackson.version>
-    <netty.version>4.1.138.Final</netty.version>
+    <jackson.version>2.22.4</jackson.version>
+    <netty.version>4.1.141.Final</netty.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
+    <logback.version>1.6.8</logback.version>
     <hivemq.version>2025.5</hivemq.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <picocli.version>4.7.7</picocli.version>
 
-    <!-- A peer in benchmarks; on no class path of the build. -->
+    <!-- A baseline in benchmarks. -->
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
 
     <!-- tests -->
@@ -65,16 +74,19 @@
     <selenium.version>4.53.0</selenium.version>
     <axe.version>4.11.1</axe.version>
 
-    <!-- Modules that have tests with real processes say true: none that ran is then a failure. -->
+    <!-- A module in which no test ran is a failure. Modules with integration tests say true for these, too. -->
     <tests.required>true</tests.required>
     <it.required>false</it.required>
+    <!-- The tags of tests that "mvn verify" leaves out. -->
+    <tests.excluded>system,long</tests.excluded>
 
     <!-- build -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- Extra flags of the JVM that runs tests: short runs, so a small compiler and collector. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto</test.jvm.flags>
+    <!-- For the JVMs of tests: short runs, so a small compiler and collector. Their agents see an idle machine. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto -Dechofield.fixed-load=0 ${test.jvm.access}</test.jvm.flags>
+    <test.jvm.access/>
     <!-- Lint classes that are noise: no annotation processors, no Java serialization, jars of others. -->
     <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options</lint>
   </properties>
@@ -106,6 +118,11 @@
       <dependency>
         <groupId>io.echofield.swarmkit</groupId>
         <artifactId>echofield-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -166,6 +183,11 @@
         <artifactId>mapdb</artifactId>
         <version>${mapdb.version}</version>
       </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
+      </dependency>
       <!-- MapDB's pom has version ranges; these pins decide. -->
       <dependency>
         <groupId>org.jetbrains.kotlin</groupId>
@@ -216,6 +238,26 @@
         <groupId>com.hivemq</groupId>
         <artifactId>hivemq-community-edition-embedded</artifactId>
         <version>${hivemq.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -270,34 +312,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- tools/check runs tests with it, without Maven. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
   <build>
-    <extensions>
-      <!-- ${os.detected.classifier}: which protoc binary to copy for the golden tests. -->
-      <extension>
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-      </extension>
-    </extensions>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -349,7 +364,7 @@
           </configuration>
           <executions>
             <execution>
-              <phase>process-resources</phase>
+              <phase>package</phase>
               <goals>
                 <goal>flatten</goal>
               </goals>
@@ -372,6 +387,11 @@
           <version>3.8.1</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+        </plugin>
+        <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
@@ -385,24 +405,11 @@
           <version>3.14.0</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>${lint}</arg>
-              <arg>-Werror</arg>
               <!-- Otherwise each form of a concatenation generates classes at run time, which stay in memory. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:DefaultLocale:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</arg>
+              <arg>-proc:none</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -410,11 +417,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- A module whose tests did not run is a failure, not a success. -->
             <failIfNoTests>${tests.required}</failIfNoTests>
-            <forkCount>2</forkCount>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>1C</forkCount>
             <argLine>${test.jvm.flags}</argLine>
-            <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -426,10 +433,10 @@
           <version>3.5.4</version>
           <configuration>
             <failIfNoTests>${it.required}</failIfNoTests>
-            <!-- They wait for links, timers and other programs most of the time. -->
-            <forkCount>2</forkCount>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>1C</forkCount>
             <argLine>${test.jvm.flags}</argLine>
-            <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <includes>
               <include>**/*IT.java</include>
             </includes>
@@ -462,7 +469,7 @@
           <executions>
             <execution>
               <id>format-check</id>
-              <phase>verify</phase>
+              <phase>validate</phase>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -476,6 +483,7 @@
           <executions>
             <execution>
               <id>rules</id>
+              <phase>verify</phase>
               <goals>
                 <goal>enforce</goal>
               </goals>
@@ -498,6 +506,9 @@
                       <exclude>commons-logging:commons-logging</exclude>
                       <exclude>org.slf4j:slf4j-simple</exclude>
                       <exclude>org.slf4j:slf4j-log4j12</exclude>
+                      <!-- Abandoned, with vulnerabilities; at.yawk.lz4 continues them. -->
+                      <exclude>net.jpountz.lz4</exclude>
+                      <exclude>org.lz4</exclude>
                       <!-- One test engine. -->
                       <exclude>junit:junit</exclude>
                       <exclude>org.junit.vintage</exclude>
@@ -513,27 +524,131 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Any build but that of tools/echofield. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!echofield.build</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- tools/check runs tests with it, without Maven. -->
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- tools/echofield builds "product" or "lab", and downloads nothing that only tests need. -->
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>echofield.build</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Plint test-compile: format, warnings of javac, and Error Prone. -->
+      <id>lint</id>
+      <build>
+        <!-- Its own folder: Maven would take classes that no linter saw for up to date. -->
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <compilerArgs combine.children="append">
+                <arg>${lint}</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -Xep:DefaultLocale:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-(test-)?sources/.*</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- What newer JDKs would otherwise warn about in jars of others. -->
       <id>newer-access</id>
@@ -541,7 +656,7 @@
         <jdk>[24,)</jdk>
       </activation>
       <properties>
-        <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
+        <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
       </properties>
     </profile>
     <profile>

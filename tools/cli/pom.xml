@@ -26,17 +26,13 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <properties>
     <dist>${project.basedir}/../target/dist</dist>
     <!-- The class path of the agent, collected by its module. -->
     <agent.lib>${project.basedir}/../../agent/target/lib</agent.lib>
+    <dist.keep>false</dist.keep>
   </properties>
 
   <build>
@@ -58,38 +54,8 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>all-runtime-jars</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/all</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution>
-            <id>fresh-dist</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete dir="${dist}"/>
-                <delete dir="${project.build.directory}/all"/>
-              </target>
-            </configuration>
-          </execution>
           <execution>
             <id>dist</id>
             <phase>package</phase>
@@ -97,6 +63,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${dist.keep}</skip>
               <target>
                 <macrodef name="repack">
                   <attribute name="folder"/>
@@ -115,6 +82,12 @@
                     </zip>
                   </sequential>
                 </macrodef>
+                <delete file="${dist}.stamp"/>
+                <delete dir="${dist}"/>
+                <delete dir="${project.build.directory}/all"/>
+                <copy todir="${project.build.directory}/all" flatten="true" includeemptydirs="false">
+                  <path refid="maven.runtime.classpath"/>
+                </copy>
                 <copy todir="${dist}/lib" preservelastmodified="true">
                   <fileset dir="${agent.lib}" includes="*.jar" excludes="lz4-*.jar,org.eclipse.paho.*.jar"/>
                   <fileset dir="${project.build.directory}/all" includes="echofield-*.jar,picocli-*.jar"/>
@@ -145,6 +118,8 @@
                 <copy file="${project.basedir}/../../LICENSE" todir="${dist}"/>
                 <copy file="${project.basedir}/src/main/dist/bin/echofield" todir="${dist}/bin"/>
                 <chmod file="${dist}/bin/echofield" perm="755"/>
+                <!-- tools/echofield builds again if a source was saved after this build began. -->
+                <touch file="${dist}.stamp" datetime="${build.began}" pattern="${maven.build.timestamp.format}"/>
               </target>
             </configuration>
           </execution>
@@ -152,4 +127,35 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!echofield.build</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.echofield.swarmkit</groupId>
+          <artifactId>echofield-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Agents may be running from the distribution while the laboratory is added to it. -->
+      <id>keep-dist</id>
+      <activation>
+        <property>
+          <name>echofield.build</name>
+          <value>lab</value>
+        </property>
+      </activation>
+      <properties>
+        <dist.keep>true</dist.keep>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -24,25 +24,11 @@
       <artifactId>echofield-agent</artifactId>
       <classifier>lab</classifier>
     </dependency>
+    <!-- Found by its JDBC address. -->
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <scope>test</scope>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
@@ -50,59 +36,34 @@
     <it.required>true</it.required>
     <!-- Made by tools/cli. -->
     <dist>${project.basedir}/../target/dist</dist>
-    <jars>${project.build.directory}/jars</jars>
   </properties>
 
   <build>
     <plugins>
-      <!-- Adds lib/lab/ to the distribution: our jars, and what benchmarks are compared with. -->
+      <!-- target/libraries.txt: the libraries of all modules with their licences, for tools/package. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>jars</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
-              <goal>copy</goal>
+              <goal>add-third-party</goal>
             </goals>
             <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.echofield.swarmkit</groupId>
-                  <artifactId>echofield-agent</artifactId>
-                  <version>${project.version}</version>
-                  <classifier>lab</classifier>
-                </artifactItem>
-                <!-- Not a dependency of any module: the launcher adds it for one verb. -->
-                <artifactItem>
-                  <groupId>org.xerial</groupId>
-                  <artifactId>sqlite-jdbc</artifactId>
-                  <version>${sqlite-jdbc.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${jars}</outputDirectory>
+              <excludedScopes>test</excludedScopes>
+              <failOnMissing>true</failOnMissing>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <thirdPartyFilename>libraries.txt</thirdPartyFilename>
             </configuration>
           </execution>
         </executions>
       </plugin>
+      <!-- Adds lib/lab/ to the distribution: our jars, and what benchmarks are compared with. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution>
-            <id>fresh-lab</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete dir="${dist}/lib/lab"/>
-                <delete dir="${jars}"/>
-              </target>
-            </configuration>
-          </execution>
           <execution>
             <id>dist</id>
             <phase>package</phase>
@@ -111,16 +72,14 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${dist}/lib/lab" preservelastmodified="true">
-                  <fileset dir="${jars}" includes="echofield-*.jar"/>
-                  <fileset dir="${project.build.directory}" includes="${project.build.finalName}.jar"/>
-                </copy>
+                <delete file="${dist}-lab.stamp"/>
+                <delete dir="${dist}/lib/lab"/>
+                <copy todir="${dist}/lib/lab" file="${io.echofield.swarmkit:echofield-agent:jar:lab}"/>
+                <copy todir="${dist}/lib/lab" file="${project.build.directory}/${project.build.finalName}.jar"/>
                 <!-- 1 MB for each platform: the kinds of machine that echofield runs on. -->
-                <zip destfile="${dist}/lib/lab/sqlite-jdbc-${sqlite-jdbc.version}.jar"
-                    modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${jars}/sqlite-jdbc-${sqlite-jdbc.version}.jar"
-                      excludes="org/sqlite/native/**"/>
-                  <zipfileset src="${jars}/sqlite-jdbc-${sqlite-jdbc.version}.jar"
+                <zip destfile="${dist}/lib/lab/sqlite-jdbc-${sqlite-jdbc.version}.jar" modificationtime="${project.build.outputTimestamp}">
+                  <zipfileset src="${org.xerial:sqlite-jdbc:jar}" excludes="org/sqlite/native/**"/>
+                  <zipfileset src="${org.xerial:sqlite-jdbc:jar}"
                       includes="org/sqlite/native/Linux/x86_64/**,org/sqlite/native/Linux/aarch64/**"/>
                 </zip>
                 <!-- Baselines on Node.js; npm fetches their libraries on first use. -->
@@ -128,20 +87,80 @@
                   <fileset dir="${project.basedir}/bench/peers" defaultexcludes="false"
                       includes="*.mjs,sides/*.mjs,package.json,package-lock.json,.npmrc"/>
                 </copy>
+                <touch file="${dist}-lab.stamp" datetime="${build.began}" pattern="${maven.build.timestamp.format}"/>
               </target>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <echofield.home>${dist}</echofield.home>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!echofield.build</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.echofield.swarmkit</groupId>
+          <artifactId>echofield-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>selenium</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Else the first command of a test would make it in the background, beside the test. -->
+                <id>class-archive</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="${dist}/bin/echofield" failonerror="true">
+                      <env key="ECHOFIELD_CLASS_ARCHIVE" value="now"/>
+                      <env key="JAVA_HOME" value="${java.home}"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <echofield.home>${dist}</echofield.home>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,4 +1,4 @@
-# Sourced by tools/echofield, which sets root, dist, stamp and is_built: builds the distribution once.
+# Sourced by tools/echofield, which sets root, dist and is_built. "build product" or "build lab" builds that part once.
 # shellcheck shell=bash disable=SC2154
 
 # shellcheck source=tools/lib/locale.sh
@@ -32,7 +32,7 @@ show_progress() {
     }' >&2
 }
 
-build_dist() {
+build() {
   require_build_tools
   mkdir -p "$root/tools/target" 2>/dev/null || { say "cannot write $root/tools/target"; exit 73; }
   # The lock is on a file that is always there and that no build removes. Who waited finds the build done.
@@ -41,24 +41,22 @@ build_dist() {
     say 'another start is building; waiting for it'
     flock 9
   fi
-  if is_built; then
+  if is_built "$1"; then
     exec 9<&-
     return
   fi
 
-  local log=$root/tools/target/build.log new=$root/tools/target/dist.stamp.new
-  if [[ -e $dist/bin/echofield ]]; then say 'sources changed, building'; else
-    say 'first start, building (the first time also fetches libraries; later starts are at once)'
+  local log=$root/tools/target/build.log module=tools/cli
+  if [[ $1 == lab ]]; then
+    module=tools/lab
+    say 'building the simulator, the crash tests and the benchmarks'
+  elif [[ -e $dist/bin/echofield ]]; then say 'sources changed, building'; else
+    say 'first start: downloading libraries and building, about a minute'
   fi
-  rm -f "$stamp"
-  : >"$new"
-  if ! (cd "$root" && mvn -B package -Dmaven.test.skip=true </dev/null 2>&1 9<&-) | tee "$log" | show_progress; then
+  if ! (cd "$root" && mvn -B package "-Dechofield.build=$1" -pl "$module" -am </dev/null 2>&1 9<&-) | tee "$log" | show_progress; then
     grep -E '^\[(ERROR|WARNING)\] .' "$log" | head -n 20 >&2 || true
     say "the build failed; all of its output is in $log"
     exit 1
   fi
-  ECHOFIELD_CLASS_ARCHIVE=now "$dist/bin/echofield" 9<&-
-  # The time before the build: a source saved meanwhile counts as newer.
-  mv "$new" "$stamp"
   exec 9<&-
 }

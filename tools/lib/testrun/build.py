@@ -100,16 +100,16 @@ class Build:
     @contextmanager
     def counts_as_built(self) -> Iterator[None]:
         """Meanwhile tools/echofield, which tests call, builds nothing of what changed before."""
-        before = self.stamp.stat().st_mtime if self.stamp.exists() else None
-        _date(self.stamp, time.time())
+        stamps = (self.stamp, self.dist.with_name("dist-lab.stamp"))
+        before = {stamp: stamp.stat().st_mtime if stamp.exists() else 0 for stamp in stamps}
+        for stamp in stamps:
+            _date(stamp, time.time())
         try:
             yield
         finally:
-            # The distribution may have classes that no lint saw: then this time is older than their sources.
-            if before is None:
-                self.stamp.unlink(missing_ok=True)
-            else:
-                _date(self.stamp, before)
+            # The distribution may have classes that Maven never saw: then this time is older than their sources.
+            for stamp, seconds in before.items():
+                _date(stamp, seconds)
 
     def make_ready(self) -> None:
         """Runs Maven if there is no whole build yet, or something changed that only Maven can build."""
@@ -119,15 +119,8 @@ class Build:
         is_known = is_here and all(file.exists() and self._is_newer(file) for file in lists)
         if is_known and (self.dist / "bin/echofield").exists():
             return
-        if self.stamp.exists() and self._is_newer(self.stamp):
-            # Built by tools/echofield, which needs no libraries of tests: only their list is missing.
-            built = self.stamp.stat().st_mtime
-            self.by_maven("-q", "-Dstyle.color=never", "package", "-Dmaven.main.skip", "-Dmaven.test.skip=true")
-            for stamp in (self.stamp, *map(_stamp, self.project.modules)):
-                _date(stamp, built)
-        else:
-            print("check: building everything once; later runs compile only what changed", flush=True)
-            self.by_maven("-q", "-Dstyle.color=never", "package", "-Dmaven.test.skip=true")
+        print("check: building everything once; later runs compile only what changed", flush=True)
+        self.by_maven("-q", "-Dstyle.color=never", "package", "-Dmaven.test.skip=true")
 
     def _is_newer(self, made: Path) -> bool:
         """Whether it is newer than all that only Maven can build."""

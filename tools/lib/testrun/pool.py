@@ -226,7 +226,9 @@ def _jvm_flags(project: Project) -> list[str]:
     """Those that the pom gives to its own test runs, too."""
     said = subprocess.run([java_program("java"), "-version"], capture_output=True, text=True, check=True).stderr
     version = re.search(r'version "(\d+)', said)
-    flags = [node.text or "" for node in ElementTree.parse(project.root / "pom.xml").iter(POM + "test.jvm.flags")]
-    # The second value is of the profile for newer JDKs.
+    pom = ElementTree.parse(project.root / "pom.xml")
+    # The last value is that of the profile for newer JDKs.
+    access = [node.text or "" for node in pom.iter(POM + "test.jvm.access")]
     is_new = version is not None and int(version[1]) >= NEWER_FLAGS_FROM
-    return ["-ea", *flags[1 if is_new else 0].split()]
+    flags = next(pom.iter(POM + "test.jvm.flags")).text or ""
+    return ["-ea", *flags.replace("${test.jvm.access}", "".join(access[-1:]) if is_new else "").split()]

@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.testing;
+
+import static java.lang.annotation.ElementType.METHOD;
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Tags that say what an integration test needs. Each test class has at least one; a method may add
+ * more.
+ *
+ * <p>All but {@link Nothing} make the test a system test, which {@code tools/check --system} runs
+ * after installing the packages that {@code tools/lib/needs.sh} lists for the tag.
+ */
+public final class Needs {
+  private static final String SYSTEM = "system";
+
+  private Needs() {}
+
+  /** Only a JDK, bash and the base tools of any Linux. Runs in {@code mvn verify}, as any user. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("nothing")
+  public @interface Nothing {}
+
+  /** Nothing to install, but more time than {@code mvn verify} has for a story of this rank. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("time")
+  @Tag(SYSTEM)
+  public @interface Time {}
+
+  /** Root, or sudo without a password: for mounts, namespaces, other users and system files. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("root")
+  @Tag(SYSTEM)
+  public @interface Root {}
+
+  /** systemd and its tools. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("systemd")
+  @Tag(SYSTEM)
+  public @interface Systemd {}
+
+  /** Chromium and its driver. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("browser")
+  @Tag(SYSTEM)
+  public @interface Browser {}
+
+  /** A container engine for Testcontainers. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("containers")
+  @Tag(SYSTEM)
+  public @interface Containers {}
+
+  /** The Mosquitto broker and its clients. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("mosquitto")
+  @Tag(SYSTEM)
+  public @interface Mosquitto {}
+
+  /** The RabbitMQ broker. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("rabbitmq")
+  @Tag(SYSTEM)
+  public @interface RabbitMq {}
+
+  /** Node.js and npm. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("nodejs")
+  @Tag(SYSTEM)
+  public @interface NodeJs {}
+
+  /** Python 3, with aiosmtpd and Jinja2. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("python")
+  @Tag(SYSTEM)
+  public @interface Python {}
+
+  /** nginx, Prometheus, Tinyproxy and the Monitoring Plugins. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("servers")
+  @Tag(SYSTEM)
+  public @interface Servers {}
+
+  /** Programs that a small system lacks, such as git, curl, openssl, strace, man and mkfs. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("tools")
+  @Tag(SYSTEM)
+  public @interface Tools {}
+
+  /** The classes of an earlier release from the test resources, and xz to unpack them. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("releases")
+  @Tag(SYSTEM)
+  public @interface Releases {}
+}

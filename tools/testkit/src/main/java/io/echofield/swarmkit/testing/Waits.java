@@ -1,0 +1,140 @@
+package io.echofield.swarmkit.testing;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionEvaluationListener;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.EvaluatedCondition;
+import org.awaitility.core.IgnoredException;
+import org.awaitility.core.StartEvaluationEvent;
+
+/**
+ * Waits that end on their condition, or when the test makes no progress. Each {@code idleMax} is an
+ * {@link IdleTimeout}: choose it by the timers that the story waits for, not by the work it does.
+ */
+public final class Waits {
+  private static final Duration IDLE_MAX = Duration.ofSeconds(10);
+  private static final long SAMPLE_MILLIS = IdleTimeout.SAMPLE_INTERVAL.toMillis();
+
+  private Waits() {}
+
+  /** Begins a wait that may be idle for 10 s. */
+  public static ConditionFactory await() {
+    return await(IDLE_MAX);
+  }
+
+  /** Begins a named wait that may be idle for 10 s. */
+  public static ConditionFactory await(String what) {
+    return await(what, IDLE_MAX);
+  }
+
+  /** Begins a wait. */
+  public static ConditionFactory await(Duration idleMax) {
+    return limited(Awaitility.await(), idleMax);
+  }
+
+  /** Begins a named wait. It fails with Awaitility's {@code TerminalFailureException}. */
+  public static ConditionFactory await(String what, Duration idleMax) {
+    return limited(Awaitility.await(what), idleMax);
+  }
+
+  /** Returns whether the process ends. */
+  public static boolean ends(Process process, Duration idleMax) throws InterruptedException {
+    return happens(() -> process.waitFor(SAMPLE_MILLIS, MILLISECONDS), idleMax);
+  }
+
+  /** Returns whether the latch reaches zero. */
+  public static boolean opens(CountDownLatch latch, Duration idleMax) throws InterruptedException {
+    return happens(() -> latch.await(SAMPLE_MILLIS, MILLISECONDS), idleMax);
+  }
+
+  /** Returns the result of a future, as its {@code get} does. */
+  public static <T> T resultOf(Future<T> future, Duration idleMax)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    IdleTimeout timeout = new IdleTimeout(idleMax);
+    while (true) {
+      try {
+        return future.get(SAMPLE_MILLIS, MILLISECONDS);
+      } catch (TimeoutException notYet) {
+        if (timeout.hasExpired()) {
+          throw new TimeoutException("no result; " + timeout);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns a timeout that no machine reaches, for code that demands one in a test that is not
+   * about timeouts.
+   */
+  public static Duration ample() {
+    return IdleTimeout.backstop(Duration.ZERO);
+  }
+
+  /** Returns {@link #ample} as a deadline of {@link System#nanoTime}. */
+  public static long ampleDeadlineNanos() {
+    return System.nanoTime() + ample().toNanos();
+  }
+
+  private static boolean happens(ShortWait wait, Duration idleMax) throws InterruptedException {
+    IdleTimeout timeout = new IdleTimeout(idleMax);
+    while (!wait.succeeds()) {
+      if (timeout.hasExpired()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static ConditionFactory limited(ConditionFactory wait, Duration idleMax) {
+    Watch watch = new Watch(idleMax);
+    // Awaitility's own timeout ends a condition that never returns.
+    return wait.atMost(IdleTimeout.backstop(idleMax))
+        .conditionEvaluationListener(watch)
+        .failFast(watch::requireTimeLeft);
+  }
+
+  private interface ShortWait {
+    boolean succeeds() throws InterruptedException;
+  }
+
+  /** Keeps the last mismatch for the message of a wait that fails. */
+  private static final class Watch implements ConditionEvaluationListener<Object> {
+    private final Duration idleMax;
+    private IdleTimeout timeout;
+    private volatile String last = "";
+
+    Watch(Duration idleMax) {
+      this.idleMax = idleMax;
+    }
+
+    @Override
+    public void beforeEvaluation(StartEvaluationEvent<Object> start) {
+      timeout = new IdleTimeout(idleMax);
+    }
+
+    @Override
+    public void conditionEvaluated(EvaluatedCondition<Object> condition) {
+      last = (condition.hasAlias() ? condition.getAlias() + ": " : "") + condition.getDescription();
+    }
+
+    @Override
+    public void exceptionIgnored(IgnoredException ignored) {
+      if (!(ignored.getThrowable() instanceof AssertionError)) {
+        last = ignored.getThrowable().toString();
+      }
+    }
+
+    void requireTimeLeft() {
+      if (timeout.hasExpired()) {
+        throw new AssertionError("no progress, " + timeout + ". " + last);
+      }
+    }
+  }
+}
