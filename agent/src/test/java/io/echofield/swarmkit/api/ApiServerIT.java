@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class ApiServerIT {
     @Override
     public ApiAnswer call(String verb, Map<String, Object> arguments) {
       closer.start();
-      await().atMost(SOON).until(() -> WAITS_OR_ENDED.contains(closer.getState()));
+      await(SOON).until(() -> WAITS_OR_ENDED.contains(closer.getState()));
       return new ApiAnswer(Exit.OK, Map.of("stopping", true));
     }
 

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -36,10 +36,10 @@ class AgentIT {
         Agent b = start("node-b", "mqtt://127.0.0.1:" + broker.port())) {
       add(a.api(), "node-a", "from a");
       add(b.api(), "node-b", "from b");
-      await().atMost(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done", "done")));
-      await().atMost(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done", "done")));
-      await().atMost(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
-      await().atMost(PATIENCE).until(() -> owed(a.api()) == 0 && owed(b.api()) == 0);
+      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done", "done")));
+      await(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done", "done")));
+      await(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
+      await(PATIENCE).until(() -> owed(a.api()) == 0 && owed(b.api()) == 0);
       assertThat(nodes(a.api())).isEqualTo(Set.of("node-a", "node-b"));
     }
   }
@@ -53,10 +53,10 @@ class AgentIT {
         Agent a = start("node-a", link);
         Agent b = start("node-b", link)) {
       String id = add(a.api(), "node-a", "while alone");
-      await().atMost(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
+      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
       broker.restart();
-      await().atMost(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done")));
-      await().atMost(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
+      await(PATIENCE).until(() -> statuses(b.api()).equals(List.of("done")));
+      await(PATIENCE).until(() -> hash(a.api()).equals(hash(b.api())));
       assertThat(kinds(b.api(), id)).isEqualTo(List.of("create", "running", "result", "done"));
     }
   }
@@ -78,7 +78,7 @@ class AgentIT {
   @Test
   void aPluginsCheckIsRunAndShown() throws Exception {
     try (Agent a = start("node-a", "file:" + folder.resolve("drop"))) {
-      await().atMost(PATIENCE).until(() -> readings(a.api()).contains(ProbePlugin.READING));
+      await(PATIENCE).until(() -> readings(a.api()).contains(ProbePlugin.READING));
       assertThat(readings(a.api())).contains("links", "links_up", "disk_free_pct");
     }
   }
@@ -97,7 +97,7 @@ class AgentIT {
     try (Agent a = start(flags)) {
       Path old = Files.writeString(folder.resolve("node-a/tmp/old.txt"), "old");
       Files.setLastModifiedTime(old, FileTime.fromMillis(0));
-      await().atMost(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
+      await(PATIENCE).until(() -> statuses(a.api()).equals(List.of("done")));
       String id = (String) rows(a.api().call("task.list", Map.of()), "tasks").get(0).get("id");
       assertThat(kinds(a.api(), id))
           .isEqualTo(List.of("create", "note", "running", "result", "done"));

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Shows;
@@ -36,14 +36,13 @@ class BridgedBrokersIT {
         Agent b = agent("b", two, three);
         Agent c = agent("c", three, one)) {
       List<Agent> agents = List.of(a, b, c);
-      await("all hear all").atMost(PATIENCE).until(() -> agents.stream().allMatch(this::hearsAll));
+      await("all hear all", PATIENCE).until(() -> agents.stream().allMatch(this::hearsAll));
       long before = messages(one, two, three);
       for (int i = 0; i < TASKS; i++) {
         Agent owner = agents.get(i % agents.size());
         ok(owner, "task.add", Map.of("action", "notify", "params", Map.of("text", "task " + i)));
       }
-      await("all know that all are done")
-          .atMost(PATIENCE)
+      await("all know that all are done", PATIENCE)
           .until(() -> agents.stream().allMatch(agent -> done(agent) == TASKS) && equal(agents));
       assertThat(messages(one, two, three) - before).isLessThan(TASKS * MESSAGES_A_TASK_MAX);
     }

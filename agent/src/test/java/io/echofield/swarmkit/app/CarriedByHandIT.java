@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -58,11 +58,10 @@ class CarriedByHandIT {
       ok(base, "sync.inbox", Map.of("folder", stick.toString()));
       ok(van, "sync.inbox", Map.of("folder", stick.toString()));
 
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE)
           .until(() -> heads(base).equals(heads(van)) && done(base) == 1 && done(van) == 1);
-      await("both know that the other has it").atMost(PATIENCE).until(() -> owed(base) == 0);
-      await().atMost(PATIENCE).until(() -> owed(van) == 0);
+      await("both know that the other has it", PATIENCE).until(() -> owed(base) == 0);
+      await(PATIENCE).until(() -> owed(van) == 0);
       assertThat(ok(base, "sync.lacking", Map.of("node", "van-2")).document().get("arrivals"))
           .as("what a file for van-2 would need")
           .isEqualTo(List.of());
@@ -109,9 +108,7 @@ class CarriedByHandIT {
     Files.move(file, stick.resolve(name.replace(".1.bundle", ".\u0661.bundle")));
     try (Agent van = start("van-2")) {
       ok(van, "sync.inbox", Map.of("folder", stick.getParent().toString()));
-      await()
-          .atMost(PATIENCE)
-          .until(() -> ok(van, "task.list", Map.of()).rows("tasks").size() == 1);
+      await(PATIENCE).until(() -> ok(van, "task.list", Map.of()).rows("tasks").size() == 1);
     }
   }
 

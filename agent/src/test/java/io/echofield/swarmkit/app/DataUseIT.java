@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.testkit.Mosquitto;
 import java.nio.file.Files;
@@ -35,8 +35,7 @@ class DataUseIT {
               .formatted(LocalDate.now(ZoneId.systemDefault())));
       try (Agent again = TestAgents.start(folder, "a", place + "?name=lte&metered=50MB a month");
           Agent other = TestAgents.start(folder, "b", place)) {
-        await()
-            .atMost(PATIENCE)
+        await(PATIENCE)
             .untilAsserted(
                 () ->
                     assertThat(traffic(again))
@@ -46,8 +45,7 @@ class DataUseIT {
             again,
             "task.add",
             Map.of("action", "notify", "on", "a", "params", Map.of("text", "x")));
-        await()
-            .atMost(PATIENCE)
+        await(PATIENCE)
             .untilAsserted(
                 () ->
                     assertThat(TestAgents.ok(other, "task.list", Map.of()).rows("tasks"))

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.testkit.BrokerDoor;
@@ -36,14 +36,13 @@ class DeafBrokerIT {
                 folder, "a", "mqtt://127.0.0.1:" + door.port() + "?name=deaf", shared);
         Agent b = TestAgents.start(folder, "b", shared)) {
       ok(a, "task.add", Map.of("action", "noop", "labels", Map.of("site", "none")));
-      await().atMost(SOON).until(() -> ok(b, "task.list", Map.of()).rows("tasks").size() == 1);
-      await().atMost(SOON).until(() -> pending(a, "drop") == 0);
+      await(SOON).until(() -> ok(b, "task.list", Map.of()).rows("tasks").size() == 1);
+      await(SOON).until(() -> pending(a, "drop") == 0);
       assertThat(pending(a, "deaf")).isPositive();
 
       ApiAnswer outbox = ok(a, "outbox.show", Map.of("link", "deaf"));
       assertThat(outbox.rows("entries").get(0)).containsEntry("kind", "create");
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () ->
                   assertThat(ok(a, "link.show", Map.of("link", "deaf")).document().toString())

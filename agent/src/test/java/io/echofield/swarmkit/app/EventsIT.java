@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.agents.ApiToken;
@@ -65,9 +65,7 @@ class EventsIT {
       List<Map<String, Object>> later = new CopyOnWriteArrayList<>();
       base.listen(later::add);
       String last = ok(base, "task.add", NOTIFY).text("id");
-      await()
-          .atMost(PATIENCE)
-          .until(() -> later.stream().anyMatch(one -> last.equals(one.get("id"))));
+      await(PATIENCE).until(() -> later.stream().anyMatch(one -> last.equals(one.get("id"))));
       assertThat(seen("id")).doesNotContain("task " + last);
     }
   }
@@ -133,7 +131,7 @@ class EventsIT {
   }
 
   private void expect(String event, String... fields) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(seen(fields)).contains(event));
+    await(PATIENCE).untilAsserted(() -> assertThat(seen(fields)).contains(event));
   }
 
   /** Returns each event as its kind and these fields. */

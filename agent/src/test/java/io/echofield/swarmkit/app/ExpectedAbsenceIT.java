@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -67,9 +67,8 @@ class ExpectedAbsenceIT {
 
   private void knowsWhoIsAway(Agent base) throws Exception {
     try (Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("drop"))) {
-      await().atMost(SOON).until(() -> overview(base).rows("nodes").size() == 2);
-      await()
-          .atMost(SOON)
+      await(SOON).until(() -> overview(base).rows("nodes").size() == 2);
+      await(SOON)
           .until(() -> overview(van).document().get("notices").toString().contains("by base"));
     }
     String until = Instant.now().plus(Duration.ofDays(2)).toString();
@@ -78,14 +77,14 @@ class ExpectedAbsenceIT {
         .containsEntry("node", "van")
         .containsEntry("changed", true);
     assertThat(van(base)).containsKey("away_until").doesNotContainKey("late_since");
-    await().atMost(SOON).until(() -> van(base).get("state").equals("offline"));
+    await(SOON).until(() -> van(base).get("state").equals("offline"));
     assertThat(overview(base).document().get("away").toString())
         .contains("nodes=[van]")
         .containsPattern("away.until");
 
     String soon = Instant.now().plusMillis(300).toString();
     TestAgents.ok(base, "node.away", Map.of("node", "van", "until", soon));
-    await().atMost(SOON).until(() -> van(base).containsKey("late_since"));
+    await(SOON).until(() -> van(base).containsKey("late_since"));
     assertThat(overview(base).rows("problems"))
         .extracting(row -> row.get("id"))
         .contains("late/van/is-missing");

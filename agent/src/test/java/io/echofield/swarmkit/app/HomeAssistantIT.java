@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -27,14 +27,13 @@ class HomeAssistantIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         Agent base = start("base", broker, true)) {
       try (Agent van = start("van", broker, false)) {
-        await().atMost(SOON).until(() -> !state(van, "base").isEmpty());
-        await().atMost(SOON).until(() -> retained(broker).size() == 2);
+        await(SOON).until(() -> !state(van, "base").isEmpty());
+        await(SOON).until(() -> retained(broker).size() == 2);
         assertThat(retained(broker)).containsExactly(device("base"), device("van"));
 
         Process again =
             broker.client("mosquitto_sub", "-R", "-t", DEVICES, "-C", "3", "-F", "%t", "-W", "30");
-        await()
-            .atMost(SOON)
+        await(SOON)
             .until(
                 () -> {
                   say(broker, "homeassistant/status", "online");
@@ -42,10 +41,10 @@ class HomeAssistantIT {
                 });
         assertThat(output(again).lines()).contains(device("base"), device("van"));
       }
-      await().atMost(SOON).until(() -> state(base, "van").equals("offline"));
+      await(SOON).until(() -> state(base, "van").equals("offline"));
       assertThat(retained(broker)).hasSize(2);
       TestAgents.ok(base, "node.forget", Map.of("node", "van"));
-      await().atMost(SOON).until(() -> retained(broker).equals(List.of(device("base"))));
+      await(SOON).until(() -> retained(broker).equals(List.of(device("base"))));
     }
   }
 

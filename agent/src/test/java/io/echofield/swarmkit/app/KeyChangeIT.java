@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -95,7 +95,7 @@ class KeyChangeIT {
     try (Agent base = start("base", link);
         Agent van = start("van", link)) {
       add(base, "van", "after the change");
-      await().atMost(PATIENCE).until(() -> done(base) == 1 && hash(base).equals(hash(van)));
+      await(PATIENCE).until(() -> done(base) == 1 && hash(base).equals(hash(van)));
     }
   }
 
@@ -104,22 +104,21 @@ class KeyChangeIT {
         Agent old = start("old", link)) {
       try (Agent van = start("van", link)) {
         add(van, "van", "from van");
-        await().atMost(PATIENCE).until(() -> done(base) == 1 && done(old) == 1);
+        await(PATIENCE).until(() -> done(base) == 1 && done(old) == 1);
       }
       long taken = base.take(removeOld(), List.of());
       assertThat(taken).isEqualTo(3);
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE)
           .until(() -> problems(base).matches(".*code=frames-of-removed[^}]*nodes=\\[old].*"));
       add(base, "base", "after the change");
       // Commands refuse it there.
       add(old.node().api(), "old", "from outside");
-      await().atMost(PATIENCE).until(() -> done(base) == 2);
+      await(PATIENCE).until(() -> done(base) == 2);
       try (Agent van = start("van", link)) {
-        await().atMost(PATIENCE).until(() -> done(van) == 2);
+        await(PATIENCE).until(() -> done(van) == 2);
         add(van, "van", "back again");
-        await().atMost(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
-        await().atMost(PATIENCE).until(() -> hash(base).equals(hash(van)));
+        await(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
+        await(PATIENCE).until(() -> hash(base).equals(hash(van)));
         assertThat(rows(base, "task.list", "tasks")).hasSize(3);
         // The removed node knows the task of before; its own new one counts nowhere, not even
         // there.

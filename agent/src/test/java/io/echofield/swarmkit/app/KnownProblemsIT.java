@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -26,19 +26,19 @@ class KnownProblemsIT {
         Agent van = TestAgents.start(folder, "van", link)) {
       String until = Instant.now().plus(Duration.ofDays(2)).toString();
       TestAgents.ok(van, "agent.pause", Map.of());
-      await().atMost(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
+      await(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
       ApiAnswer other = base.api().call("ack", Map.of("node", "van", "about", "x", "until", until));
       assertThat(other.exit()).isEqualTo(Exit.FAILED);
 
       TestAgents.ok(base, "ack", Map.of("node", "van", "about", "paused", "until", until));
       assertThat(who(base)).containsExactly("nobody");
-      await().atMost(PATIENCE).until(() -> who(van).equals(List.of("nobody")));
+      await(PATIENCE).until(() -> who(van).equals(List.of("nobody")));
 
       TestAgents.ok(van, "agent.resume", Map.of());
-      await("van takes the record back").atMost(PATIENCE).until(() -> records(base) == 2);
+      await("van takes the record back", PATIENCE).until(() -> records(base) == 2);
       TestAgents.ok(van, "agent.pause", Map.of());
       assertThat(who(van)).containsExactly("you");
-      await().atMost(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
+      await(PATIENCE).until(() -> who(base).equals(List.of("on-site")));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -26,14 +26,14 @@ class NoticesIT {
   void aNoticeWaitsForItsBrokerAndReachesSubscribers() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder);
         Agent agent = start("{name: mast, mqtt: \"mqtt://127.0.0.1:" + broker.port() + "\"}")) {
-      await().atMost(SOON).until(() -> links(agent).contains("state=up"));
+      await(SOON).until(() -> links(agent).contains("state=up"));
       Process listener = listener(broker);
       assertThat(outcome(agent)).startsWith("done");
       assertThat(heard(listener))
           .startsWith("{\"text\":\"van: no water\",\"node\":\"van\",\"time\":\"20");
 
       broker.kill();
-      await().atMost(SOON).until(() -> links(agent).contains("nothing listens"));
+      await(SOON).until(() -> links(agent).contains("nothing listens"));
       assertThat(outcome(agent)).startsWith("done");
       assertThat(folder.resolve("van/notifications.log")).content().contains("no water");
       broker.restart();
@@ -44,7 +44,7 @@ class NoticesIT {
   private static Process listener(Mosquitto broker) {
     long before = subscriptions(broker);
     Process listener = broker.client("mosquitto_sub", "-t", "alarms/#", "-C", "1", "-W", "40");
-    await().atMost(SOON).until(() -> subscriptions(broker) > before);
+    await(SOON).until(() -> subscriptions(broker) > before);
     return listener;
   }
 
@@ -70,7 +70,7 @@ class NoticesIT {
   /** How a task that sends a notice ends, and why. */
   private static String outcome(Agent agent) {
     String id = TestAgents.ok(agent, "task.add", Map.of("action", "tell")).text("id");
-    await().atMost(SOON).until(() -> why(agent, id).text("status").matches("done|failed"));
+    await(SOON).until(() -> why(agent, id).text("status").matches("done|failed"));
     return why(agent, id).text("status") + ": " + why(agent, id).text("why");
   }
 

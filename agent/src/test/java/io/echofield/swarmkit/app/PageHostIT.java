@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -66,8 +66,7 @@ class PageHostIT {
   }
 
   private void awaitLog(Link link, String text) {
-    await()
-        .atMost(Duration.ofSeconds(30))
+    await(Duration.ofSeconds(30))
         .untilAsserted(
             () -> assertThat(get(link.request("/page/log.list?limit=9")).body()).contains(text));
   }
@@ -111,8 +110,7 @@ class PageHostIT {
   void readingsComeWithTheirLimits() throws Exception {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       Link link = Link.of(agent);
-      await()
-          .atMost(Duration.ofSeconds(30))
+      await(Duration.ofSeconds(30))
           .untilAsserted(
               () ->
                   assertThat(get(link.request("/page/health.show")).body())

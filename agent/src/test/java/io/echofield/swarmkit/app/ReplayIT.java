@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -48,8 +48,8 @@ class ReplayIT {
         for (String text : List.of("first", "second", "third")) {
           ok(base, "task.add", notifyVan(text));
         }
-        await().atMost(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
-        await().atMost(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
+        await(PATIENCE).until(() -> done(base) == 3 && done(van) == 3);
+        await(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
       }
       List<String> notes = Files.readAllLines(folder.resolve("van/notifications.log"), UTF_8);
       assertThat(notes).hasSize(3);
@@ -57,7 +57,7 @@ class ReplayIT {
 
       try (Agent base = TestAgents.start(folder, "base", link);
           Agent van = TestAgents.start(folder, "van", link)) {
-        await().atMost(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
+        await(PATIENCE).until(() -> ledger(van).equals(ledger(base)));
         List<Map<String, Object>> tasks = ok(base, "task.list", Map.of()).rows("tasks");
         List<Heard> again = new ArrayList<>(traffic);
         Random random = new Random(SEED);
@@ -69,7 +69,7 @@ class ReplayIT {
         }
         // Each has taken all of it once it has taken what came last.
         ok(van, "task.add", notifyVan("after"));
-        await().atMost(PATIENCE).until(() -> done(base) == 4 && done(van) == 4);
+        await(PATIENCE).until(() -> done(base) == 4 && done(van) == 4);
 
         assertThat(Files.readAllLines(folder.resolve("van/notifications.log"), UTF_8))
             .hasSize(4)

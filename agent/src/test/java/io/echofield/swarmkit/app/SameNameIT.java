@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -62,16 +62,14 @@ class SameNameIT {
     a.call("task.add", Map.of("action", "notify", "on", NAME, "params", Map.of("text", "a")));
     b.call("task.add", Map.of("action", "notify", "on", NAME, "params", Map.of("text", "b")));
     for (AgentCalls agent : List.of(a, b)) {
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(rows(agent, "task.list", "tasks"))
                       .extracting(task -> task.get("status"))
                       .containsExactly("done", "done"));
       for (String call : List.of("status", "node.list")) {
-        await()
-            .atMost(PATIENCE)
+        await(PATIENCE)
             .untilAsserted(
                 () ->
                     assertThat(rows(agent, call, "problems"))
@@ -87,8 +85,7 @@ class SameNameIT {
           .hasSize(2)
           .anyMatch(node -> node.startsWith(NAME + " (key "));
     }
-    await()
-        .atMost(PATIENCE)
+    await(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(a.call("ledger.hash", Map.of()).document().get("ledger"))

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -101,13 +101,11 @@ class SharedSettingsIT {
     String filler =
         new Random(1).longs(100).mapToObj(n -> "#" + n + "\n").collect(Collectors.joining());
     String id = share(base, filler + says("hello")).text("id");
-    await().atMost(PATIENCE).until(() -> count(base, "applied") == 9);
+    await(PATIENCE).until(() -> count(base, "applied") == 9);
     assertThat(answers(base, 0)).containsEntry("van-9", "away");
     start("van-9", "");
-    await().atMost(PATIENCE).until(() -> count(base, "applied") == 10);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> names.stream().allMatch(name -> told(name).contains("hello")));
+    await(PATIENCE).until(() -> count(base, "applied") == 10);
+    await(PATIENCE).until(() -> names.stream().allMatch(name -> told(name).contains("hello")));
 
     assertThat(names).noneMatch(name -> told(name).contains("mutiny"));
     assertThat(ok(base, "config.shared", Map.of()).rows("ignored"))
@@ -126,11 +124,11 @@ class SharedSettingsIT {
     assertThat(base.api().call("task.cancel", Map.of("id", id)).exit()).isEqualTo(Exit.FAILED);
 
     ok(base, "config.share", Map.of("text", says("north"), "label", "site=north"));
-    await().atMost(PATIENCE).until(() -> answers(base, 1).equals(Map.of("van-1", "applied")));
+    await(PATIENCE).until(() -> answers(base, 1).equals(Map.of("van-1", "applied")));
     assertThat(rules("van-1")).contains("notify-north").doesNotContain("notify-hello");
     assertThat(rules("van-2")).contains("notify-hello");
     ok(base, "config.share", Map.of("stop", true, "label", "site=north"));
-    await().atMost(PATIENCE).until(() -> rules("van-1").contains("notify-hello"));
+    await(PATIENCE).until(() -> rules("van-1").contains("notify-hello"));
   }
 
   @Test
@@ -138,7 +136,7 @@ class SharedSettingsIT {
   void settingsSharedByTwoOperatorsDuringAPartitionConverge() throws Exception {
     makeSwarm(List.of("base", "base-2"));
     share(start("base", ""), says("one"));
-    await().atMost(PATIENCE).until(() -> rules("base").contains("notify-one"));
+    await(PATIENCE).until(() -> rules("base").contains("notify-one"));
     agents.remove("base").close();
     FolderRemoval.remove(folder.resolve("drop"));
     // The later one wins, and entries have whole seconds.
@@ -147,8 +145,7 @@ class SharedSettingsIT {
     assertThat(share(start("base-2", ""), says("two")).text("number")).isEqualTo("1");
     Agent base = start("base", "");
 
-    await()
-        .atMost(PATIENCE)
+    await(PATIENCE)
         .until(() -> rules("base").contains("notify-two") && count(base, "applied") == 2);
     assertThat(rules("base-2")).isEqualTo(rules("base"));
     assertThat(ok(base, "config.shared", Map.of()).rows("ignored"))
@@ -174,7 +171,7 @@ class SharedSettingsIT {
         .containsEntry("by_removed", true)
         .containsEntry("number", 1L);
     assertThat(ok(base, "config.share", Map.of("previous", true)).text("number")).isEqualTo("2");
-    await().atMost(PATIENCE).until(() -> rules("base").contains("notify-one"));
+    await(PATIENCE).until(() -> rules("base").contains("notify-one"));
   }
 
   @Test
@@ -193,14 +190,14 @@ class SharedSettingsIT {
             + script
             + ", disruptive: false}}]}";
     share(base, text.replace("LIMIT", "0"));
-    await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("runs")));
+    await(PATIENCE).until(() -> Files.exists(folder.resolve("runs")));
 
     share(base, text.replace("LIMIT", "0.1"));
-    await().atMost(PATIENCE).until(() -> count(base, "waiting") == 1);
+    await(PATIENCE).until(() -> count(base, "waiting") == 1);
     Files.createFile(folder.resolve("go"));
-    await().atMost(PATIENCE).until(() -> count(base, "applied") == 1);
+    await(PATIENCE).until(() -> count(base, "applied") == 1);
 
-    await().atMost(PATIENCE).until(() -> isAtLimit(base));
+    await(PATIENCE).until(() -> isAtLimit(base));
     assertThat(Files.readAllLines(folder.resolve("runs"))).containsExactly("run", "end");
   }
 
@@ -210,10 +207,10 @@ class SharedSettingsIT {
     makeSwarm(List.of("base"));
     Agent base = start("base", "");
     share(base, says("old"));
-    await().atMost(PATIENCE).until(() -> count(base, "applied") == 1);
+    await(PATIENCE).until(() -> count(base, "applied") == 1);
     announce(base, 2, part(base, says("half")) + " 0123456789abcdef");
     announce(base, 3, part(base, "links: [{files: /srv}]"));
-    await().atMost(PATIENCE).until(() -> count(base, "refused") == 1);
+    await(PATIENCE).until(() -> count(base, "refused") == 1);
     assertThat(rules("base")).contains("notify-old");
 
     Settings own = base.configured();
@@ -228,7 +225,7 @@ class SharedSettingsIT {
         file, Files.readString(file).replace("\"tries\":{}", "\"tries\":{\"" + deadly + "\":2}"));
     Agent again = start("base", "");
     assertThat(rules("base")).contains("notify-old");
-    await().atMost(PATIENCE).until(() -> count(again, "refused") == 1);
+    await(PATIENCE).until(() -> count(again, "refused") == 1);
     assertThat(rules("base")).contains("notify-old");
     assertThat(ok(again, "overview", Map.of()).rows("problems"))
         .extracting(row -> row.get("code"))
@@ -237,7 +234,7 @@ class SharedSettingsIT {
     agents.remove("base").close();
     Files.writeString(file, "{\"texts\":[{\0");
     start("base", "");
-    await().atMost(PATIENCE).until(() -> rules("base").contains("notify-deadly"));
+    await(PATIENCE).until(() -> rules("base").contains("notify-deadly"));
   }
 
   /** Has a check that counts its runs. */
@@ -266,10 +263,10 @@ class SharedSettingsIT {
       Agent base = start("base", "");
 
       share(base, "remediation: {rules: [{when: runs > 1 for 1 cycle, do: {notify: counted}}]}");
-      await().atMost(PATIENCE).until(() -> told("base").contains("counted"));
+      await(PATIENCE).until(() -> told("base").contains("counted"));
       share(base, "health: {checks: {disk: {gps: " + folder + "}}}");
 
-      await().atMost(PATIENCE).until(() -> count(base, "refused") == 1);
+      await(PATIENCE).until(() -> count(base, "refused") == 1);
       assertThat(rules("base")).contains("notify-counted");
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
@@ -286,11 +283,11 @@ class SharedSettingsIT {
             + folder.resolve("ran")
             + ", disruptive: false}}]}";
     share(base, text.replace("LIMIT", "0"));
-    await().atMost(PATIENCE).until(() -> isAtLimit(base));
+    await(PATIENCE).until(() -> isAtLimit(base));
 
     share(base, text.replace("LIMIT", "100"));
 
-    await().atMost(PATIENCE).until(() -> !tasks(base, Map.of("status", "cancelled")).isEmpty());
+    await(PATIENCE).until(() -> !tasks(base, Map.of("status", "cancelled")).isEmpty());
     assertThat(folder.resolve("ran")).doesNotExist();
   }
 

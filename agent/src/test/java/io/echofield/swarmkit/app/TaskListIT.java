@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import java.nio.file.Path;
@@ -106,8 +106,7 @@ class TaskListIT {
       ok(agent, "task.cancel", Map.of("id", cancelled));
       ok(agent, "task.add", Map.of("action", "notify", "labels", away, "after", cancelled));
       add("notify", Map.of("text", "check the pump"));
-      await()
-          .atMost(Duration.ofSeconds(20))
+      await(Duration.ofSeconds(20))
           .untilAsserted(
               () -> {
                 for (String call : List.of("task.list", "overview")) {

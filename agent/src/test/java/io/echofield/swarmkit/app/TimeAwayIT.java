@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -177,8 +177,7 @@ class TimeAwayIT {
     van.node().histories().close();
     // The base may have asked more than once, and each late refusal ends a wait.
     var waiting =
-        await()
-            .atMost(PATIENCE)
+        await(PATIENCE)
             .pollDelay(Duration.ZERO)
             .until(
                 () -> base.node().histories().fetch(key(van), 14 * PastDays.DAY, true),
@@ -227,8 +226,7 @@ class TimeAwayIT {
               Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
       deliver(rover, wire(rover).sign(request), van);
       long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE)
           .pollInterval(Duration.ofMillis(5))
           .until(() -> sentBytes(van) > before + ANSWER_BYTES_MIN || System.nanoTime() > endNanos);
       answered = sentBytes(van) > before + ANSWER_BYTES_MIN;
@@ -271,8 +269,7 @@ class TimeAwayIT {
   }
 
   private static void awaitHearing(Agent agent, Agent other) {
-    await(agent.node().settings().nodeId() + " hears " + other.node().settings().nodeId())
-        .atMost(PATIENCE)
+    await(agent.node().settings().nodeId() + " hears " + other.node().settings().nodeId(), PATIENCE)
         .pollDelay(Duration.ZERO)
         .until(
             () ->
@@ -291,7 +288,7 @@ class TimeAwayIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(condition);
+    await(PATIENCE).pollDelay(Duration.ZERO).until(condition);
   }
 
   private static Author key(Agent agent) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +95,7 @@ class InitScriptsIT {
     assertThat(look().reason()).isEqualTo("no process; its script says: " + no);
     machine.web("start");
     machine.web("stop");
-    Awaitility.await().until(() -> look().life() == Life.STOPPED);
+    await().until(() -> look().life() == Life.STOPPED);
     assertThat(look().reason()).isEqualTo("its script says: " + no);
   }
 
@@ -120,7 +120,7 @@ class InitScriptsIT {
   void aScriptThatFindsItsServiceIsBelieved() throws Exception {
     write(BY_HAND.replace("kill -0 $(cat $FILE)", "pgrep -f \"http.server $PORT\" >/dev/null"));
     machine.web("start");
-    Awaitility.await().until(() -> look().life() == Life.RUNS);
+    await().until(() -> look().life() == Life.RUNS);
     String number = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
     assertThat(new Services(machine.root()).look("ef-web", in(5)).orElseThrow().life())
@@ -190,13 +190,13 @@ class InitScriptsIT {
   /** Starts the service, sees it run, and kills it. */
   private void killed() throws IOException, InterruptedException {
     machine.web("start");
-    Awaitility.await().until(() -> look().life() == Life.RUNS);
+    await().until(() -> look().life() == Life.RUNS);
     long pid = machine.pid();
     // Before that the number belongs to the shell that starts it.
-    Awaitility.await().until(() -> ProcessTable.stat(pid).orElseThrow().name().equals("python3"));
+    await().until(() -> ProcessTable.stat(pid).orElseThrow().name().equals("python3"));
     assertThat(look().pids()).containsExactly(pid);
     machine.signal("KILL");
-    Awaitility.await().until(() -> ProcessTable.stat(pid).isEmpty());
+    await().until(() -> ProcessTable.stat(pid).isEmpty());
   }
 
   private Service look() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -204,7 +204,7 @@ class ProgramIT {
               }
             });
     thread.start();
-    Awaitility.await().until(() -> Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0);
+    await().until(() -> Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0);
     thread.interrupt();
     thread.join();
     assertNoneLeft();
@@ -220,7 +220,7 @@ class ProgramIT {
     List<String> words = new LimitMark(gone.pid(), 1).on(List.of("/usr/bin/sleep", "60"));
     Process nameless = new ProcessBuilder(words).start();
     // Agents of other tests that start in this moment end such leftovers too.
-    Awaitility.await().until(() -> LimitMark.of(nameless.pid()).isPresent() || !nameless.isAlive());
+    await().until(() -> LimitMark.of(nameless.pid()).isPresent() || !nameless.isAlive());
     try {
       assertThat(Program.endLeftovers()).isLessThanOrEqualTo(2);
       assertThat(orphan.waitFor(5, TimeUnit.SECONDS)).isTrue();

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class ServicesIT {
     assertThat(runs.kind()).isEqualTo(Kind.INIT_SCRIPT);
     assertThat(runs.pids()).containsExactly(machine.pid());
     // Its process is there before its program.
-    Awaitility.await().until(() -> Services.memoryBytes(runs) > 1_000_000);
+    await().until(() -> Services.memoryBytes(runs) > 1_000_000);
     assertThat(Services.memoryBytes(runs)).isLessThan(100_000_000);
     assertThat(runs.ageMillis()).isLessThan(30_000);
     machine.signal("KILL");
@@ -92,7 +92,7 @@ class ServicesIT {
       awaitLife(Life.UNSEEN);
     }
     services.restart("ef-web", in(20));
-    Awaitility.await().until(this::answers);
+    await().until(this::answers);
     machine.web("stop");
   }
 
@@ -128,7 +128,7 @@ class ServicesIT {
         .doesNotContainAnyElementsOf(old);
     assertThat(ProcessTable.stats(old)).isEmpty();
     machine.web("stop");
-    Awaitility.await().until(() -> look("ef-web").life() == Life.UNSEEN);
+    await().until(() -> look("ef-web").life() == Life.UNSEEN);
   }
 
   @Test
@@ -199,7 +199,7 @@ class ServicesIT {
   }
 
   private void awaitName(String name) {
-    Awaitility.await()
+    await()
         .ignoreExceptions()
         .until(() -> ProcessTable.stat(machine.pid()).orElseThrow().name().equals(name));
   }
@@ -213,14 +213,13 @@ class ServicesIT {
     awaitName("python3");
     long first = machine.pid();
     assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
-    Awaitility.await().until(this::answers);
+    await().until(this::answers);
     machine.web("start");
-    Awaitility.await()
-        .until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
+    await().until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
     assertThat(look("ef-web").pids()).containsExactly(first);
     assertThat(services.restart("ef-web", in(30)).service().pids()).doesNotContain(first);
     assertThat(ProcessTable.stat(first)).isEmpty();
-    Awaitility.await().until(this::answers);
+    await().until(this::answers);
   }
 
   private boolean answers() {
@@ -339,7 +338,7 @@ class ServicesIT {
     Thread restart =
         new Thread(() -> assertThatThrownBy(() -> services.restart("ef-web", in(30))).isNotNull());
     restart.start();
-    Awaitility.await().until(() -> !Files.exists(machine.pidFile()));
+    await().until(() -> !Files.exists(machine.pidFile()));
     restart.interrupt();
     restart.join();
     assertThat(ProcessTable.stat(old)).isPresent();
@@ -445,7 +444,7 @@ class ServicesIT {
   }
 
   private void awaitLife(Life life) {
-    Awaitility.await().until(() -> look("ef-web").life() == life);
+    await().until(() -> look("ef-web").life() == life);
   }
 
   private static long in(int seconds) {

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.testkit;
 
+import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * A real Mosquitto on a free port of the loopback address, with a configuration that the test
@@ -81,8 +82,7 @@ public final class Mosquitto implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Awaitility.await("mosquitto on port " + port)
-        .atMost(START_MAX)
+    await("mosquitto on port " + port, START_MAX)
         .pollInterval(Duration.ofMillis(20))
         .until(this::answers);
   }

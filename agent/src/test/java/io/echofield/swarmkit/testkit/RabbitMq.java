@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.testkit;
 
+import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 
 /**
  * A real RabbitMQ with its MQTT plugin on a free port of the loopback address. Ends with the test,
@@ -89,8 +90,7 @@ public final class RabbitMq implements AutoCloseable {
 
   private void awaitStart() {
     try {
-      Awaitility.await("RabbitMQ on port " + port)
-          .atMost(START_MAX)
+      await("RabbitMQ on port " + port, START_MAX)
           .pollInterval(Duration.ofMillis(100))
           .until(this::answers);
     } catch (RuntimeException e) {

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.testkit;
 
+import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 
 /**
  * A real HTTP proxy on a free port of the loopback address, for clients on this machine.
@@ -50,8 +51,7 @@ public final class Tinyproxy implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("tinyproxy-" + port + ".out").toFile())
             .start();
-    Awaitility.await("tinyproxy on port " + port)
-        .atMost(START_MAX)
+    await("tinyproxy on port " + port, START_MAX)
         .pollInterval(Duration.ofMillis(20))
         .until(this::answers);
   }

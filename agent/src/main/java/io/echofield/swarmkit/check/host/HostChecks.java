@@ -3,6 +3,7 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.check.HealthCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,9 +19,19 @@ import java.util.TreeMap;
 public final class HostChecks {
   private HostChecks() {}
 
-  /** Returns the checks of this machine. */
+  /**
+   * Returns the checks of this machine. With {@code -Dechofield.fixed-load=N}, the check of the
+   * load reports N: agents under test then stay healthy on a busy machine.
+   */
   public static SortedMap<String, HealthCheck> all(Path dataFolder, CheckSettings settings) {
-    return all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings);
+    SortedMap<String, HealthCheck> checks =
+        all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings);
+    Integer load = Integer.getInteger("echofield.fixed-load");
+    if (load != null) {
+      Judge judge = Judge.high(settings.thresholds().loadPerCore());
+      checks.put("load", deadlineNanos -> List.of(LoadCheck.reading(load, 1, judge)));
+    }
+    return checks;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -30,7 +31,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -134,7 +134,7 @@ class HostJobsTest {
         };
     HostJobs jobs = jobs(Map.of("plugin", check), Map.of(), 20_000);
     jobs.start(new Job.RunChecks(), ended::add);
-    Awaitility.await().until(() -> sleepers() == 2);
+    await().until(() -> sleepers() == 2);
     jobs.stop(0);
     assertThat(sleepers()).isZero();
   }

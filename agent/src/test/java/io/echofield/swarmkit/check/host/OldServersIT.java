@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.check.host;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -59,8 +59,7 @@ class OldServersIT {
     int port = FreePort.find();
     Process server =
         run("openssl s_server -www -key key -cert cert -accept 127.0.0.1:" + port + options);
-    await("the server listens")
-        .atMost(Duration.ofSeconds(20))
+    await("the server listens", Duration.ofSeconds(20))
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,9 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,8 +94,7 @@ class ServiceCheckIT {
     ServiceCheck check =
         new ServiceCheck(
             "web", service, new Services(machine.root()), new Shortage(proc, Path.of("/sys")));
-    Awaitility.await()
-        .atMost(30, TimeUnit.SECONDS)
+    await(Duration.ofSeconds(30))
         .until(() -> "connected, no answer in 1 s".equals(look(check).reasons().get("web_up")));
 
     Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 10001/80 11206\n");
@@ -260,8 +260,7 @@ class ServiceCheckIT {
   }
 
   private static Findings await(ServiceCheck check, Reading reading) {
-    return Awaitility.await()
-        .atMost(30, TimeUnit.SECONDS)
+    return await(Duration.ofSeconds(30))
         .until(() -> look(check), found -> found.readings().contains(reading));
   }
 }

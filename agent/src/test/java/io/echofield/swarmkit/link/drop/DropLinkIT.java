@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.drop;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.echofield.swarmkit.core.id.Bytes;
@@ -52,7 +52,7 @@ class DropLinkIT {
     }
 
     End awaitUp() {
-      await().atMost(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.ups() > 0);
       return this;
     }
 
@@ -85,7 +85,7 @@ class DropLinkIT {
     a.send(Channel.HEALTH, 0, "{}");
     a.send(Channel.DELTA, 0, "delta");
     a.send(Channel.SYNC, 0, "ranges");
-    await().atMost(SOON).until(() -> b.events.received().size() >= 5);
+    await(SOON).until(() -> b.events.received().size() >= 5);
     assertThat(b.texts(Channel.BEACON)).containsExactly("beacon");
     assertThat(b.texts(Channel.HEAD)).containsExactly("head");
     assertThat(b.texts(Channel.TAIL)).containsExactly("tail");
@@ -116,8 +116,7 @@ class DropLinkIT {
   void anOfferedFrameIsWrittenImmediatelyAndNotAtTheNextPoll() {
     End a = new End("node-a", 1, NEVER_MILLIS).awaitUp();
     a.send(Channel.DELTA, 0, "task");
-    await()
-        .atMost(Duration.ofSeconds(2))
+    await(Duration.ofSeconds(2))
         .until(() -> Files.exists(folder.resolve("swarm/node-a/out/1-1.frames")));
   }
 
@@ -132,7 +131,7 @@ class DropLinkIT {
 
     End b = new End("node-b", 1, NEVER_MILLIS);
     assertThat(b.link.scanNow()).isTrue();
-    await().atMost(SOON).until(() -> b.events.received().size() == 2);
+    await(SOON).until(() -> b.events.received().size() == 2);
     assertThat(b.texts(Channel.DELTA)).containsExactly("delta of a");
     assertThat(b.events.received()).as("it may be stale").allMatch(Incoming::retained);
     b.send(Channel.DELTA, 0, "delta of b");
@@ -140,7 +139,7 @@ class DropLinkIT {
 
     End again = new End("node-a", 2, NEVER_MILLIS);
     assertThat(again.link.scanNow()).isTrue();
-    await().atMost(SOON).until(() -> again.events.received().size() == 2);
+    await(SOON).until(() -> again.events.received().size() == 2);
     assertThat(again.texts(Channel.DELTA)).containsExactly("delta of b");
     assertThat(again.texts(Channel.BEACON))
         .as("its own, as it left it")
@@ -156,25 +155,25 @@ class DropLinkIT {
     End a = new End("node-a", 1, 50).awaitUp();
     End b = new End("node-b", 1, 50).awaitUp();
     a.send(Channel.HEAD, 0, "head");
-    await().atMost(SOON).until(() -> b.texts(Channel.HEAD).contains("head"));
+    await(SOON).until(() -> b.texts(Channel.HEAD).contains("head"));
 
     Path pulled = temporary.resolve("pocket");
     Files.move(folder, pulled);
 
-    await().atMost(SOON).until(() -> b.link.status().state() == State.DOWN);
-    await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+    await(SOON).until(() -> b.link.status().state() == State.DOWN);
+    await(SOON).until(() -> a.link.status().state() == State.DOWN);
     assertThat(b.link.status().reason()).isEqualTo("the folder " + folder + " is gone");
     assertThat(b.link.status().next()).contains("mount or make");
-    await().atMost(SOON).until(() -> b.events.states().size() == 2);
+    await(SOON).until(() -> b.events.states().size() == 2);
     assertThat(b.link.offer(new Outgoing(Channel.DELTA, 0, bytes("lost")))).isFalse();
     assertThat(b.link.offer(new Outgoing(Channel.HEAD, 0, bytes("head of b")))).isTrue();
     assertThat(folder).as("nobody makes it again").doesNotExist();
 
     Files.move(pulled, folder);
 
-    await().atMost(SOON).until(() -> b.events.ups() == 2 && a.events.ups() == 2);
-    await().atMost(SOON).until(() -> a.texts(Channel.HEAD).contains("head of b"));
-    await().atMost(SOON).until(() -> b.texts(Channel.HEAD).size() == 2);
+    await(SOON).until(() -> b.events.ups() == 2 && a.events.ups() == 2);
+    await(SOON).until(() -> a.texts(Channel.HEAD).contains("head of b"));
+    await(SOON).until(() -> b.texts(Channel.HEAD).size() == 2);
     assertThat(b.link.status().state()).isEqualTo(State.UP);
   }
 
@@ -203,8 +202,8 @@ class DropLinkIT {
     link.suspend();
 
     answer.countDown();
-    await().atMost(SOON).until(() -> events.ups() == 2);
-    await().atMost(SOON).until(() -> link.status().state() == State.UP);
+    await(SOON).until(() -> events.ups() == 2);
+    await(SOON).until(() -> link.status().state() == State.UP);
     assertThat(link.status().reason()).isEmpty();
     assertThat(events.states()).hasSize(3);
   }
@@ -258,9 +257,9 @@ class DropLinkIT {
   void aFolderThatWasEmptiedIsFilledAgain() throws IOException {
     End a = new End("node-a", 1, 50).awaitUp();
     Files.move(folder.resolve("swarm"), temporary.resolve("bin"));
-    await().atMost(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.ups() == 2);
     a.send(Channel.DELTA, 0, "again");
-    await().atMost(SOON).until(() -> Files.exists(folder.resolve("swarm/node-a/out/1-1.frames")));
+    await(SOON).until(() -> Files.exists(folder.resolve("swarm/node-a/out/1-1.frames")));
   }
 
   @Test
@@ -269,15 +268,15 @@ class DropLinkIT {
     End b = new End("node-b", 1, 50).awaitUp();
     Path junk = Files.writeString(folder.resolve("swarm/node-a/notes.txt"), "hello");
     a.send(Channel.DELTA, 0, "delta");
-    await().atMost(SOON).until(() -> b.texts(Channel.DELTA).contains("delta"));
-    await().atMost(SOON).until(() -> !b.link.status().reason().isEmpty());
+    await(SOON).until(() -> b.texts(Channel.DELTA).contains("delta"));
+    await(SOON).until(() -> !b.link.status().reason().isEmpty());
     assertThat(b.link.status().reason())
         .isEqualTo(
             "1 entry in the folder refused, last node-a/notes.txt is not a name of the swarm");
     assertThat(b.link.status().refusedFrames()).isEqualTo(1);
     assertThat(b.link.status().state()).isEqualTo(State.UP);
     Files.delete(junk);
-    await().atMost(SOON).until(() -> b.link.status().reason().isEmpty());
+    await(SOON).until(() -> b.link.status().reason().isEmpty());
   }
 
   @Test
@@ -285,7 +284,7 @@ class DropLinkIT {
     Files.createDirectories(folder.getParent());
     Files.writeString(folder, "a file");
     End a = new End("node-a", 1, 50);
-    await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+    await(SOON).until(() -> a.link.status().state() == State.DOWN);
     assertThat(a.link.status().reason()).startsWith("cannot use the folder " + folder);
     assertThat(a.link.scanNow()).isFalse();
     assertThat(a.events.states()).isEmpty();

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -66,7 +66,7 @@ abstract class HttpEnds {
               new TestKeys.Door());
       link.start(hello("hub"), events);
       closing.add(() -> link.stop(0));
-      await().atMost(SOON).until(() -> events.ups() == 1);
+      await(SOON).until(() -> events.ups() == 1);
     }
   }
 
@@ -90,7 +90,7 @@ abstract class HttpEnds {
     }
 
     End awaitUp() {
-      await().atMost(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.ups() > 0);
       return this;
     }
   }
@@ -126,7 +126,7 @@ abstract class HttpEnds {
 
   static void say(Link link, String text) {
     if (!link.offer(out(Channel.DELTA, 0, text))) { // the queue is full
-      await().atMost(SOON).until(() -> link.offer(out(Channel.DELTA, 0, text)));
+      await(SOON).until(() -> link.offer(out(Channel.DELTA, 0, text)));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -49,16 +49,16 @@ class HttpLinkIT extends HttpEnds {
     assertThat(a.link.offer(out(Channel.TAIL, 15, "tail"))).isTrue();
     assertThat(a.link.offer(out(Channel.DELTA, 0, "delta"))).isTrue();
     assertThat(hub.link.offer(out(Channel.SYNC, 0, "ranges"))).isTrue();
-    await().atMost(SOON).until(() -> b.events.received().size() == 4);
-    await().atMost(SOON).until(() -> hub.events.received().size() == 3);
-    await().atMost(SOON).until(() -> a.events.received().size() == 1);
+    await(SOON).until(() -> b.events.received().size() == 4);
+    await(SOON).until(() -> hub.events.received().size() == 3);
+    await(SOON).until(() -> a.events.received().size() == 1);
     assertThat(b.events.received(Channel.BEACON))
         .containsExactly(
             new Incoming(Channel.BEACON, Optional.of(new NodeId("a")), false, bytes("beacon")));
     assertThat(texts(b.events, Channel.SYNC)).containsExactly("ranges");
 
     End late = new End("late", hub.link.port(), TestKeys.SWARM).awaitUp();
-    await().atMost(SOON).until(() -> late.events.received().size() == 2);
+    await(SOON).until(() -> late.events.received().size() == 2);
     assertThat(late.events.received()).allMatch(Incoming::retained);
     assertThat(texts(late.events, Channel.TAIL)).containsExactly("tail");
   }
@@ -72,8 +72,8 @@ class HttpLinkIT extends HttpEnds {
     Thread other = new Thread(() -> all.forEach(text -> say(hub.link, text)));
     other.start();
     all.forEach(text -> say(a.link, text));
-    await().atMost(SOON).until(() -> hub.events.received().size() >= count);
-    await().atMost(SOON).until(() -> a.events.received().size() >= count);
+    await(SOON).until(() -> hub.events.received().size() >= count);
+    await(SOON).until(() -> a.events.received().size() >= count);
     assertThat(texts(hub.events, Channel.DELTA)).isEqualTo(all);
     assertThat(texts(a.events, Channel.DELTA)).isEqualTo(all);
   }
@@ -87,19 +87,19 @@ class HttpLinkIT extends HttpEnds {
     Bytes pin = certificate.pin();
     End a = new End("a", address, TestKeys.SWARM, Optional.of(Tls.pinned(pin))).awaitUp();
     say(a.link, "secret");
-    await().atMost(SOON).until(() -> hub.events.received().size() == 1);
+    await(SOON).until(() -> hub.events.received().size() == 1);
     hub.link.renewTls();
     say(a.link, "again");
-    await().atMost(SOON).until(() -> hub.events.received().size() == 2);
+    await(SOON).until(() -> hub.events.received().size() == 2);
     assertThat(a.events.states()).containsExactly("up");
 
     Bytes other = Bytes.ofHex("00".repeat(32));
     End b = new End("b", address, TestKeys.SWARM, Optional.of(Tls.pinned(other)));
     // Perhaps nothing listens yet: the hub may still be taking its new certificate.
     String reason = "has another key than this link expects";
-    await().atMost(SOON).until(() -> b.link.status().reason().contains(reason));
+    await(SOON).until(() -> b.link.status().reason().contains(reason));
     End c = new End("c", "http" + address.substring(5), TestKeys.SWARM, Optional.empty());
-    await().atMost(SOON).until(() -> c.link.status().state() == State.DOWN);
+    await(SOON).until(() -> c.link.status().state() == State.DOWN);
     assertThat(c.link.status().next()).contains("https://");
   }
 
@@ -108,7 +108,7 @@ class HttpLinkIT extends HttpEnds {
     Hub hub = new Hub(0);
     hub.link.offer(out(Channel.BEACON, 0, "beacon"));
     End stranger = new End("x", hub.link.port(), "another swarm");
-    await().atMost(SOON).until(() -> stranger.link.status().state() == State.DOWN);
+    await(SOON).until(() -> stranger.link.status().state() == State.DOWN);
     LinkStatus status = stranger.link.status();
     assertThat(status.reason()).contains("does not know this one as a member of its swarm");
     assertThat(status.next()).contains("echofield swarm members");
@@ -121,13 +121,13 @@ class HttpLinkIT extends HttpEnds {
     Hub first = new Hub(0);
     End a = new End("a", first.link.port(), TestKeys.SWARM).awaitUp();
     say(a.link, "before");
-    await().atMost(SOON).until(() -> texts(first.events, Channel.DELTA).contains("before"));
+    await(SOON).until(() -> texts(first.events, Channel.DELTA).contains("before"));
     first.link.stop(0);
-    await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+    await(SOON).until(() -> a.link.status().state() == State.DOWN);
     Hub second = new Hub(first.link.port());
-    await().atMost(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.ups() == 2);
     say(a.link, "after");
-    await().atMost(SOON).until(() -> texts(second.events, Channel.DELTA).contains("after"));
+    await(SOON).until(() -> texts(second.events, Channel.DELTA).contains("after"));
     assertThat(texts(second.events, Channel.DELTA)).containsExactly("after");
   }
 
@@ -137,10 +137,10 @@ class HttpLinkIT extends HttpEnds {
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     hub.events.refuse(3);
     IntStream.range(0, 5).forEach(i -> say(a.link, "" + i));
-    await().atMost(SOON).until(() -> hub.events.received().size() >= 5);
+    await(SOON).until(() -> hub.events.received().size() >= 5);
     a.events.refuse(3);
     IntStream.range(0, 5).forEach(i -> say(hub.link, "" + i));
-    await().atMost(SOON).until(() -> a.events.received().size() >= 5);
+    await(SOON).until(() -> a.events.received().size() >= 5);
     assertThat(texts(hub.events, Channel.DELTA)).containsExactly("0", "1", "2", "3", "4");
     assertThat(texts(a.events, Channel.DELTA)).containsExactly("0", "1", "2", "3", "4");
   }
@@ -159,7 +159,7 @@ class HttpLinkIT extends HttpEnds {
     }
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     say(a.link, "through");
-    await().atMost(SOON).until(() -> hub.events.received().size() == 1);
+    await(SOON).until(() -> hub.events.received().size() == 1);
     assertThat(slow).noneMatch(Socket::isClosed);
   }
 
@@ -182,7 +182,7 @@ class HttpLinkIT extends HttpEnds {
     for (int i = 0; i < 200; i++) {
       say(hub.link, i + large);
     }
-    await().atMost(SOON).until(() -> a.events.received().size() == 200);
+    await(SOON).until(() -> a.events.received().size() == 200);
     assertThat(texts(a.events, Channel.DELTA)).startsWith("0" + large).endsWith("199" + large);
   }
 
@@ -199,9 +199,9 @@ class HttpLinkIT extends HttpEnds {
     closing.add(threads::shutdownNow);
     End a = new End("a", proxy.getAddress().getPort(), TestKeys.SWARM).awaitUp();
     IntStream.range(0, 20).forEach(i -> say(a.link, i + "x".repeat(2_000)));
-    await().atMost(SOON).until(() -> hub.events.received().size() == 20);
+    await(SOON).until(() -> hub.events.received().size() == 20);
     say(a.link, "x".repeat(30_000));
-    await().atMost(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.ups() == 2);
     assertThat(a.link.limits().frameBytesMax()).isBetween(10_000, 20_000);
   }
 

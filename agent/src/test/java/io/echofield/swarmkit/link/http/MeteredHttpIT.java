@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -49,30 +49,30 @@ class MeteredHttpIT extends HttpEnds {
     for (Channel channel : new Channel[] {Channel.BEACON, Channel.HEAD, Channel.TAIL}) {
       base.link.offer(out(channel, 0, "kept"));
     }
-    await().atMost(SOON).until(() -> hub.events.received().size() == 3);
+    await(SOON).until(() -> hub.events.received().size() == 3);
 
     End van = van(address(hub.link.port()));
     assertThat(base.link.offer(out(Channel.FEED, 0, "from a caller"))).isFalse();
     hub.link.offer(out(Channel.DELTA, 0, "entry"));
     hub.link.offer(out(Channel.FEED, 0, "feed"));
-    await().atMost(SOON).until(() -> !van.events.received().isEmpty());
-    await().atMost(SOON).until(() -> !base.events.received().isEmpty());
+    await(SOON).until(() -> !van.events.received().isEmpty());
+    await(SOON).until(() -> !base.events.received().isEmpty());
     assertThat(van.events.received()).extracting(Incoming::channel).containsExactly(Channel.FEED);
     assertThat(base.events.received()).extracting(Incoming::channel).containsExactly(Channel.DELTA);
 
     van.events.clear();
     van.link.listen(Listening.TAILS);
-    await().atMost(SOON).until(() -> !van.events.received().isEmpty());
+    await(SOON).until(() -> !van.events.received().isEmpty());
     assertThat(van.events.received()).extracting(Incoming::channel).containsExactly(Channel.TAIL);
 
     van.events.clear();
     van.link.listen(Listening.ALL);
-    await().atMost(SOON).until(() -> van.events.received().size() == 2);
+    await(SOON).until(() -> van.events.received().size() == 2);
     assertThat(van.events.received())
         .extracting(Incoming::channel)
         .containsExactlyInAnyOrder(Channel.BEACON, Channel.HEAD);
     hub.link.offer(out(Channel.DELTA, 0, "entry"));
-    await().atMost(SOON).until(() -> !van.events.received(Channel.DELTA).isEmpty());
+    await(SOON).until(() -> !van.events.received(Channel.DELTA).isEmpty());
   }
 
   @Test
@@ -80,11 +80,11 @@ class MeteredHttpIT extends HttpEnds {
     Hub hub = new Hub(0);
     End van = van(proxy(hub, MeteredHttpIT::asEarlier));
     van.link.offer(out(Channel.BEACON, 0, "beacon"));
-    await().atMost(SOON).until(() -> !hub.events.received().isEmpty());
+    await(SOON).until(() -> !hub.events.received().isEmpty());
     hub.link.offer(out(Channel.DELTA, 0, "entry"));
     hub.link.offer(out(Channel.FEED, 0, "feed"));
     hub.link.offer(out(Channel.DELTA, 0, "last"));
-    await().atMost(SOON).until(() -> van.events.received().size() == 2);
+    await(SOON).until(() -> van.events.received().size() == 2);
     assertThat(texts(van.events, Channel.DELTA)).containsExactly("entry", "last");
   }
 
@@ -150,7 +150,7 @@ class MeteredHttpIT extends HttpEnds {
     Hub hub = new Hub(0);
     End van = van(proxy(hub, call -> call));
     hub.link.offer(out(Channel.FEED, 0, "feed"));
-    await().atMost(SOON).until(() -> !van.events.received().isEmpty());
+    await(SOON).until(() -> !van.events.received().isEmpty());
     assertThat(van.events.states()).containsExactly("up");
   }
 
@@ -170,7 +170,7 @@ class MeteredHttpIT extends HttpEnds {
     HttpClientCalls.Running waiting =
         calls.call(HttpWire.call(HttpWire.Kind.CALL, call::write), SOON, 1_000);
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
-    await().during(longer).atMost(SOON).until(() -> !waiting.isDone());
+    await(SOON).during(longer).until(() -> !waiting.isDone());
     hub.link.offer(out(Channel.FEED, 0, "feed"));
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(waiting.result()));
     assertThat(in.readLong()).isZero();
@@ -186,12 +186,12 @@ class MeteredHttpIT extends HttpEnds {
     closing.add(relay::close);
     End van = van(address(relay.port()));
     hub.link.offer(out(Channel.FEED, 0, "before"));
-    await().atMost(SOON).until(() -> van.events.received().size() == 1);
+    await(SOON).until(() -> van.events.received().size() == 1);
     relay.forget();
     van.link.offer(out(Channel.BEACON, 0, "beacon"));
-    await().atMost(SOON).until(() -> !hub.events.received().isEmpty());
+    await(SOON).until(() -> !hub.events.received().isEmpty());
     hub.link.offer(out(Channel.FEED, 0, "after"));
-    await().atMost(SOON).until(() -> van.events.received().size() == 2);
+    await(SOON).until(() -> van.events.received().size() == 2);
     assertThat(texts(van.events, Channel.FEED)).containsExactly("before", "after");
     assertThat(van.events.states()).containsExactly("up");
   }

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTopicPrefix;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -60,8 +60,7 @@ class BrokersAsTheyAreIT {
 
     /** Sends beacons, as a node does, until the link is up. */
     End awaitUp() {
-      await()
-          .atMost(SOON)
+      await(SOON)
           .until(
               () -> {
                 boolean unused = link.offer(new Outgoing(Channel.BEACON, 0, utf8("beacon")));
@@ -94,7 +93,7 @@ class BrokersAsTheyAreIT {
       assertThat(most).isBetween(850, 950);
       assertThat(a.send(most + 1)).isFalse();
       assertThat(a.send(most)).isTrue();
-      await().atMost(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(most));
+      await(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(most));
       assertThat(a.events.states()).containsExactly("up");
     }
   }
@@ -103,7 +102,7 @@ class BrokersAsTheyAreIT {
   void aBrokerThatTakesAlmostNothingIsNamed() {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "max_packet_size 250")) {
       End a = new End("node-a", settings(broker.port()));
-      await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+      await(SOON).until(() -> a.link.status().state() == State.DOWN);
       assertThat(a.link.status().reason()).endsWith("accepts no packets of 287 bytes");
       assertThat(a.link.status().next()).isEqualTo("raise its maximum packet size");
     }
@@ -115,8 +114,7 @@ class BrokersAsTheyAreIT {
         BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
       End a = new End("node-a", settings(door.port())).awaitUp();
       assertThat(a.link.limits().frameBytesMax()).isEqualTo(49_152);
-      await()
-          .atMost(SOON)
+      await(SOON)
           .until(
               () -> {
                 boolean unused = a.send(Math.min(40_000, a.link.limits().frameBytesMax()));
@@ -125,7 +123,7 @@ class BrokersAsTheyAreIT {
       End b = new End("node-b", settings(broker.port())).awaitUp();
       a.awaitUp();
       int now = a.link.limits().frameBytesMax();
-      await().atMost(SOON).until(() -> a.send(now) && b.sizes().contains(now));
+      await(SOON).until(() -> a.send(now) && b.sizes().contains(now));
     }
   }
 
@@ -137,7 +135,7 @@ class BrokersAsTheyAreIT {
       assertThat(a.link.limits().retained()).isFalse();
       a.awaitUp();
       assertThat(a.send(100)).isTrue();
-      await().atMost(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(100));
+      await(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(100));
       assertThat(b.events.payloads(Channel.BEACON)).isNotEmpty();
     }
   }
@@ -148,8 +146,7 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", settings(broker.port())).awaitUp();
       End b = new End("node-b", settings(broker.port())).awaitUp();
       IntStream.rangeClosed(1, 300).forEach(bytes -> assertThat(a.send(bytes)).isTrue());
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () ->
                   assertThat(b.sizes()).isEqualTo(IntStream.rangeClosed(1, 300).boxed().toList()));
@@ -162,9 +159,9 @@ class BrokersAsTheyAreIT {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic fleet/#"));
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "acl_file " + acl)) {
       End a = new End("node-a", settings(broker.port()));
-      await().atMost(SOON).until(() -> a.events.ups() == 1);
+      await(SOON).until(() -> a.events.ups() == 1);
       assertThat(a.link.offer(new Outgoing(Channel.BEACON, 0, utf8("b")))).isTrue();
-      await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+      await(SOON).until(() -> a.link.status().state() == State.DOWN);
       assertThat(a.link.status().reason()).endsWith("publish swarm/beacon/node-a");
       End b = new End("node-b", withTopicPrefix(settings(broker.port()), "fleet")).awaitUp();
       assertThat(b.link.status().reason()).isEmpty();
@@ -182,11 +179,11 @@ class BrokersAsTheyAreIT {
         assertThat(web.send(bytes)).isTrue();
         assertThat(plain.send(bytes)).isTrue();
       }
-      await().atMost(SOON).until(() -> plain.sizes().size() == 6 && web.sizes().size() == 6);
+      await(SOON).until(() -> plain.sizes().size() == 6 && web.sizes().size() == 6);
       assertThat(web.sizes()).isEqualTo(plain.sizes());
 
       End wrong = new End("node-c", webSocket(broker.port(), "/mqtt"));
-      await().atMost(SOON).until(() -> wrong.link.status().state() == State.DOWN);
+      await(SOON).until(() -> wrong.link.status().state() == State.DOWN);
       assertThat(wrong.link.status().reason()).startsWith("no WebSocket at 127.0.0.1:");
     }
   }
@@ -200,12 +197,11 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", settings(one.port(), two.port())).awaitUp();
       End b = new End("node-b", settings(two.port())).awaitUp();
       one.kill();
-      await().atMost(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.ups() == 2);
       assertThat(a.awaitUp().send(5)).isTrue();
-      await().atMost(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(5));
+      await(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(5));
       two.kill();
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () ->
                   assertThat(a.link.status().reason())
@@ -223,7 +219,7 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", withTimes(settings(port, broker.port()), 1_000, 50, 400)).awaitUp();
       assertThat(a.link.status().address()).startsWith("127.0.0.1:" + port + " of ");
       hangs.set(true);
-      await().atMost(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.ups() == 2);
       assertThat(a.awaitUp().link.status().address())
           .startsWith("127.0.0.1:" + broker.port() + " of ");
     }
@@ -235,7 +231,7 @@ class BrokersAsTheyAreIT {
     byte[] moved = refusal(0x9d, "\u001f\u0000\u0007tidy up\u001c\u0000\u000bmast-2:8883");
     try (ServerSocket broker = refusing(moved)) {
       End a = new End("node-a", settings(broker.getLocalPort()));
-      await().atMost(SOON).until(() -> a.link.status().state() == State.DOWN);
+      await(SOON).until(() -> a.link.status().state() == State.DOWN);
       assertThat(a.link.status().reason()).endsWith("sends this node to mast-2:8883: \"tidy up\"");
       assertThat(a.link.status().next()).isEqualTo("give the link that address");
     }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -235,7 +235,7 @@ class ClientCertificateIT {
             .redirectError(folder.resolve("door.log").toFile())
             .start();
     servers.add(door);
-    await().atMost(SOON).until(() -> listens(port));
+    await(SOON).until(() -> listens(port));
     Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
     pass(door.getInputStream(), broker.getOutputStream());
     pass(broker.getInputStream(), door.getOutputStream());
@@ -290,8 +290,7 @@ class ClientCertificateIT {
   }
 
   private static void awaitUp(MqttLink link) {
-    await()
-        .atMost(SOON)
+    await(SOON)
         .untilAsserted(
             () ->
                 assertThat(link.status().state())
@@ -300,11 +299,11 @@ class ClientCertificateIT {
   }
 
   private static void awaitReason(MqttLink link, String part) {
-    await().atMost(SOON).untilAsserted(() -> assertThat(link.status().reason()).contains(part));
+    await(SOON).untilAsserted(() -> assertThat(link.status().reason()).contains(part));
   }
 
   private static LinkStatus fault(MqttLink link) {
-    await().atMost(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
+    await(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
     return link.status();
   }
 }

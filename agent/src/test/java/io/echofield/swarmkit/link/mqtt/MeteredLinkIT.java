@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -70,7 +70,7 @@ class MeteredLinkIT {
       link = new MqttLink(settings, payload -> Optional.empty(), new Random(7), idleLimit);
       links.add(link);
       link.start(new LinkHello(new NodeId(node), 17, utf8("{}")), events);
-      await().atMost(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.ups() > 0);
     }
 
     void send(Channel channel, String text) {
@@ -84,9 +84,7 @@ class MeteredLinkIT {
     }
 
     void awaitTexts(String... expected) {
-      await()
-          .atMost(SOON)
-          .untilAsserted(() -> assertThat(texts()).containsExactlyInAnyOrder(expected));
+      await(SOON).untilAsserted(() -> assertThat(texts()).containsExactlyInAnyOrder(expected));
       events.clear();
     }
   }
@@ -147,9 +145,9 @@ class MeteredLinkIT {
     van.link.listen(Listening.ALL);
     van.link.listen(Listening.TAILS);
     van.link.listen(Listening.FEED);
-    await().atMost(SOON).until(() -> broker.log().contains("Received UNSUBSCRIBE"));
+    await(SOON).until(() -> broker.log().contains("Received UNSUBSCRIBE"));
     van.send(Channel.BEACON, "own again");
-    await().atMost(SOON).until(() -> van.link.status().sentFrames() == 2);
+    await(SOON).until(() -> van.link.status().sentFrames() == 2);
     van.events.clear();
     sendLive(site, "3");
     van.awaitTexts("feed 3");
@@ -157,9 +155,9 @@ class MeteredLinkIT {
     van.link.listen(Listening.ALL);
     van.awaitTexts("head", "beacon", "tail", "own again");
     van.link.suspend();
-    await().atMost(SOON).until(() -> van.events.states().size() == 2);
+    await(SOON).until(() -> van.events.states().size() == 2);
     van.link.resume();
-    await().atMost(SOON).until(() -> van.events.ups() == 2);
+    await(SOON).until(() -> van.events.ups() == 2);
     van.send(Channel.BEACON, "not returned");
     sendLive(site, "4");
     van.awaitTexts("own again", "feed 4");
@@ -181,7 +179,7 @@ class MeteredLinkIT {
       End van = new End("van", metered(broker.port()), IdleLimit.defaults());
       van.send(Channel.TAIL, "tail");
       van.send(Channel.HEAD, "head");
-      await().atMost(SOON).until(() -> van.link.status().sentFrames() == 2);
+      await(SOON).until(() -> van.link.status().sentFrames() == 2);
       van.link.listen(Listening.ALL);
       van.awaitTexts("tail", "head");
       assertThat(van.events.states()).containsExactly("up");
@@ -206,11 +204,11 @@ class MeteredLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         Relay line = Relay.forgettingIdle(broker.port(), 3_500)) {
       End van = new End("van", metered(line.port()), idleLimit);
-      await().atMost(SOON).until(() -> van.events.ups() == 2);
+      await(SOON).until(() -> van.events.ups() == 2);
       assertThat(line.forgotten()).isEqualTo(1);
       assertThat(idleLimit.millis()).isEqualTo(1_500);
       int pings = pings(broker, "van");
-      await().atMost(SOON).until(() -> pings(broker, "van") > pings);
+      await(SOON).until(() -> pings(broker, "van") > pings);
       assertThat(van.events.ups()).isEqualTo(2);
     }
   }
@@ -225,7 +223,7 @@ class MeteredLinkIT {
       van.awaitTexts("1");
       line.forget();
       van.send(Channel.BEACON, "2");
-      await().atMost(Duration.ofSeconds(6)).until(() -> van.events.ups() == 2);
+      await(Duration.ofSeconds(6)).until(() -> van.events.ups() == 2);
       End site = new End("site", settings(broker.port()), IdleLimit.defaults());
       site.awaitTexts("2");
     }
@@ -235,7 +233,7 @@ class MeteredLinkIT {
   @Test
   @Order(Integer.MAX_VALUE)
   void aBrokerWithAShortKeepAliveGetsPingsInTime() {
-    await().atMost(SOON.plusSeconds(2)).until(() -> pings(impatient, "early") > 0);
+    await(SOON.plusSeconds(2)).until(() -> pings(impatient, "early") > 0);
     assertThat(early.status().state()).isEqualTo(State.CONNECTING); // it has sent nothing else
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -40,15 +40,13 @@ class MosquittoContainerIT {
       LinkRecorder eventsOfB = start(b, "node-b");
 
       Bytes payload = Bytes.ofHex("00ff00");
-      await().atMost(SOON).until(() -> eventsOfA.ups() == 1 && eventsOfB.ups() == 1);
+      await(SOON).until(() -> eventsOfA.ups() == 1 && eventsOfB.ups() == 1);
       assertThat(a.offer(new Outgoing(Channel.DELTA, 0, payload))).isTrue();
-      await().atMost(SOON).until(() -> eventsOfB.payloads(Channel.DELTA).contains(payload));
+      await(SOON).until(() -> eventsOfB.payloads(Channel.DELTA).contains(payload));
 
       // Both links report that the broker is gone, and end cleanly.
       broker.stop();
-      await()
-          .atMost(SOON)
-          .until(() -> eventsOfA.states().size() > 1 && eventsOfB.states().size() > 1);
+      await(SOON).until(() -> eventsOfA.states().size() > 1 && eventsOfB.states().size() > 1);
       a.stop(0);
       b.stop(0);
     }

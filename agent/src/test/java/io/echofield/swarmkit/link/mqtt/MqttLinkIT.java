@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -60,14 +60,14 @@ class MqttLinkIT {
     }
 
     End awaitUp() {
-      await().atMost(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.ups() > 0);
       return this;
     }
 
     void send(Channel channel, int slot, String text) {
       Outgoing outgoing = new Outgoing(channel, slot, bytes(text));
       if (!link.offer(outgoing)) {
-        await().atMost(SOON).until(() -> link.offer(outgoing));
+        await(SOON).until(() -> link.offer(outgoing));
       }
     }
 
@@ -113,14 +113,14 @@ class MqttLinkIT {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       gone.send(Channel.HEAD, 0, "head of a");
       gone.send(Channel.TAIL, 15, "tail of a");
-      await().atMost(SOON).until(() -> b.texts(Channel.TAIL).size() == 1);
+      await(SOON).until(() -> b.texts(Channel.TAIL).size() == 1);
       gone.link.stop(GRACE_MILLIS);
 
       b.link.clear(NODE_A);
       b.send(Channel.BEACON, 0, "beacon of b");
-      await().atMost(SOON).until(() -> b.texts(Channel.BEACON).size() == 1);
+      await(SOON).until(() -> b.texts(Channel.BEACON).size() == 1);
       End later = new End(new NodeId("node-c"), settings(broker.port())).awaitUp();
-      await().atMost(SOON).until(() -> later.texts(Channel.BEACON).size() == 1);
+      await(SOON).until(() -> later.texts(Channel.BEACON).size() == 1);
       assertThat(later.texts(Channel.HEAD)).isEmpty();
       assertThat(later.texts(Channel.TAIL)).isEmpty();
     }
@@ -138,7 +138,7 @@ class MqttLinkIT {
     a.send(Channel.SYNC, 0, "ranges");
     b.send(Channel.DELTA, 0, "delta of b");
 
-    await().atMost(SOON).until(() -> b.events.received().size() >= 6);
+    await(SOON).until(() -> b.events.received().size() >= 6);
     assertThat(b.texts(Channel.BEACON)).containsExactly("beacon");
     assertThat(b.texts(Channel.HEAD)).containsExactly("head");
     assertThat(b.texts(Channel.TAIL)).containsExactly("tail 3", "tail 15");
@@ -147,9 +147,9 @@ class MqttLinkIT {
     assertThat(b.events.received(Channel.BEACON).get(0).writer()).contains(NODE_A);
     assertThat(b.events.received(Channel.SYNC).get(0).writer()).isEmpty();
     assertThat(b.events.received()).noneMatch(Incoming::retained);
-    await().atMost(SOON).until(() -> a.texts(Channel.DELTA).contains("delta of b"));
+    await(SOON).until(() -> a.texts(Channel.DELTA).contains("delta of b"));
     // A beacon with its own name may come from another node with that name, so the node gets it.
-    await().atMost(SOON).until(() -> a.texts(Channel.BEACON).contains("beacon"));
+    await(SOON).until(() -> a.texts(Channel.BEACON).contains("beacon"));
     assertThat(a.texts(Channel.HEAD)).isEmpty();
     assertThat(a.texts(Channel.TAIL)).isEmpty();
     assertThat(a.texts(Channel.DELTA)).containsExactly("delta of b");
@@ -158,7 +158,7 @@ class MqttLinkIT {
     assertThat(status.state()).isEqualTo(State.UP);
     assertThat(status.reason()).isEmpty();
     assertThat(status.receivedFrames()).isEqualTo(6);
-    await().atMost(SOON).until(() -> a.link.status().sentFrames() == 6);
+    await(SOON).until(() -> a.link.status().sentFrames() == 6);
   }
 
   @Test
@@ -174,13 +174,12 @@ class MqttLinkIT {
       a.link.stop(GRACE_MILLIS);
 
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
-      await().atMost(SOON).until(() -> b.events.received().size() >= 18);
+      await(SOON).until(() -> b.events.received().size() >= 18);
       assertThat(b.events.received()).hasSize(18).allMatch(Incoming::retained);
       assertThat(b.texts(Channel.TAIL)).hasSize(16).doesNotHaveDuplicates();
 
       End again = new End(NODE_A, settings(broker.port())).awaitUp();
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () -> {
                 assertThat(again.texts(Channel.BEACON)).contains("beacon of a");
@@ -196,12 +195,11 @@ class MqttLinkIT {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       long killedNanos = System.nanoTime();
       broker.kill();
-      await().atMost(SOON).until(() -> a.events.states().size() + b.events.states().size() == 4);
+      await(SOON).until(() -> a.events.states().size() + b.events.states().size() == 4);
       assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
           .as("a closed connection is noticed at once")
           .isLessThan(Duration.ofSeconds(2));
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () ->
                   assertThat(a.link.status().reason())
@@ -215,12 +213,12 @@ class MqttLinkIT {
 
       broker.restart();
 
-      await().atMost(SOON).until(() -> a.events.ups() == 2 && b.events.ups() == 2);
-      await().atMost(SOON).until(() -> b.texts(Channel.BEACON).contains("2"));
+      await(SOON).until(() -> a.events.ups() == 2 && b.events.ups() == 2);
+      await(SOON).until(() -> b.texts(Channel.BEACON).contains("2"));
       assertThat(b.texts(Channel.BEACON)).containsExactly("2");
       assertThat(a.events.states().get(1)).startsWith("down: connection to 127.0.0.1");
       b.send(Channel.DELTA, 0, "after");
-      await().atMost(SOON).until(() -> a.texts(Channel.DELTA).contains("after"));
+      await(SOON).until(() -> a.texts(Channel.DELTA).contains("after"));
     }
   }
 
@@ -236,7 +234,7 @@ class MqttLinkIT {
         Channel channel = channels.get(i % channels.size());
         a.send(channel, 0, channel + " " + i);
       }
-      await().atMost(Duration.ofSeconds(30)).until(() -> b.events.received().size() == count);
+      await(Duration.ofSeconds(30)).until(() -> b.events.received().size() == count);
       for (int c = 0; c < channels.size(); c++) {
         Channel channel = channels.get(c);
         int first = c;
@@ -261,7 +259,7 @@ class MqttLinkIT {
         new End(NODE_A, settings(door.port())).awaitUp();
       } // closed without a DISCONNECT, as if the node's machine had vanished
 
-      await().atMost(SOON).until(() -> !b.events.vanished().isEmpty());
+      await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(b.events.vanished().get(0)).isEqualTo(new LinkRecorder.Vanished(NODE_A, 17));
       assertThat(watcher.waitFor(10, TimeUnit.SECONDS)).isTrue();
       assertThat(new String(watcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
@@ -275,7 +273,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       new End(NODE_A, settings(broker.port())).awaitUp().link.abandon();
-      await().atMost(SOON).until(() -> !b.events.vanished().isEmpty());
+      await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(b.events.vanished().get(0)).isEqualTo(new LinkRecorder.Vanished(NODE_A, 17));
     }
   }
@@ -286,10 +284,10 @@ class MqttLinkIT {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
       a.link.suspend();
-      await().atMost(SOON).until(() -> !b.events.vanished().isEmpty());
+      await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(a.link.status().reason()).isEqualTo("this node hangs");
       a.link.resume();
-      await().atMost(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.ups() == 2);
     }
   }
 
@@ -307,7 +305,7 @@ class MqttLinkIT {
       assertThat(a.link.offer(new Outgoing(Channel.BEACON, 0, bytes("late")))).isFalse();
       assertThat(a.link.status().state()).isEqualTo(State.DOWN);
       assertThat(a.link.status().reason()).isEqualTo("stopped");
-      await().atMost(SOON).until(() -> b.texts(Channel.DELTA).size() == 200);
+      await(SOON).until(() -> b.texts(Channel.DELTA).size() == 200);
       Process reader =
           broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1", "-W", "5");
       assertThat(new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
@@ -356,7 +354,7 @@ class MqttLinkIT {
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
       publish(broker, "swarm/ledger/delta/x", "-m", "small");
 
-      await().atMost(SOON).until(() -> a.events.received().size() == 2);
+      await(SOON).until(() -> a.events.received().size() == 2);
       assertThat(a.events.payloads(Channel.DELTA))
           .extracting(Bytes::size)
           .containsExactly(65_536, 5);
@@ -379,9 +377,8 @@ class MqttLinkIT {
         a.send(Channel.BEACON, 0, "beacon " + i);
         a.send(Channel.DELTA, 0, "delta " + i);
       }
-      await().atMost(SOON).until(() -> b.texts(Channel.DELTA).size() == 10);
-      await()
-          .atMost(SOON)
+      await(SOON).until(() -> b.texts(Channel.DELTA).size() == 10);
+      await(SOON)
           .untilAsserted(
               () -> {
                 LinkStatus status = a.link.status();
@@ -406,7 +403,7 @@ class MqttLinkIT {
       Process listener =
           broker.client(
               "mosquitto_sub", "-q", "1", "-t", "alarms/#", "-C", "2", "-W", "10", "-F", "%q%r %p");
-      await().atMost(SOON).until(() -> broker.log().contains("alarms/# (QoS 1)"));
+      await(SOON).until(() -> broker.log().contains("alarms/# (QoS 1)"));
       assertThat(answer(now, "alarms/a")).isEmpty();
       assertThat(answer(old, "alarms/b")).isEmpty();
       assertThat(new String(listener.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
@@ -418,7 +415,7 @@ class MqttLinkIT {
                       .contains("does not let a client without a user name publish private/a")
                       .contains("allow these topics on the broker"));
       broker.kill();
-      await().atMost(SOON).until(() -> now.link.status().state() == State.DOWN);
+      await(SOON).until(() -> now.link.status().state() == State.DOWN);
       assertThat(answer(now, "alarms/a")).hasValueSatisfying(why -> assertThat(why).isNotEmpty());
     }
   }
@@ -444,8 +441,7 @@ class MqttLinkIT {
         Mosquitto.start(folder, "allow_anonymous false", "password_file " + passwords)) {
       End anonymous = new End(NODE_A, settings(broker.port()));
       End named = new End(NODE_B, settings(broker.port()).withUser("node-b", "wrong"::toCharArray));
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () -> {
                 assertThat(anonymous.link.status().reason())
@@ -486,16 +482,11 @@ class MqttLinkIT {
         int expected = cycle + 1;
         broker.kill();
         broker.restart();
-        await()
-            .pollInterval(Duration.ofMillis(10))
-            .atMost(SOON)
-            .until(() -> a.events.ups() == expected);
+        await(SOON).pollInterval(Duration.ofMillis(10)).until(() -> a.events.ups() == expected);
       }
-      await()
-          .atMost(SOON)
-          .untilAsserted(() -> assertThat(mqttThreads()).hasSizeLessThanOrEqualTo(5));
+      await(SOON).untilAsserted(() -> assertThat(mqttThreads()).hasSizeLessThanOrEqualTo(5));
       a.link.stop(GRACE_MILLIS);
-      await().atMost(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
+      await(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
     }
   }
 
@@ -505,16 +496,15 @@ class MqttLinkIT {
       Thread closer = new Thread(() -> greetOrClose(door));
       closer.start();
       End a = new End(NODE_A, settings(door.getLocalPort()));
-      await()
-          .atMost(SOON)
+      await(SOON)
           .untilAsserted(
               () ->
                   assertThat(a.link.status().reason())
                       .contains("does not answer as an MQTT broker"));
-      await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> a.events.states().isEmpty());
+      await(SOON).during(Duration.ofSeconds(3)).until(() -> a.events.states().isEmpty());
       a.link.stop(0);
     }
-    await().atMost(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
+    await(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
   }
 
   /** Alternately sends first, as SSH does, or sends nothing, and then closes the connection. */
@@ -541,7 +531,7 @@ class MqttLinkIT {
         a.link.stop(100);
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
             .isLessThan(Duration.ofSeconds(2));
-        await().atMost(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
+        await(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
       }
     }
   }
@@ -550,8 +540,7 @@ class MqttLinkIT {
   void aClosedPortIsDownWithReasonAndNextStep() throws IOException {
     int port = FreePort.find();
     End a = new End(NODE_A, settings(port));
-    await()
-        .atMost(SOON)
+    await(SOON)
         .untilAsserted(
             () -> {
               LinkStatus status = a.link.status();

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTls;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -55,7 +55,7 @@ class MqttTlsIT {
       assertThat(passwords).hasPositiveValue();
       assertThat(link.status().address()).isEqualTo("mqtts://127.0.0.1:" + broker.port());
       assertThat(link.offer(new Outgoing(Channel.DELTA, 0, Bytes.ofHex("2a")))).isTrue();
-      await().atMost(SOON).until(() -> link.status().sentFrames() == 2);
+      await(SOON).until(() -> link.status().sentFrames() == 2);
     }
   }
 
@@ -146,13 +146,12 @@ class MqttTlsIT {
   }
 
   private static void awaitUp(MqttLink link) {
-    await()
-        .atMost(SOON)
+    await(SOON)
         .untilAsserted(() -> assertThat(link.status().state()).isEqualTo(LinkStatus.State.UP));
   }
 
   private static LinkStatus fault(MqttLink link) {
-    await().atMost(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
+    await(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
     return link.status();
   }
 }

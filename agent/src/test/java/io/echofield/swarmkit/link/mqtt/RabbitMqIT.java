@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTls;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -66,8 +66,7 @@ class RabbitMqIT {
       LinkRecorder heard = new LinkRecorder();
       MqttLink b = start("b", settings, heard);
       try {
-        await()
-            .atMost(SOON)
+        await(SOON)
             .until(
                 () -> {
                   beacon(a, "01");
@@ -76,13 +75,11 @@ class RabbitMqIT {
                       && heard.payloads(Channel.BEACON).contains(Bytes.ofHex("01"));
                 });
         b.suspend();
-        await().atMost(SOON).until(() -> b.status().state() != State.UP);
+        await(SOON).until(() -> b.status().state() != State.UP);
         beacon(a, "02");
-        await().atMost(SOON).until(() -> a.status().sentFrames() > 1);
+        await(SOON).until(() -> a.status().sentFrames() > 1);
         b.resume();
-        await()
-            .atMost(SOON)
-            .until(() -> heard.payloads(Channel.BEACON).contains(Bytes.ofHex("02")));
+        await(SOON).until(() -> heard.payloads(Channel.BEACON).contains(Bytes.ofHex("02")));
       } finally {
         a.stop(0);
         b.stop(0);

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -83,14 +83,14 @@ class SideConnectionIT {
             folder, "allow_anonymous true", "persistence true", "persistence_location " + kept)) {
       start(broker, talk);
       talk.say("one");
-      await().atMost(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
       broker.stop();
       talk.heard.clear();
       broker.restart();
-      await().atMost(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
       assertThat(talk.heard.peek()).isEqualTo("connected");
       talk.say("");
-      await().atMost(SOON).until(() -> talk.heard.contains(TOPIC + " "));
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " "));
     }
   }
 
@@ -101,9 +101,9 @@ class SideConnectionIT {
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + rights)) {
       start(broker, talk);
       talk.say("one");
-      await().atMost(SOON).until(() -> broker.log().contains("Denied PUBLISH from van-home"));
+      await(SOON).until(() -> broker.log().contains("Denied PUBLISH from van-home"));
       talk.say("two");
-      await().atMost(SOON).until(talk.next::isEmpty);
+      await(SOON).until(talk.next::isEmpty);
       assertThat(talk.heard).containsExactly("connected");
     }
   }

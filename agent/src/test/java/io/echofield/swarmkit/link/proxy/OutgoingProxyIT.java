@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.proxy;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -161,7 +161,7 @@ class OutgoingProxyIT {
       assertThat(proxy.requests()).hasSize(1);
 
       broker.stop();
-      await().atMost(SOON).until(() -> link.status().reason().contains("direct"));
+      await(SOON).until(() -> link.status().reason().contains("direct"));
       assertThat(link.status().reason())
           .isEqualTo(
               Texts.format(
@@ -288,13 +288,12 @@ class OutgoingProxyIT {
   }
 
   private static void awaitUp(MqttLink link) {
-    await()
-        .atMost(SOON)
+    await(SOON)
         .untilAsserted(() -> assertThat(link.status().state()).isEqualTo(LinkStatus.State.UP));
   }
 
   private static LinkStatus fault(MqttLink link) {
-    await().atMost(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
+    await(SOON).until(() -> link.status().state() == LinkStatus.State.DOWN);
     return link.status();
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,6 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class FullDiskCausesIT {
         "exec python3 -c 'import time\nf = open(\""
             + log
             + "\", \"ab\", 0)\nwhile 1: f.write(b\"x\" * 100000); time.sleep(0.1)'");
-    Awaitility.await().until(() -> Files.exists(log));
+    await().until(() -> Files.exists(log));
     assertThatThrownBy(() -> clean(InstantSource.system()))
         .isInstanceOf(RemedyException.class)
         .hasMessageMatching(
@@ -66,7 +66,7 @@ class FullDiskCausesIT {
   @Test
   void theProcessThatFilledTheFolderIsFoundByItsNonEmptyFiles() throws Exception {
     recorder("if i == 7: time.sleep(60)", HUGE);
-    Awaitility.await().until(() -> Files.exists(spool.resolve("video-7")));
+    await().until(() -> Files.exists(spool.resolve("video-7")));
     assertThatThrownBy(() -> clean(InstantSource.system()))
         .isInstanceOf(RemedyException.class)
         .hasMessageMatching(
@@ -78,7 +78,7 @@ class FullDiskCausesIT {
   @Test
   void manyNewFilesAreGrowthToo() throws Exception {
     recorder("time.sleep(0.2)", 2_600_000);
-    Awaitility.await().until(() -> Files.exists(spool.resolve("video-1")));
+    await().until(() -> Files.exists(spool.resolve("video-1")));
     assertThatThrownBy(() -> clean(InstantSource.system()))
         .hasMessageMatching(
             ".*; video-[0-9]+ and [0-9]+ files beside it grow [0-9.]+ MB/s(, written by|;) "
@@ -124,7 +124,7 @@ class FullDiskCausesIT {
   void aProcessThatHoldsDeletedFilesOpenIsNamed() throws Exception {
     Path old = Files.write(spool.resolve("old"), new byte[4_000_000]);
     start("exec 5<" + old + "; echo >" + root.resolve("open") + "; exec sleep 60");
-    Awaitility.await().until(() -> Files.exists(root.resolve("open")));
+    await().until(() -> Files.exists(root.resolve("open")));
     InstantSource later = InstantSource.fixed(Instant.now().plus(Duration.ofDays(9)));
     String holder =
         "4.0 MB of deleted files are held open by " + other.pid() + " sleep, restart it";

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.echofield.swarmkit.broker.BrokerEndpoints;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
@@ -57,7 +57,7 @@ class ChildBrokerIT {
 
       Stopwatch outage = new Stopwatch();
       assertThat(child.destroyForcibly()).isTrue();
-      await().atMost(Duration.ofSeconds(30)).until(() -> states.size() == 2);
+      await(Duration.ofSeconds(30)).until(() -> states.size() == 2);
       outage.print("broker child: back after kill -9");
       assertThat(states).containsExactly(BrokerState.RESTARTING, BrokerState.RUNNING);
       try (Client node = Client.node(endpoints.port(), "n2")) {
@@ -92,8 +92,7 @@ class ChildBrokerIT {
     parent.destroyForcibly().waitFor();
     int port = Integer.parseInt(words[0]);
     Stopwatch orphan = new Stopwatch();
-    await()
-        .atMost(Duration.ofSeconds(5))
+    await(Duration.ofSeconds(5))
         .pollInterval(Duration.ofMillis(10))
         .until(() -> !runs(words[1]) && !Swarm.listens(port));
     orphan.print("broker child: gone after kill -9 of its agent");

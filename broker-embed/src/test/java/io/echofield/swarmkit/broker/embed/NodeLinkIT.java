@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -91,12 +91,12 @@ class NodeLinkIT {
   void linksOfTheSwarmConnectAndOthersGetTheReasonForRefusal() {
     Recorder heardByA = new Recorder();
     MqttLink a = start("node-a", account("node-a", "swarm"), heardByA);
-    await().atMost(SOON).until(() -> heardByA.states.contains("up"));
+    await(SOON).until(() -> heardByA.states.contains("up"));
     assertThat(a.offer(new Outgoing(Channel.BEACON, 0, number(7)))).isTrue();
 
     Recorder heardByB = new Recorder();
     start("node-b", account("node-b", "swarm"), heardByB);
-    await().atMost(SOON).until(() -> !heardByB.received.isEmpty());
+    await(SOON).until(() -> !heardByB.received.isEmpty());
     assertThat(heardByB.received)
         .containsExactly(
             new Incoming(Channel.BEACON, Optional.of(new NodeId("node-a")), true, number(7)));
@@ -104,10 +104,10 @@ class NodeLinkIT {
     for (int i = 0; i < MESSAGES; i++) {
       Outgoing next = new Outgoing(Channel.DELTA, 0, number(i));
       if (!a.offer(next)) {
-        await().atMost(SOON).until(() -> a.offer(next));
+        await(SOON).until(() -> a.offer(next));
       }
     }
-    await().atMost(SOON).until(() -> heardByB.received.size() == 1 + MESSAGES);
+    await(SOON).until(() -> heardByB.received.size() == 1 + MESSAGES);
     assertThat(heardByB.received.stream().skip(1).map(Incoming::payload))
         .isEqualTo(IntStream.range(0, MESSAGES).mapToObj(NodeLinkIT::number).toList());
     assertThat(heardByA.states).containsExactly("up");
@@ -116,7 +116,7 @@ class NodeLinkIT {
     MqttLink wrong = start("node-d", account("node-a", "swarm"), new Recorder());
     MqttLink foreign = start("node-e", account("node-e", "other"), new Recorder());
     for (MqttLink link : List.of(nobody, wrong, foreign)) {
-      await().atMost(SOON).until(() -> link.status().state() == State.DOWN);
+      await(SOON).until(() -> link.status().state() == State.DOWN);
     }
     assertThat(nobody.status().next()).contains("swarm=true");
     assertThat(List.of(nobody, wrong, foreign))
@@ -130,25 +130,24 @@ class NodeLinkIT {
   private void aMeteredLinkReceivesWhatItsNodeWants(MqttLink a) {
     Recorder heard = new Recorder();
     MqttLink van = start("van", account("van", "swarm").with(Tariff.OPEN), heard);
-    await().atMost(SOON).until(() -> heard.states.contains("up"));
+    await(SOON).until(() -> heard.states.contains("up"));
     assertThat(van.offer(new Outgoing(Channel.BEACON, 0, number(1)))).isTrue();
-    await().atMost(SOON).until(() -> heard.numbers(Channel.BEACON).equals(List.of(number(1))));
+    await(SOON).until(() -> heard.numbers(Channel.BEACON).equals(List.of(number(1))));
     van.suspend();
-    await().atMost(SOON).until(() -> heard.states.size() == 2);
+    await(SOON).until(() -> heard.states.size() == 2);
     van.resume();
-    await().atMost(SOON).until(() -> heard.states.size() == 3);
-    await()
-        .atMost(SOON)
+    await(SOON).until(() -> heard.states.size() == 3);
+    await(SOON)
         .until(() -> heard.numbers(Channel.BEACON).equals(List.of(number(1), number(1))));
 
     assertThat(van.offer(new Outgoing(Channel.BEACON, 0, number(2)))).isTrue();
     assertThat(a.offer(new Outgoing(Channel.DELTA, 0, number(3)))).isTrue();
     assertThat(a.offer(new Outgoing(Channel.FEED, 0, number(4)))).isTrue();
-    await().atMost(SOON).until(() -> heard.numbers(Channel.FEED).equals(List.of(number(4))));
+    await(SOON).until(() -> heard.numbers(Channel.FEED).equals(List.of(number(4))));
     assertThat(heard.received).as("not its second beacon, nor the delta").hasSize(3);
 
     van.listen(Listening.ALL);
-    await().atMost(SOON).until(() -> heard.numbers(Channel.BEACON).contains(number(7)));
+    await(SOON).until(() -> heard.numbers(Channel.BEACON).contains(number(7)));
   }
 
   private MqttLink start(String node, MqttLinkSettings settings, Recorder recorder) {

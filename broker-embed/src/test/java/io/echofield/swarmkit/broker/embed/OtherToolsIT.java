@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.core.text.Texts;
@@ -97,11 +97,11 @@ class OtherToolsIT {
                 endpoints.port(), "", "home", Fleet.toolPassword("home"), Optional.empty())) {
       assertThat(home.subscribe("site/#")).isEqualTo(1);
       assertThat(base.publish("swarm/health/base", "ok", true)).isZero();
-      await().atMost(PATIENCE).until(() -> Swarm.listens(port));
+      await(PATIENCE).until(() -> Swarm.listens(port));
       Tool read = Tool.run("mosquitto_sub", port, "-t", "swarm/#", "-C", "1", "-W", "20");
       assertThat(read.output()).as(Files.readString(folder.resolve("bridge.log"))).isEqualTo("ok");
       Tool.run("mosquitto_pub", port, "-t", "site/x", "-q", "1", "-m", protocol);
-      await().atMost(PATIENCE).until(() -> home.received().toString().contains(protocol));
+      await(PATIENCE).until(() -> home.received().toString().contains(protocol));
     } finally {
       bridge.destroy();
       bridge.waitFor();

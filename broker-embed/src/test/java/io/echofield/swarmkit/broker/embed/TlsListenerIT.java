@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -56,14 +56,13 @@ class TlsListenerIT {
       await().until(() -> !isAdmitted(tlsPort, "van-1") && isAdmitted(tlsPort, "base"));
 
       ProcessHandle.of(endpoints.pid()).orElseThrow().destroyForcibly();
-      await().atMost(Duration.ofSeconds(30)).until(() -> states.contains(BrokerState.RUNNING));
+      await(Duration.ofSeconds(30)).until(() -> states.contains(BrokerState.RUNNING));
       assertThat(isAdmitted(tlsPort, "van-1")).isFalse();
       assertThat(isAdmitted(tlsPort, "base")).isTrue();
 
       String exported = fleet.certificate().authorityPem();
       assertThat(fleet.certificate().renew(new TreeSet<>(List.of("base.example")))).isTrue();
-      await()
-          .atMost(RENEWAL_MAX)
+      await(RENEWAL_MAX)
           .until(() -> namesServed(tlsPort, exported).contains("base.example"));
       readWithMosquitto(endpoints.port(), tlsPort, exported);
     } finally {

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import io.echofield.swarmkit.tools.demo.Cable;
 import io.echofield.swarmkit.tools.it.AlarmPost.Message;
 import io.echofield.swarmkit.tools.it.AlarmPost.Way;
@@ -273,7 +273,7 @@ final class AlarmIncidents {
   /** Waits; what was in vain shows in the table. */
   private static void until(Callable<Boolean> condition) {
     try {
-      await().pollInterval(Duration.ofMillis(200)).atMost(TOLD_MAX).until(condition);
+      await(TOLD_MAX).pollInterval(Duration.ofMillis(200)).until(condition);
     } catch (ConditionTimeoutException e) {
       System.out.println("alarm: waited in vain");
     }

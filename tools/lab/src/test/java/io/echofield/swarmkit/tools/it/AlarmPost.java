@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -93,8 +93,7 @@ final class AlarmPost implements AutoCloseable {
     Path program = lab.home().resolve(SERVER).normalize();
     List<String> command = List.of(PYTHON, program.toString(), mails.toString(), "plain");
     lab.start(command, port, lab.folder().resolve("smtp.log"));
-    await("the mail server listens")
-        .atMost(Duration.ofSeconds(20))
+    await("the mail server listens", Duration.ofSeconds(20))
         .until(() -> Files.readString(port).endsWith("\n"));
     mailCable = Cable.to(Integer.parseInt(Files.readString(port).strip()));
     ntfy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Files;
@@ -141,14 +141,12 @@ class BenchIT extends InLab {
   void aStoppedTrafficRunLeavesNothing() throws Exception {
     Path log = folder.resolve("log");
     Process run = lab.start(trafficOfTwo("--seconds=600"), log, log);
-    await("an agent runs")
-        .atMost(Duration.ofSeconds(TRAFFIC_SECONDS_MAX))
+    await("an agent runs", Duration.ofSeconds(TRAFFIC_SECONDS_MAX))
         .until(() -> run.descendants().anyMatch(BenchIT::isAgent) || !run.isAlive());
     assertThat(run.isAlive()).as(Files.readString(log)).isTrue();
     List<ProcessHandle> all = run.descendants().toList();
     run.destroy();
-    await("all of it ends")
-        .atMost(Duration.ofSeconds(TRAFFIC_SECONDS_MAX))
+    await("all of it ends", Duration.ofSeconds(TRAFFIC_SECONDS_MAX))
         .until(() -> all.stream().noneMatch(ProcessHandle::isAlive));
     nothingIsLeft();
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.Agent;
@@ -187,7 +187,7 @@ class BrokerTableIT {
 
     /** Fails for an exception in any thread, but for one known fault. */
     private static ConditionFactory soon(String what) {
-      return await(what).atMost(BACK_MAX).ignoreExceptionsMatching(Pair::isOfClosedReceiver);
+      return await(what, BACK_MAX).ignoreExceptionsMatching(Pair::isOfClosedReceiver);
     }
 
     /** Paho's receiver for MQTT 3 ends so if its connection is closed while bytes arrive. */

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -34,8 +34,7 @@ class ClaimIT {
       String link = "mqtt://127.0.0.1:" + a.brokerPort() + "?swarm=true";
       List<Lab.Node> nodes =
           List.of(a, agent(lab, "b", "--link", link), agent(lab, "c", "--link", link));
-      await("all see each other")
-          .atMost(Lab.START_MAX)
+      await("all see each other", Lab.START_MAX)
           .until(() -> nodes.stream().allMatch(ClaimIT::seesAll));
 
       List<String> tasks = new ArrayList<>();
@@ -46,11 +45,9 @@ class ClaimIT {
         assertThat(added.exit()).as(added.err()).isZero();
         tasks.add(added.json().text("id"));
       }
-      await("all are done")
-          .atMost(Lab.START_MAX)
+      await("all are done", Lab.START_MAX)
           .until(() -> tasks.stream().allMatch(id -> show(a, id).text("status").equals("done")));
-      await("equal ledgers")
-          .atMost(Lab.START_MAX)
+      await("equal ledgers", Lab.START_MAX)
           .until(() -> nodes.stream().map(Lab.Node::ledger).distinct().count() == 1);
       List<Doc> done = tasks.stream().map(id -> show(a, id)).toList();
       assertThat(done)
@@ -68,8 +65,7 @@ class ClaimIT {
       assertThat(risky.err()).contains("--yes").contains("--on NODE");
       Lab.Result reopened = lab.run("task", "reopen", tasks.get(0), "-n", "a");
       assertThat(reopened.exit()).as(reopened.err()).isZero();
-      await("it is done again")
-          .atMost(Lab.START_MAX)
+      await("it is done again", Lab.START_MAX)
           .until(() -> again(show(nodes.get(1), tasks.get(0))));
     }
   }

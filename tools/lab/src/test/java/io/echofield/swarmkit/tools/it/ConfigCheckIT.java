@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -41,8 +41,7 @@ class ConfigCheckIT extends InLab {
   }
 
   private static void awaitHealth(Lab.Node node) {
-    await("a health check")
-        .atMost(Lab.START_MAX)
+    await("a health check", Lab.START_MAX)
         .until(() -> node.ask("health.show", Map.of()).has("time"));
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.Exit;
 import java.io.IOException;
@@ -57,8 +57,7 @@ class ConfigShareIT extends InLab {
   }
 
   private static void awaitState(Lab.Node node, String state) {
-    await()
-        .atMost(Lab.START_MAX)
+    await(Lab.START_MAX)
         .until(
             () ->
                 node.ask("config.shared", Map.of())

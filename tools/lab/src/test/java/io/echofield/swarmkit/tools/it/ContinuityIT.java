@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -53,7 +53,7 @@ class ContinuityIT extends InLab {
     String fresh = restored.addNotify("after the restore");
     awaitTasks(restored, before, one, two, fresh);
     awaitTasks(peer, fresh);
-    await().atMost(PATIENCE).until(() -> restored.ledger().equals(peer.ledger()));
+    await(PATIENCE).until(() -> restored.ledger().equals(peer.ledger()));
     assertThat(lab.run("status", "-n", NAME).out()).contains("restored", "Recovers automatically");
   }
 
@@ -70,17 +70,17 @@ class ContinuityIT extends InLab {
     Lab.Node copied = agent(copy, NAME);
     assertThat(continuity(copied).text("state")).isIn("copied", "elsewhere");
     // What is written a while after both began shows each that the other is alive.
-    await().atMost(PATIENCE).until(() -> uptimeSeconds(original) > 4 && uptimeSeconds(copied) > 4);
+    await(PATIENCE).until(() -> uptimeSeconds(original) > 4 && uptimeSeconds(copied) > 4);
     String left = original.addNotify("of the original");
     String right = copied.addNotify("of the copy");
     for (Lab.Node node : List.of(original, copied, peer)) {
       awaitTasks(node, left, right);
     }
     for (Lab.Node node : List.of(original, copied)) {
-      await().atMost(PATIENCE).until(() -> continuity(node).text("state").equals("elsewhere"));
+      await(PATIENCE).until(() -> continuity(node).text("state").equals("elsewhere"));
     }
-    await().atMost(PATIENCE).until(() -> original.ledger().equals(peer.ledger()));
-    await().atMost(PATIENCE).until(() -> copied.ledger().equals(peer.ledger()));
+    await(PATIENCE).until(() -> original.ledger().equals(peer.ledger()));
+    await(PATIENCE).until(() -> copied.ledger().equals(peer.ledger()));
     Lab.Result status = lab.run("status", "--data-dir", copy.toString(), "-o", "json");
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
     assertThat(problems(status.json())).contains("duplicate-node");
@@ -104,8 +104,7 @@ class ContinuityIT extends InLab {
   }
 
   private static void awaitTasks(Lab.Node node, String... ids) {
-    await(node.name() + " has the tasks")
-        .atMost(PATIENCE)
+    await(node.name() + " has the tasks", PATIENCE)
         .until(() -> node.taskIds().containsAll(List.of(ids)));
   }
 

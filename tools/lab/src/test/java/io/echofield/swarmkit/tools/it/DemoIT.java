@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class DemoIT extends InLab {
   void aSignalInTheMiddleLeavesNothing() throws Exception {
     Path out = folder.resolve("out");
     Process demo = lab.startCommand(out, out, "demo", "--headless");
-    await("its broker runs").atMost(Lab.START_MAX).until(() -> lab.leftovers().size() >= 3);
+    await("its broker runs", Lab.START_MAX).until(() -> lab.leftovers().size() >= 3);
     demo.destroy();
     assertThat(demo.waitFor(20, TimeUnit.SECONDS)).isTrue();
     assertThat(demo.exitValue()).isEqualTo(130);
@@ -79,8 +79,7 @@ class DemoIT extends InLab {
   }
 
   private void nothingIsLeft() throws IOException {
-    await("no process of it runs")
-        .atMost(Duration.ofSeconds(2))
+    await("no process of it runs", Duration.ofSeconds(2))
         .untilAsserted(() -> assertThat(lab.leftovers()).isEmpty());
     for (String name : List.of("tmp", "echofield")) {
       Path below = folder.resolve(name);

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,19 +23,17 @@ class DropQuickstartIT {
       };
       Lab.Node a = lab.agent("node-a", flags);
       Lab.Node b = lab.agent("node-b", flags);
-      await("each lists the other's health")
-          .atMost(SYNC_INTERVAL.multipliedBy(5))
+      await("each lists the other's health", SYNC_INTERVAL.multipliedBy(5))
           .until(() -> hears(a, "node-b") && hears(b, "node-a"));
       assertThat(a.sees("node-x")).isEqualTo("silent");
 
       Lab.Result added =
           lab.run("task", "add", "notify", "-n", "node-a", "--param", "text=hi", "-o", "json");
       String id = added.json().text("id");
-      await("listed on the other")
-          .atMost(SYNC_INTERVAL.multipliedBy(2))
+      await("listed on the other", SYNC_INTERVAL.multipliedBy(2))
           .pollInterval(Duration.ofMillis(100))
           .until(() -> b.taskIds().contains(id));
-      await("equal ledgers").atMost(Lab.START_MAX).until(() -> a.ledger().equals(b.ledger()));
+      await("equal ledgers", Lab.START_MAX).until(() -> a.ledger().equals(b.ledger()));
       assertThat(lab.run("task", "list", "-n", "node-b").out()).contains("notify", "node-a");
     }
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class EarlierReleaseIT extends InLab {
         """);
     Lab.Node node = lab.agent("field", "-c", config.toString());
     node.addNotify("check the pump");
-    await("the rule has fired").atMost(Lab.START_MAX).until(() -> node.taskIds().size() == 2);
+    await("the rule has fired", Lab.START_MAX).until(() -> node.taskIds().size() == 2);
     List<String> tasks = List.copyOf(node.taskIds());
     Path snapshot = folder.resolve("ledger.snapshot");
     Lab.Result copied = lab.run("ledger", "snapshot", snapshot.toString(), "-n", "field");

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,13 +37,12 @@ class FailingDiskIT {
     Lab.Node card = agent("card");
     Lab.Node peer = agent("peer");
     String before = card.addNotify("before");
-    await("the peer has it").atMost(SECONDS).until(() -> peer.taskIds().contains(before));
+    await("the peer has it", SECONDS).until(() -> peer.taskIds().contains(before));
 
     disk.coverReadOnly();
-    await("the peer sees it").atMost(SECONDS).until(() -> peer.sees("card").equals("critical"));
+    await("the peer sees it", SECONDS).until(() -> peer.sees("card").equals("critical"));
     // The check of the disk may be the first to notice.
-    await("and why")
-        .atMost(SECONDS)
+    await("and why", SECONDS)
         .until(() -> lab.run("node", "list", "-n", "peer").out().contains("store_failed"));
     Lab.Result status = lab.run("status", "-n", "card");
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
@@ -54,12 +53,12 @@ class FailingDiskIT {
     assertThat(card.taskIds()).containsExactly(before);
 
     disk.uncover();
-    await("it takes tasks again").atMost(SECONDS).until(() -> add().exit() == 0);
-    await("its fault is over").atMost(SECONDS).until(() -> !peer.sees("card").equals("critical"));
+    await("it takes tasks again", SECONDS).until(() -> add().exit() == 0);
+    await("its fault is over", SECONDS).until(() -> !peer.sees("card").equals("critical"));
 
     disk.fail();
     assertThat(add().exit()).isEqualTo(73);
-    await("the peer sees that").atMost(SECONDS).until(() -> peer.sees("card").equals("critical"));
+    await("the peer sees that", SECONDS).until(() -> peer.sees("card").equals("critical"));
     assertThat(card.taskIds()).hasSize(2).contains(before);
     card.stop();
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +29,7 @@ class ForeignBrokerIT {
       String early = a.addNotify("before the other is there");
       Lab.Node b = lab.agent("b", flags);
       String late = b.addNotify("from the other side");
-      await("both have both tasks, done")
-          .atMost(Lab.START_MAX)
+      await("both have both tasks, done", Lab.START_MAX)
           .until(() -> a.ledger().equals(b.ledger()) && a.taskIds().size() == 2);
       assertThat(b.taskIds()).containsExactlyInAnyOrder(early, late);
       Lab.Result health =
@@ -39,8 +38,7 @@ class ForeignBrokerIT {
                   "mosquitto_sub", "-p", "" + port, "-t", "ours/health/a", "-C", "1", "-W", "9"));
       assertThat(health.json().text("node")).isEqualTo("a");
       b.stop();
-      await("a clean stop is a goodbye")
-          .atMost(Duration.ofSeconds(5))
+      await("a clean stop is a goodbye", Duration.ofSeconds(5))
           .until(() -> a.sees("b").equals("offline"));
     }
   }

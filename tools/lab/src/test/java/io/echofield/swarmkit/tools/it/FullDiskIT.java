@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ class FullDiskIT {
     Lab.Node small = germanAgent("small");
     Lab.Node large = agent("large");
     String before = small.addNotify("before");
-    await("the peer has it").atMost(SECONDS).until(() -> large.taskIds().contains(before));
+    await("the peer has it", SECONDS).until(() -> large.taskIds().contains(before));
 
     Path filler = disk.fill();
     Lab.Result refused = addUntilRefused(small);
@@ -77,24 +77,22 @@ class FullDiskIT {
     List<String> acknowledged = small.taskIds();
 
     assertAnswers(before);
-    await("the peer sees it").atMost(SECONDS).until(() -> large.sees("small").equals("critical"));
+    await("the peer sees it", SECONDS).until(() -> large.sees("small").equals("critical"));
     assertThat(healthFile()).contains("\"state\":\"critical\"", "store_full");
     String meanwhile = large.addNotify("meanwhile");
-    await("it was heard of").atMost(SECONDS).until(() -> deferred(small) > 0);
+    await("it was heard of", SECONDS).until(() -> deferred(small) > 0);
     assertThat(small.taskIds()).isEqualTo(acknowledged);
 
     Files.delete(filler);
-    await("it takes tasks again")
-        .atMost(SECONDS)
+    await("it takes tasks again", SECONDS)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> add().exit() == 0);
-    await("what was deferred came")
-        .atMost(SECONDS)
+    await("what was deferred came", SECONDS)
         .until(() -> small.taskIds().contains(meanwhile));
-    await("equal ledgers").atMost(SECONDS).until(() -> small.ledger().equals(large.ledger()));
+    await("equal ledgers", SECONDS).until(() -> small.ledger().equals(large.ledger()));
     assertThat(large.taskIds()).containsAll(acknowledged);
     // Not that it is ok: this machine may be busy.
-    await("its fault is over").atMost(SECONDS).until(() -> !large.sees("small").equals("critical"));
+    await("its fault is over", SECONDS).until(() -> !large.sees("small").equals("critical"));
     assertThat(healthFile()).doesNotContain("store_full");
     assertThat(small.process().isAlive()).isTrue();
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -56,7 +56,7 @@ final class HealedMachine implements AutoCloseable {
   }
 
   static void until(String what, Callable<Boolean> isSo) {
-    await(what).atMost(SOON).pollInterval(POLL).ignoreExceptions().until(isSo);
+    await(what, SOON).pollInterval(POLL).ignoreExceptions().until(isSo);
     System.out.printf("after %d s: %s%n", (System.nanoTime() - BEGUN) / 1_000_000_000, what);
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -89,9 +89,9 @@ class HomeToolsIT extends InLab {
     List<String> command = new ArrayList<>(List.of("stdbuf", "-oL"));
     command.addAll(subscriber("swarm/tasks/#", "-d"));
     lab.start(command, out, folder.resolve("tasks.err"));
-    await("it listens").atMost(SOON).until(() -> Files.readString(out).contains("Subscribed"));
+    await("it listens", SOON).until(() -> Files.readString(out).contains("Subscribed"));
     String id = base.addNotify("look at \"the pump\"");
-    await("done").atMost(SOON).until(() -> events(out).size() >= 3);
+    await("done", SOON).until(() -> events(out).size() >= 3);
     assertThat(events(out))
         .extracting(event -> event.text("id") + " " + event.text("status"))
         .containsExactly(id + " open", id + " running", id + " done");
@@ -114,8 +114,7 @@ class HomeToolsIT extends InLab {
   private String first(String topic) throws Exception {
     // The broker may learn of its new account a moment after the command has ended.
     Lab.Result result =
-        await("the account is known")
-            .atMost(SOON)
+        await("the account is known", SOON)
             .until(
                 () -> lab.runProgram(subscriber(topic, "-C", "1", "-W", "30")),
                 ended -> ended.exit() != BAD_PASSWORD);

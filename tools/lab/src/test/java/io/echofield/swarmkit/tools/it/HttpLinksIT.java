@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FreePort;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -83,8 +83,7 @@ class HttpLinksIT {
 
   /** With all tasks done, wherever they were added. */
   private void awaitEqual(Lab.Node... nodes) {
-    await("equal ledgers with all tasks")
-        .atMost(EQUAL_MAX)
+    await("equal ledgers with all tasks", EQUAL_MAX)
         .pollInterval(Duration.ofMillis(100))
         .untilAsserted(
             () -> {

@@ -13,26 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of which each has a laboratory in a scratch folder. */
 abstract class InLab {
-  private static boolean archived;
-
   @TempDir Path folder;
   Lab lab;
-
-  /** Once for all; else the first command of a test makes it in the background, beside the test. */
-  @BeforeAll
-  static void makeClassArchive(@TempDir Path scratch) throws Exception {
-    Path home = new Lab(scratch).home();
-    // tools/check has made it.
-    archived |= Files.exists(home.resolve("cds/classes.jsa"));
-    if (!archived) {
-      String launcher = home.resolve("bin/echofield").toString();
-      ProcessBuilder builder = new ProcessBuilder(launcher).inheritIO();
-      builder.environment().put("ECHOFIELD_CLASS_ARCHIVE", "now");
-      builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
-      assertThat(builder.start().waitFor()).isZero();
-      archived = true;
-    }
-  }
 
   @BeforeEach
   void open() {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.field.PlainMqtt;
 import java.io.IOException;
@@ -47,12 +47,12 @@ class JunkIT extends InLab {
     Lab.Node a = lab.agent("a", flags);
     Lab.Node b = lab.agent("b", flags);
     String before = a.addNotify("before the junk");
-    await("b has it").atMost(Lab.START_MAX).until(() -> b.taskIds().contains(before));
+    await("b has it", Lab.START_MAX).until(() -> b.taskIds().contains(before));
     long sent = floodWhileAsking(port, a);
     String after = b.addNotify("after the junk");
     long ended = System.nanoTime();
-    await("a has it").atMost(Lab.START_MAX).until(() -> a.taskIds().contains(after));
-    await("both have all").atMost(Lab.START_MAX).until(() -> a.ledger().equals(b.ledger()));
+    await("a has it", Lab.START_MAX).until(() -> a.taskIds().contains(after));
+    await("both have all", Lab.START_MAX).until(() -> a.ledger().equals(b.ledger()));
     long syncedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ended);
     long kilobytes = residentKilobytes(a);
     System.out.printf(

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
@@ -189,8 +189,7 @@ final class Lab implements AutoCloseable {
 
   /** Waits until a started agent answers. */
   Node answering(String name, Path data, Process process, Path log) {
-    await(name + " answers")
-        .atMost(START_MAX)
+    await(name + " answers", START_MAX)
         .pollInterval(Duration.ofMillis(50))
         .until(
             () -> {
@@ -241,7 +240,7 @@ final class Lab implements AutoCloseable {
   public void close() {
     started.forEach(Process::destroyForcibly);
     leftovers().forEach(ProcessHandle::destroyForcibly);
-    await("nothing of the lab runs").atMost(START_MAX).until(() -> leftovers().isEmpty());
+    await("nothing of the lab runs", START_MAX).until(() -> leftovers().isEmpty());
   }
 
   /** A running agent of the lab. */
@@ -277,8 +276,7 @@ final class Lab implements AutoCloseable {
 
     /** The port of its own broker, once it listens. */
     int brokerPort() {
-      return await(name + "'s broker listens")
-          .atMost(START_MAX)
+      return await(name + "'s broker listens", START_MAX)
           .until(
               () -> {
                 String broker = ask("status", Map.of()).text("broker");

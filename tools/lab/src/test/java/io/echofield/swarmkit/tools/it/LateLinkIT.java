@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FreePort;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -26,21 +26,18 @@ class LateLinkIT {
               "1",
               "--health-interval",
               "1");
-      await("its health cycle runs")
-          .atMost(Lab.START_MAX)
+      await("its health cycle runs", Lab.START_MAX)
           .until(() -> lonely.ask("status", Map.of()).has("score"));
       Doc link = lonely.ask("link.list", Map.of()).docs("links").get(0);
       assertThat(link.text("state")).isNotEqualTo("up");
       assertThat(link.text("reason")).isNotEmpty();
       String id = lonely.addNotify("said while alone");
-      await("it is done").atMost(Lab.START_MAX).until(() -> done(lonely, id));
+      await("it is done", Lab.START_MAX).until(() -> done(lonely, id));
 
       Lab.Node late = lab.agent("late", "--broker", "127.0.0.1:" + port, "--sync-interval", "1");
-      await("the task is on the peer")
-          .atMost(Lab.START_MAX)
+      await("the task is on the peer", Lab.START_MAX)
           .until(() -> late.taskIds().contains(id) && done(late, id));
-      await("equal ledgers")
-          .atMost(Lab.START_MAX)
+      await("equal ledgers", Lab.START_MAX)
           .until(() -> lonely.ledger().equals(late.ledger()));
       assertThat(late.taskIds()).containsExactly(id);
       assertThat(history(late, id)).isEqualTo(history(lonely, id)).doesNotHaveDuplicates();

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -53,8 +53,8 @@ class LedgerCareIT extends InLab {
     for (int i = 0; i < 6; i++) {
       tasks.add(node.addNotify("pump number " + i));
     }
-    await().atMost(PATIENCE).until(() -> peer.taskIds().containsAll(tasks));
-    await().atMost(PATIENCE).until(() -> node.ledger().equals(peer.ledger()));
+    await(PATIENCE).until(() -> peer.taskIds().containsAll(tasks));
+    await(PATIENCE).until(() -> node.ledger().equals(peer.ledger()));
     node.kill9();
     damageInJournal("pump number 3");
 
@@ -71,10 +71,10 @@ class LedgerCareIT extends InLab {
     assertThat(repaired.json().texts("done").toString()).contains("was quarantined", "are lost");
 
     Lab.Node again = agent(NAME);
-    await().atMost(PATIENCE).until(() -> again.taskIds().containsAll(tasks));
-    await().atMost(PATIENCE).until(() -> again.ledger().equals(peer.ledger()));
+    await(PATIENCE).until(() -> again.taskIds().containsAll(tasks));
+    await(PATIENCE).until(() -> again.ledger().equals(peer.ledger()));
     String fresh = again.addNotify("after the repair");
-    await().atMost(PATIENCE).until(() -> peer.taskIds().contains(fresh));
+    await(PATIENCE).until(() -> peer.taskIds().contains(fresh));
     again.stop();
     assertThat(lab.run(atRest("ledger", "verify")).exit()).isZero();
   }
@@ -141,8 +141,7 @@ class LedgerCareIT extends InLab {
   }
 
   private static void awaitDone(Lab.Node node, String task) {
-    await()
-        .atMost(PATIENCE)
+    await(PATIENCE)
         .until(
             () ->
                 node.ask("task.show", Map.of("id", task))

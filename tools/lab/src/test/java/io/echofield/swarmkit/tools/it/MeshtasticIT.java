@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class MeshtasticIT extends InLab {
       List<String> lock = List.of("flock", "--nonblock", device, "true");
       assertThat(lab.runProgram(lock).exit()).isEqualTo(1);
       van.kill9();
-      await("the port is free").atMost(Lab.START_MAX).until(() -> lab.runProgram(lock).exit() == 0);
+      await("the port is free", Lab.START_MAX).until(() -> lab.runProgram(lock).exit() == 0);
     }
   }
 
@@ -75,8 +75,7 @@ class MeshtasticIT extends InLab {
   }
 
   private static void awaitReason(Lab.Node node, String part) {
-    await(part)
-        .atMost(Lab.START_MAX)
+    await(part, Lab.START_MAX)
         .until(
             () -> node.ask("link.show", Map.of()).doc("link").text("reason"),
             reason -> reason.contains(part));

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,8 +47,7 @@ final class Mosquitto {
             .orElse("mosquitto");
     Path log = lab.folder().resolve(name + ".log");
     process = lab.start(List.of(program, "-c", config.toString()), log, log);
-    await("mosquitto listens")
-        .atMost(Duration.ofSeconds(10))
+    await("mosquitto listens", Duration.ofSeconds(10))
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {

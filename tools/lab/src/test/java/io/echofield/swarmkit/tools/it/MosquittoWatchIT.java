@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -49,8 +49,7 @@ class MosquittoWatchIT {
               "1",
               "--sync-interval",
               "1");
-      await("they hear each other")
-          .atMost(Lab.START_MAX)
+      await("they hear each other", Lab.START_MAX)
           .until(() -> !host.sees("peer").isEmpty() && !peer.sees("host").isEmpty());
 
       healthIsOneLineOfFlatJson(lab, port);
@@ -116,10 +115,9 @@ class MosquittoWatchIT {
         new ArrayList<>(List.of("stdbuf", "-oL", "mosquitto_sub", "-d", "-p", "" + port));
     command.addAll(List.of("-t", "alarms/#", "-u", "phone", "-P", password));
     Process watch = lab.start(command, out, lab.folder().resolve("alarms.err"));
-    await("it listens").atMost(Duration.ofSeconds(9)).until(() -> said(out, "Subscribed"));
+    await("it listens", Duration.ofSeconds(9)).until(() -> said(out, "Subscribed"));
     peer.ask("task.add", Map.of("action", "tell"));
-    await("the notice")
-        .atMost(Duration.ofSeconds(20))
+    await("the notice", Duration.ofSeconds(20))
         .until(() -> said(out, "{\"text\":\"peer: no water\",\"node\":\"peer\",\"time\":"));
     watch.destroyForcibly().waitFor();
   }
@@ -136,10 +134,9 @@ class MosquittoWatchIT {
             List.of("mosquitto_sub", "-p", "" + port, "-t", "swarm/health/peer"),
             out,
             lab.folder().resolve("watch.err"));
-    await("the retained line").atMost(Duration.ofSeconds(9)).until(() -> !lines(out).isEmpty());
+    await("the retained line", Duration.ofSeconds(9)).until(() -> !lines(out).isEmpty());
     peer.kill9();
-    await("offline by its will")
-        .atMost(Duration.ofSeconds(2))
+    await("offline by its will", Duration.ofSeconds(2))
         .pollInterval(Duration.ofMillis(20))
         .until(() -> last(out).text("state").equals("offline"));
     watch.destroyForcibly().waitFor();

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
@@ -70,8 +70,7 @@ class NginxIT extends InLab {
             List.of("/usr/sbin/nginx", "-p", folder + "/", "-c", "" + file, "-e", "" + log),
             log,
             log);
-    await("nginx listens")
-        .atMost(Lab.START_MAX)
+    await("nginx listens", Lab.START_MAX)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {
@@ -109,13 +108,13 @@ class NginxIT extends InLab {
         Lab.Node to = from.equals(near) ? hub : near;
         String id = from.addNotify("through nginx");
         long added = System.nanoTime();
-        await("the task").atMost(SOON).until(() -> to.taskIds().contains(id));
+        await("the task", SOON).until(() -> to.taskIds().contains(id));
         System.out.printf("nginx: a task came after %d ms%n", millisSince(added));
       }
       for (int i = 0; i < TASKS; i++) {
         String unused = near.addNotify("one of many ".repeat(20) + i);
       }
-      await("many tasks").atMost(Lab.START_MAX).until(() -> hub.ledger().equals(near.ledger()));
+      await("many tasks", Lab.START_MAX).until(() -> hub.ledger().equals(near.ledger()));
     }
   }
 

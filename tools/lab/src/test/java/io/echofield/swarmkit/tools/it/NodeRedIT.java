@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.FreePort;
@@ -54,16 +54,13 @@ class NodeRedIT extends InLab {
             red.resolve("settings.js").toString()),
         log,
         log);
-    await("Node-RED")
-        .atMost(SOON)
+    await("Node-RED", SOON)
         .until(() -> Files.readString(log).contains("Server now running"));
     load(port, flow(base));
-    await("a critical machine")
-        .atMost(SOON)
+    await("a critical machine", SOON)
         .until(() -> Files.readString(log).contains("base is critical."));
     base.ask("task.add", Map.of("action", "pump"));
-    await("a failed task")
-        .atMost(SOON)
+    await("a failed task", SOON)
         .until(() -> Files.readString(log).contains("pump failed on base: "));
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.machine.FreePort;
@@ -68,8 +68,7 @@ class OfficeNetworkIT {
               .replace("HOOK", "" + hook.getAddress().getPort()));
       Files.writeString(folder.resolve("proxy.password"), "wrong\n");
       Lab.Node van = lab.agent("van", "-c", config.toString());
-      await("the reason")
-          .atMost(SOON)
+      await("the reason", SOON)
           .untilAsserted(
               () ->
                   assertThat(links(van))
@@ -81,8 +80,7 @@ class OfficeNetworkIT {
 
       Files.writeString(folder.resolve("proxy.password"), "secret\n");
       String id = van.addNotify("from the office");
-      await("equal ledgers")
-          .atMost(SOON)
+      await("equal ledgers", SOON)
           .untilAsserted(
               () -> {
                 assertThat(links(van)).allMatch(link -> link.text("state").equals("up"));
@@ -130,8 +128,7 @@ class OfficeNetworkIT {
             "Upstream http " + outside.address().replace("http://", "")));
     Path out = lab.folder().resolve("tinyproxy.out");
     Process unused = lab.start(List.of("tinyproxy", "-d", "-c", config.toString()), out, out);
-    await("tinyproxy listens")
-        .atMost(SOON)
+    await("tinyproxy listens", SOON)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {

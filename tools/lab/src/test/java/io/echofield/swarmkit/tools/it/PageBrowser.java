@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,7 +82,7 @@ final class PageBrowser implements AutoCloseable {
   void open(String link) {
     driver.get("about:blank"); // else a link that differs in its key alone loads nothing
     driver.get(link);
-    await("the node has answered").atMost(PATIENCE).until(() -> count("#view[data-shown]") == 1);
+    await("the node has answered", PATIENCE).until(() -> count("#view[data-shown]") == 1);
   }
 
   /** The width in pixels, and the colours: {@code light} or {@code dark}. */
@@ -109,8 +109,7 @@ final class PageBrowser implements AutoCloseable {
   /** Goes to a view, such as {@code tasks}, and returns when it stands. */
   void show(String view) {
     run("location.hash = arguments[0]", view);
-    await(view + " is shown")
-        .atMost(PATIENCE)
+    await(view + " is shown", PATIENCE)
         .pollInterval(Duration.ofMillis(20))
         .until(() -> count("#view[data-shown=\"" + view + "\"]") == 1);
   }
@@ -141,8 +140,7 @@ final class PageBrowser implements AutoCloseable {
 
   /** Waits until the first element of this kind has the text in it. */
   void awaitText(String selector, String part) {
-    await(selector + " has \"" + part + "\"")
-        .atMost(PATIENCE)
+    await(selector + " has \"" + part + "\"", PATIENCE)
         .until(() -> text(selector), text -> text.contains(part));
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -68,16 +68,15 @@ final class PageFleet implements AutoCloseable {
       start(name(i), config(name(i), i, links.get(link), size / 4, ""));
     }
     Duration patience = Lab.START_MAX.plusSeconds(2L * size);
-    await("all have reported").atMost(patience).until(() -> reporting() == size);
+    await("all have reported", patience).until(() -> reporting() == size);
     base.addNotify("the tide turns at six");
     for (String name : List.of(FAULTY, STOPPED, "ws-03")) {
       base.ask("task.add", Map.of("action", "collect-diagnostics", "on", name));
     }
-    await("the base knows of the repair").atMost(patience).until(this::hasTriedRepair);
+    await("the base knows of the repair", patience).until(this::hasTriedRepair);
     agents.get(STOPPED).close();
     ridge.kill();
-    await(STOPPED + " is offline")
-        .atMost(patience)
+    await(STOPPED + " is offline", patience)
         .until(() -> base.sees(STOPPED).equals("offline"));
     return base;
   }

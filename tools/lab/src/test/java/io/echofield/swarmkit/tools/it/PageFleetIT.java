@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -137,7 +137,7 @@ class PageFleetIT {
   }
 
   private void awaitNames(List<String> names) {
-    await().atMost(Lab.START_MAX).until(() -> browser.texts(NAMES), names::equals);
+    await(Lab.START_MAX).until(() -> browser.texts(NAMES), names::equals);
   }
 
   @Test
@@ -171,7 +171,7 @@ class PageFleetIT {
 
   /** On a busy computer a check may fail for a moment, which changes the problems. */
   private static void eventually(ThrowingRunnable assertions) {
-    await().atMost(Lab.START_MAX).untilAsserted(assertions);
+    await(Lab.START_MAX).untilAsserted(assertions);
   }
 
   @Test
@@ -227,10 +227,10 @@ class PageFleetIT {
     browser.awaitText("#lost", "it stops");
     assertThat(browser.texts(NAMES)).hasSameSizeAs(fleet.names());
     browser.run("window.fetch = real; location.hash = 'fleet'");
-    await("the banner goes").atMost(Lab.START_MAX).until(() -> browser.count("body.lost") == 0);
+    await("the banner goes", Lab.START_MAX).until(() -> browser.count("body.lost") == 0);
 
     assertThat(lab.run("agent", "stop", "-n", "base").exit()).isZero();
-    await("the page turns grey").atMost(Lab.START_MAX).until(() -> browser.count("body.lost") == 1);
+    await("the page turns grey", Lab.START_MAX).until(() -> browser.count("body.lost") == 1);
     assertThat(browser.text("#lost h2")).matches("base has not answered for \\d+.seconds\\.");
     assertThat(browser.texts(NAMES)).hasSameSizeAs(fleet.names());
     if (PICTURES.isPresent()) {

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
@@ -54,8 +54,7 @@ class PageIT {
     try (PageTasks filled = new PageTasks(folder, lab.data("base"), drop)) {
       awaitBeacon();
       tellAll();
-      await("all are heard")
-          .atMost(Lab.START_MAX)
+      await("all are heard", Lab.START_MAX)
           .until(() -> filled.ask("overview", Map.of()).docs("nodes").size() == MACHINES);
       filled.add(tasks());
       Doc task = filled.ask("task.add", Map.of("action", "notify", "on", others.get(0).name()));
@@ -63,8 +62,7 @@ class PageIT {
       filled.ask("task.cancel", Map.of("id", task.text("id"), "reason", reason));
     }
     base = start();
-    await("all have the same tasks")
-        .atMost(Lab.START_MAX)
+    await("all have the same tasks", Lab.START_MAX)
         .until(
             () -> {
               tellAll();
@@ -122,7 +120,7 @@ class PageIT {
   }
 
   private void awaitBeacon() {
-    await("the agent tells the folder").atMost(Lab.START_MAX).until(() -> machines.canBegin(drop));
+    await("the agent tells the folder", Lab.START_MAX).until(() -> machines.canBegin(drop));
   }
 
   /** For machines that never do them, so that nothing changes while the page is looked at. */
@@ -279,7 +277,7 @@ class PageIT {
     base.stop();
     browser.awaitText("#lost", "base has not answered for");
     base = start();
-    await("the banner goes").atMost(Lab.START_MAX).until(() -> browser.text("#lost").isBlank());
+    await("the banner goes", Lab.START_MAX).until(() -> browser.text("#lost").isBlank());
     tellAll();
     machines.tell(drop, PageMachines.Machine.well("van-1", Map.of("site", "plain")));
     browser.awaitText("#view", "van-1");

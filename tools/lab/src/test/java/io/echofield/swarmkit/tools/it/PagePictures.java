@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
@@ -68,10 +68,10 @@ class PagePictures {
     try (Lab lab = new Lab(folder);
         PageBrowser browser = new PageBrowser(folder)) {
       Lab.Node first = start(lab, config);
-      await("the agent tells its folders").atMost(Lab.START_MAX).until(() -> canBegin(folder));
+      await("the agent tells its folders", Lab.START_MAX).until(() -> canBegin(folder));
       tell(folder, LINKS);
       machines.tell(folder.resolve("coast"), AWAY);
-      await("all are heard").atMost(Lab.START_MAX).until(() -> nodes(first).size() == MACHINES);
+      await("all are heard", Lab.START_MAX).until(() -> nodes(first).size() == MACHINES);
       first.addNotify("the tide turns at six");
       String own = first.ask("task.add", Map.of("action", "collect-diagnostics")).text("id");
       first.ask("task.add", Map.of("action", "collect-diagnostics", "on", "van-2"));
@@ -82,9 +82,8 @@ class PagePictures {
       first.stop();
 
       Lab.Node base = start(lab, config);
-      await("it tells them again").atMost(Lab.START_MAX).until(() -> canBegin(folder));
-      await("all but one are there and have the same tasks")
-          .atMost(Lab.START_MAX)
+      await("it tells them again", Lab.START_MAX).until(() -> canBegin(folder));
+      await("all but one are there and have the same tasks", Lab.START_MAX)
           .until(
               () -> {
                 tell(folder, LINKS);

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.app.Surroundings;
@@ -56,18 +56,15 @@ class PrometheusIT extends InLab {
     Lab.Node base = lab.agent("base", "-c", config.toString(), "--sync-path", folder + "/drop");
     base.addNotify("look at the pump");
     start(base, here, elsewhere);
-    await("both ways")
-        .atMost(SOON)
+    await("both ways", SOON)
         .until(() -> values("up").equals(List.of("here 1", "elsewhere 1")));
     for (String query :
         List.of("echofield_link_up{link=\"drop\"}", "echofield_health_state{state=\"critical\"}")) {
       assertThat(values(query)).as(query).containsExactly("here 1", "elsewhere 1");
     }
-    await("the task")
-        .atMost(SOON)
+    await("the task", SOON)
         .until(() -> values("echofield_tasks{status=\"done\"}").contains("here 1"));
-    await("the rules")
-        .atMost(SOON)
+    await("the rules", SOON)
         .untilAsserted(
             () ->
                 assertThat(rules())
@@ -116,8 +113,7 @@ class PrometheusIT extends InLab {
             "--web.listen-address=127.0.0.1:" + port),
         log,
         log);
-    await("prometheus")
-        .atMost(SOON)
+    await("prometheus", SOON)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> get("http://127.0.0.1:" + port + "/-/ready").contains("Ready"));
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.Shows;
 import java.io.IOException;
@@ -70,8 +70,7 @@ class RadioIT extends InLab {
     }
     brokers.get(2).start();
     long healed = System.nanoTime();
-    await("all ledgers are equal")
-        .atMost(EQUAL_MAX)
+    await("all ledgers are equal", EQUAL_MAX)
         .until(
             () ->
                 nodes.stream().allMatch(node -> node.taskIds().size() == TASKS)

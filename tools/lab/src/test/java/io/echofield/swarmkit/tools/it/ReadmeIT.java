@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
@@ -59,7 +59,6 @@ class ReadmeIT {
   void everyCommandWorks(String page, @TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       Path project = lab.home().resolve("../../..").toRealPath();
-      thisBuildIsTheOneToRun(project);
       Path tools = Files.createSymbolicLink(folder.resolve("tools"), project.resolve("tools"));
       String text = Files.readString(project.resolve(page));
       for (MatchResult file : PYTHON.matcher(text).results().toList()) {
@@ -87,13 +86,6 @@ class ReadmeIT {
     }
   }
 
-  /** The launcher would build again in the middle of a build that was not its own. */
-  private static void thisBuildIsTheOneToRun(Path project) throws IOException {
-    Path stamp = project.resolve("tools/target/dist.stamp");
-    Files.deleteIfExists(stamp);
-    Files.createFile(stamp);
-  }
-
   private static List<String> blocks(String page, Path folder) throws IOException {
     String port = Integer.toString(FreePort.find());
     List<String> blocks = new ArrayList<>();
@@ -106,8 +98,7 @@ class ReadmeIT {
 
   /** People type slower than an agent starts. */
   private static void awaitAgents(Lab lab, int count) {
-    await(count + " agents run, with their brokers")
-        .atMost(Lab.START_MAX)
+    await(count + " agents run, with their brokers", Lab.START_MAX)
         .untilAsserted(
             () -> {
               List<Lab.Node> nodes = lab.registered();

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.FreePort;
@@ -49,18 +49,15 @@ class ReleasedAnswersIT extends InLab {
     String[] flags = {"--sync-path", shared, "--sync-interval", "1", "--health-interval", "1"};
     Lab.Node base = lab.agent("base", flags);
     Lab.Node van = lab.agent("van", flags);
-    await("base can name whom it cuts off")
-        .atMost(Lab.START_MAX)
+    await("base can name whom it cuts off", Lab.START_MAX)
         .until(() -> HEARD.contains(base.sees("van")));
     ask(base, "swarm create Sea --yes --port " + FreePort.find());
     String code = string(ask(base, "swarm invite van"), "code");
     ask(van, "join " + code + " --yes");
-    await("both hear each other")
-        .atMost(Lab.START_MAX)
+    await("both hear each other", Lab.START_MAX)
         .until(() -> HEARD.contains(base.sees("van")) && HEARD.contains(van.sees("base")));
     String id = string(ask(base, "task add notify --param text=hello --on van"), "id");
-    await("it is done")
-        .atMost(Lab.START_MAX)
+    await("it is done", Lab.START_MAX)
         .until(
             () ->
                 base.ask("task.show", Map.of("id", id)).doc("task").text("status").equals("done"));

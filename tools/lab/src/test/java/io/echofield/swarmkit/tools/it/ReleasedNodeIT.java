@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -26,14 +26,13 @@ class ReleasedNodeIT extends InLab {
     String fromNow = now.addNotify("from now");
     String fromThen = then.addNotify("from then");
     for (Lab.Node node : List.of(now, then)) {
-      await(node.name() + " has both tasks done")
-          .atMost(Lab.START_MAX)
+      await(node.name() + " has both tasks done", Lab.START_MAX)
           .until(() -> done(node, fromNow) && done(node, fromThen));
     }
     // The first release has no such command, and forwards what it writes.
     now.ask("node.away", Map.of("node", "then", "until", "2099-01-01T00:00:00Z"));
-    await("an absence on both").atMost(Lab.START_MAX).until(() -> hasAbsence(then));
-    await("equal ledgers").atMost(Lab.START_MAX).until(() -> now.ledger().equals(then.ledger()));
+    await("an absence on both", Lab.START_MAX).until(() -> hasAbsence(then));
+    await("equal ledgers", Lab.START_MAX).until(() -> now.ledger().equals(then.ledger()));
     assertThat(now.sees("then")).isIn("ok", "degraded", "critical");
     assertThat(then.sees("now")).isIn("ok", "degraded", "critical");
 

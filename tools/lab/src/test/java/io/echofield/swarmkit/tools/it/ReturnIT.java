@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.core.health.Findings;
@@ -30,12 +30,12 @@ class ReturnIT extends InLab {
     writeThreeDays(lab.data("van"));
     Lab.Node van = start("van");
     Lab.Node base = start("base");
-    await("the van is heard").atMost(Lab.START_MAX).until(() -> isThere(base, "van"));
+    await("the van is heard", Lab.START_MAX).until(() -> isThere(base, "van"));
     van.stop();
     long leftNanos = System.nanoTime();
 
     Lab.Node then = released();
-    await("the first release is heard").atMost(Lab.START_MAX).until(() -> isThere(base, "then"));
+    await("the first release is heard", Lab.START_MAX).until(() -> isThere(base, "then"));
     assertThat(base.ask("health.history", Map.of("node", "then")).docs("missing"))
         .extracting(row -> row.text("code"))
         .containsExactly("no_answer");
@@ -45,11 +45,11 @@ class ReturnIT extends InLab {
     van = start("van");
     String key = van.ask("status", Map.of()).text("key");
     Path wanted = lab.data("base").resolve("health-history/others/" + key + "/wanted");
-    await("the base notices").atMost(Lab.START_MAX).until(() -> Files.exists(wanted));
+    await("the base notices", Lab.START_MAX).until(() -> Files.exists(wanted));
     base.kill9();
     Lab.Node again = start("base");
     try (PageBrowser browser = new PageBrowser(folder)) {
-      await("the base has all").atMost(Lab.START_MAX).until(() -> !Files.exists(wanted));
+      await("the base has all", Lab.START_MAX).until(() -> !Files.exists(wanted));
       van.kill9();
 
       Lab.Result shown = lab.run("health", "history", "--on", "van", "-n", "base");

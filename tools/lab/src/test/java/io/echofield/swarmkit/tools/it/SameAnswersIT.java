@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.core.health.HealthState.CRITICAL;
 import static io.echofield.swarmkit.core.health.HealthState.DEGRADED;
 import static io.echofield.swarmkit.core.health.HealthState.OK;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -89,8 +89,7 @@ class SameAnswersIT extends InLab {
       makeTrouble(ridge);
       List<String> expected = new ArrayList<>(REAL);
       UNWELL.forEach(machine -> expected.add(machine.name()));
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(problems()).extracting(row -> row.text("code")).containsAll(expected));
@@ -106,9 +105,8 @@ class SameAnswersIT extends InLab {
       base.kill9();
       machines.forgetAgent(folder.resolve("drop"));
       base = lab.agent("base", "--config", config);
-      await().atMost(PATIENCE).until(() -> machines.canBegin(folder.resolve("drop")));
-      await()
-          .atMost(PATIENCE)
+      await(PATIENCE).until(() -> machines.canBegin(folder.resolve("drop")));
+      await(PATIENCE)
           .untilAsserted(
               () -> {
                 assertThat(cutOff().text("since")).isEqualTo(known.text("since"));
@@ -151,8 +149,7 @@ class SameAnswersIT extends InLab {
     Path drop = folder.resolve("drop");
     Lab.Node rover =
         lab.agent("rover", "--link", "mqtt://127.0.0.1:" + ridge.port(), "--sync-interval", "1");
-    await()
-        .atMost(PATIENCE)
+    await(PATIENCE)
         .until(() -> machines.canBegin(drop) && base.sees("rover").matches("ok|degraded|critical"));
     ridge.cut();
     rover.kill9();
@@ -216,7 +213,7 @@ class SameAnswersIT extends InLab {
 
   /** A problem that needs nobody may begin or end between two answers. */
   private void steadily(Comparison comparison) {
-    await().atMost(PATIENCE).untilAsserted(() -> comparison.with(problems()));
+    await(PATIENCE).untilAsserted(() -> comparison.with(problems()));
   }
 
   private void agrees(String outlet, int problemsMax, Callable<List<String>> shown) {

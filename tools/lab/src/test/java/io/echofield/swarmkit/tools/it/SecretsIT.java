@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
@@ -39,8 +39,7 @@ class SecretsIT extends InLab {
     ok("broker", "account", "add", "home", "--read", "swarm/#", "-n", "base");
     ok("task", "add", "collect-diagnostics", "-n", "base", "--on", "van");
     ok("task", "add", "collect-diagnostics", "-n", "base");
-    await("both ran")
-        .atMost(Lab.START_MAX)
+    await("both ran", Lab.START_MAX)
         .until(
             () ->
                 base.ask("task.list", Map.of()).docs("tasks").stream()

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-import static org.awaitility.Awaitility.await;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
@@ -53,8 +53,7 @@ abstract class ServedBroker implements AutoCloseable {
   /** Returns when it takes connections. */
   final void start() throws IOException, InterruptedException {
     launch();
-    await(name + " on port " + port)
-        .atMost(START_MAX)
+    await(name + " on port " + port, START_MAX)
         .pollInterval(Duration.ofMillis(50))
         .until(this::isReady);
   }

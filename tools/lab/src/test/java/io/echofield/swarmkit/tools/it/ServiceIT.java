@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
@@ -48,8 +48,7 @@ class ServiceIT extends InLab {
   @Test
   void aServiceIsCommandedWithoutOptionsAndKeepsItsFiles() throws Exception {
     Process service = service("agent", "run", "-n", NAME, "--data-dir", data);
-    await("the service answers")
-        .atMost(Lab.START_MAX)
+    await("the service answers", Lab.START_MAX)
         .until(() -> lab.run("status").out().startsWith(NAME + " is "));
     String beside = added(lab.run("task", "add", "noop", "--unchecked", "-o", "json"));
     assertThat(lab.run("ledger", "verify").exit()).isZero();
@@ -80,8 +79,7 @@ class ServiceIT extends InLab {
   void anAgentThatRootStartsOnAnotherUsersFolderEndsOnASignal() throws Exception {
     Path log = folder.resolve("run.log");
     Process agent = lab.startCommand(log, log, "agent", "run", "-n", NAME, "--data-dir", data);
-    await("the agent answers")
-        .atMost(Lab.START_MAX)
+    await("the agent answers", Lab.START_MAX)
         .until(() -> lab.run("status").out().startsWith(NAME + " is "));
     assertThat(ownersBelow(home)).containsOnly(user);
     agent.destroy();

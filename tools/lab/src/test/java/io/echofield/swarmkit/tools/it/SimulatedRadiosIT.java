@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -190,9 +190,8 @@ class SimulatedRadiosIT extends InLab {
   }
 
   private Doc when(String radio, Predicate<Doc> condition) {
-    return await()
+    return await(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofSeconds(30))
         .until(() -> show(radio), condition);
   }
 }

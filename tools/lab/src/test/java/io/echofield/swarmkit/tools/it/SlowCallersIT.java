@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.machine.FreePort;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class SlowCallersIT extends InLab {
     int links = FreePort.find();
     Lab.Node hub = lab.agent("hub", "--http-links", "127.0.0.1:" + links);
     Lab.Node near = lab.agent("near", "--link", "http://127.0.0.1:" + links);
-    await("both").atMost(Lab.START_MAX).until(() -> !hub.sees("near").isEmpty());
+    await("both", Lab.START_MAX).until(() -> !hub.sees("near").isEmpty());
     String page = hub.ask("page.link", Map.of()).text("link");
     int port = Integer.parseInt(page.replaceAll(".*:(\\d+)/.*", "$1"));
     for (int i = 0; i < 3; i++) {
@@ -101,8 +101,7 @@ class SlowCallersIT extends InLab {
     int links = FreePort.find();
     Lab.Node base =
         lab.agent("base", "--http-page", "0.0.0.0:" + page, "--http-links", "0.0.0.0:" + links);
-    await("its broker")
-        .atMost(Lab.START_MAX)
+    await("its broker", Lab.START_MAX)
         .until(() -> base.ask("status", Map.of()).text("broker").endsWith(" running"));
     for (int port : List.of(page, links, broker)) {
       callSlowly(port, CALLERS, HALF_GREETING);
@@ -121,8 +120,7 @@ class SlowCallersIT extends InLab {
 
   private static void sync(Lab.Node from, Lab.Node to) {
     String task = from.addNotify("over the link");
-    await("it")
-        .atMost(Lab.START_MAX)
+    await("it", Lab.START_MAX)
         .pollInterval(Duration.ofMillis(20))
         .until(() -> to.taskIds().contains(task));
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -68,12 +68,11 @@ class StickIT extends InLab {
     List<String> before = stick.names(place);
     stick.freeze();
     node.addNotify("while " + node.name() + " writes");
-    await("it writes")
-        .atMost(PATIENCE)
+    await("it writes", PATIENCE)
         .until(() -> inbox(node).text("reason").startsWith("writing"));
     assertThat(node.taskIds()).as("the node keeps working").isNotEmpty();
     stick.pull();
-    await("it knows").atMost(PATIENCE).until(() -> !inbox(node).text("state").equals("connecting"));
+    await("it knows", PATIENCE).until(() -> !inbox(node).text("state").equals("connecting"));
     assertThat(place).as("the folder below is not the stick").isEmptyDirectory();
     stick.mountAt(folder.resolve("look"));
     assertThat(stick.names(folder.resolve("look"))).containsExactlyElementsOf(before);
@@ -94,7 +93,7 @@ class StickIT extends InLab {
 
     run("join", key.toString(), "-n", "new", "--yes");
     assertThat(run("sync", "import", there.toString(), "-n", "van-2").out()).contains("by base");
-    await("it is done").atMost(PATIENCE).until(() -> done(van) == 1);
+    await("it is done", PATIENCE).until(() -> done(van) == 1);
     Path back = folder.resolve("back.bundle");
     run("sync", "export", back.toString(), "--for", "base", "-n", "van-2");
     run("sync", "import", back.toString(), "-n", "base");
@@ -119,8 +118,7 @@ class StickIT extends InLab {
   }
 
   private static void untilComplete(Lab.Node node) {
-    await(node.name() + " has taken and left everything")
-        .atMost(PATIENCE)
+    await(node.name() + " has taken and left everything", PATIENCE)
         .until(() -> inbox(node).text("state").equals("up"));
   }
 
@@ -161,7 +159,7 @@ class StickIT extends InLab {
 
     void unmount() throws Exception {
       // Somebody may be looking at it just now.
-      await().atMost(PATIENCE).until(() -> run(Lab.asRoot(List.of("umount", "" + place))) == 0);
+      await(PATIENCE).until(() -> run(Lab.asRoot(List.of("umount", "" + place))) == 0);
       place = null;
     }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,14 +28,13 @@ class SystemdIT extends InLab {
     Path socket = folder.resolve("notify");
     Path heard = Files.createFile(folder.resolve("heard"));
     lab.start(List.of("python3", "-c", LISTENER, socket.toString()), heard, heard);
-    await("the manager listens").atMost(Lab.START_MAX).until(() -> Files.exists(socket));
+    await("the manager listens", Lab.START_MAX).until(() -> Files.exists(socket));
     Process agent = service(socket);
 
-    await("ready").atMost(Lab.START_MAX).until(() -> lines(heard).contains("READY=1"));
+    await("ready", Lab.START_MAX).until(() -> lines(heard).contains("READY=1"));
     assertThat(lines(heard)).contains("STATUS=a accepts commands");
     assertThat(lab.run("status").out()).contains("a ");
-    await("a sign of life, again and again")
-        .atMost(Lab.START_MAX)
+    await("a sign of life, again and again", Lab.START_MAX)
         .until(() -> lines(heard).stream().filter("WATCHDOG=1"::equals).count() >= 3);
     assertThat(lines(heard)).doesNotContain("STOPPING=1");
 
@@ -49,7 +48,7 @@ class SystemdIT extends InLab {
   void anAgentThatCannotNotifySystemdKeepsRunningAndLogsItOnce() throws Exception {
     Path nobody = folder.resolve("nobody");
     Process agent = service(nobody);
-    await("it answers").atMost(Lab.START_MAX).until(() -> lab.run("status").exit() != 69);
+    await("it answers", Lab.START_MAX).until(() -> lab.run("status").exit() != 69);
     assertThat(lab.run("agent", "stop").exit()).isZero();
     assertThat(agent.waitFor()).isZero();
     assertThat(Files.readString(folder.resolve("agent.log")))

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +40,9 @@ class WatchIT extends InLab {
     Path out = folder.resolve("changes");
     Path err = folder.resolve("complaints");
     Process watch = lab.startCommand(out, err, "watch", "-n", "a");
-    await("it has begun").atMost(Lab.START_MAX).until(() -> Files.size(out) > 0);
+    await("it has begun", Lab.START_MAX).until(() -> Files.size(out) > 0);
     lab.agent("b", "--sync-path", folder.resolve("drop").toString(), "--sync-interval", "1");
-    await("it tells of b")
-        .atMost(Lab.START_MAX)
+    await("it tells of b", Lab.START_MAX)
         .untilAsserted(() -> assertThat(Files.readString(out)).contains(" b "));
     watch.destroy();
     assertThat(Files.readString(out)).doesNotContain("\u001b");
