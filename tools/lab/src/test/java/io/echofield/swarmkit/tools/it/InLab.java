@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +31,7 @@ abstract class InLab {
    *
    * @param script in the test resources, beside {@code package/steps.sh}
    */
-  final void runApart(String script, long secondsMax) throws IOException, InterruptedException {
+  final void runApart(String script, long idleSecondsMax) throws IOException, InterruptedException {
     Lab.copyScripts(folder, "package/steps.sh", script);
     Path own = Files.createDirectory(folder.resolve("own"));
     List<String> command =
@@ -49,7 +48,7 @@ abstract class InLab {
                 folder.resolve(script).toString(),
                 lab.home().toString(),
                 own.toString()));
-    Lab.Result result = lab.runProgram(command, secondsMax);
+    Lab.Result result = lab.runProgram(command, idleSecondsMax);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out()).endsWith("step: all done\n");
   }

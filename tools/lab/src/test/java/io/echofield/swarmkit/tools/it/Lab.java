@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A user at a terminal: a home of its own in a scratch folder, and the built distribution.
  *
  * <p>Everything started here is killed by its own process id when the lab closes, and whatever it
- * left running too: all of it carries the scratch folder in its arguments.
+ * left running too: all of it carries the scratch folder in its arguments. All limits count idle
+ * time, as {@link Waits} does.
  */
 final class Lab implements AutoCloseable {
   static final Duration START_MAX = Duration.ofSeconds(60);
@@ -34,8 +35,10 @@ final class Lab implements AutoCloseable {
   /** Programs of tests end soon: with fewer methods compiled they need an eighth less time. */
   static final String SHORT_LIFE = "-XX:CompileThresholdScaling=10";
 
-  private static final long COMMAND_SECONDS_MAX = 90;
-  private static final int CALL_MILLIS_MAX = 60_000;
+  /** The JVM flags of every program of a test. Its agents ignore the load of the host. */
+  static final String JAVA_FLAGS = SHORT_LIFE + " -Dechofield.fixed-load=0";
+
+  private static final long COMMAND_IDLE_SECONDS_MAX = 90;
 
   private final Path folder;
   private final Path home;
@@ -108,28 +111,29 @@ final class Lab implements AutoCloseable {
 
   /** Runs the command to its end. */
   Result run(String... arguments) throws IOException, InterruptedException {
-    return runLong(COMMAND_SECONDS_MAX, arguments);
+    return runLong(COMMAND_IDLE_SECONDS_MAX, arguments);
   }
 
-  /** A command that may take longer than others. */
-  Result runLong(long secondsMax, String... arguments) throws IOException, InterruptedException {
+  /** Runs a command that may be idle for longer than others. */
+  Result runLong(long idleSecondsMax, String... arguments)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(home.resolve("bin/echofield").toString());
     command.addAll(List.of(arguments));
-    return runProgram(command, secondsMax);
+    return runProgram(command, idleSecondsMax);
   }
 
   Result runProgram(List<String> command) throws IOException, InterruptedException {
-    return runProgram(command, COMMAND_SECONDS_MAX);
+    return runProgram(command, COMMAND_IDLE_SECONDS_MAX);
   }
 
-  Result runProgram(List<String> command, long secondsMax)
+  Result runProgram(List<String> command, long idleSecondsMax)
       throws IOException, InterruptedException {
     Path out = Files.createTempFile(folder, "out", "");
     Path err = Files.createTempFile(folder, "err", "");
     Process process = start(command, out, err);
     try {
-      if (!process.waitFor(secondsMax, TimeUnit.SECONDS)) {
+      if (!Waits.ends(process, Duration.ofSeconds(idleSecondsMax))) {
         throw new AssertionError(
             command + " did not end: " + Files.readString(out) + Files.readString(err));
       }
@@ -169,7 +173,7 @@ final class Lab implements AutoCloseable {
     environment.put("ECHOFIELD_RUN", service().toString());
     environment.put(
         "ECHOFIELD_JAVA_OPTS",
-        "-Duser.home=" + folder + " -Djava.io.tmpdir=" + temporary + " " + SHORT_LIFE);
+        "-Duser.home=" + folder + " -Djava.io.tmpdir=" + temporary + " " + JAVA_FLAGS);
     environment.putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
   }
 
@@ -220,7 +224,7 @@ final class Lab implements AutoCloseable {
   /** Empty if it is gone again. */
   private static Optional<AgentCalls> calls(RunningAgent agent) {
     try {
-      return Optional.of(agent.calls(CALL_MILLIS_MAX));
+      return Optional.of(agent.calls((int) Waits.ample().toMillis()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -295,7 +299,7 @@ final class Lab implements AutoCloseable {
     /** Ends it as a user would. */
     void stop() throws InterruptedException {
       process.destroy();
-      if (!process.waitFor(START_MAX.toSeconds(), TimeUnit.SECONDS)) {
+      if (!Waits.ends(process, START_MAX)) {
         throw new AssertionError(name + " does not stop");
       }
     }
