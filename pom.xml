@@ -466,15 +466,6 @@
               </googleJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format-check</id>
-              <phase>validate</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -614,7 +605,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Plint test-compile: format, warnings of javac, and Error Prone. -->
+      <!-- mvn -Plint test-compile: the warnings of javac and Error Prone are errors. -->
       <id>lint</id>
       <build>
         <!-- Its own folder: Maven would take classes that no linter saw for up to date. -->
@@ -641,10 +632,6 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
           </plugin>
         </plugins>
       </build>

@@ -34,6 +34,7 @@
 
   <properties>
     <it.required>true</it.required>
+    <skipTests>false</skipTests>
     <!-- Made by tools/cli. -->
     <dist>${project.basedir}/../target/dist</dist>
   </properties>
@@ -140,6 +141,7 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
+                  <skip>${skipTests}</skip>
                   <target>
                     <exec executable="${dist}/bin/echofield" failonerror="true">
                       <env key="ECHOFIELD_CLASS_ARCHIVE" value="now"/>

@@ -13,16 +13,6 @@ fail() {
   exit "${2:-69}"
 }
 
-require_build_tools() {
-  if [[ -n ${JAVA_HOME:-} ]]; then
-    [[ -x $JAVA_HOME/bin/javac ]] || fail "JAVA_HOME has no bin/javac: $JAVA_HOME. Name a JDK, or unset it"
-  else
-    need javac openjdk-17-jdk-headless
-  fi
-  need mvn maven
-  install_missing
-}
-
 # Maven's output in, a few lines for a person out.
 show_progress() {
   awk '

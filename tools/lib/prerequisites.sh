@@ -33,3 +33,13 @@ install_missing() {
     fail "could not install ${missing_packages[*]}"
   missing_packages=()
 }
+
+require_build_tools() {
+  if [[ -n ${JAVA_HOME:-} ]]; then
+    [[ -x $JAVA_HOME/bin/javac ]] || fail "JAVA_HOME has no bin/javac: $JAVA_HOME. Name a JDK, or unset it"
+  else
+    need javac openjdk-17-jdk-headless
+  fi
+  need mvn maven
+  install_missing
+}

@@ -27,7 +27,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * <p>The only argument is the file for results. Each line of standard input is a class, optionally with {@code #} and
  * methods separated by {@code +}. A result is a line: {@code passed}, {@code failed} or {@code skipped}, a tab, and the
  * test's name, with the beginning of the reason; {@code done} ends a class. Traces go to standard error, where the
- * tests write too.
+ * tests write too. The property {@code echofield.tags} is a tag expression of JUnit that selects among the tests.
  */
 public final class TestWorker implements TestExecutionListener {
 
@@ -64,6 +64,7 @@ public final class TestWorker implements TestExecutionListener {
       report("failed", parts[0], Optional.of(missing));
       return;
     }
+    request.filters(TagFilter.includeTags(System.getProperty("echofield.tags")));
     if ("codes".equals(System.getenv("ECHOFIELD_WORDS"))) {
       request.filters(TagFilter.excludeTags("words"));
     }

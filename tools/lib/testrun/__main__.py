@@ -1,7 +1,7 @@
 """Builds what is needed, runs tests, and says what really ran. tools/check calls it; see its help."""
 
 import argparse
-import os
+import random
 import signal
 import sys
 from collections.abc import Sequence
@@ -21,8 +21,10 @@ def main() -> int:
     arguments = argparse.ArgumentParser(prog="testrun", description=__doc__)
     arguments.add_argument("--test", metavar="NAMES", action="append", help="only these tests")
     arguments.add_argument("--fast", action="store_true", help="no integration tests")
+    arguments.add_argument("--system", action="store_true", help="only system tests")
+    arguments.add_argument("--long", action="store_true", help="only long tests, and campaigns at full size")
     arguments.add_argument("--changed", metavar="COMMIT", nargs="?", const="HEAD", help="only what changes can break")
-    arguments.add_argument("--kinds", action="store_true", help="only say which kinds of tests would run")
+    arguments.add_argument("--needs", action="store_true", help="only print the @Needs tags of the tests")
     arguments.add_argument("-D", metavar="NAME=VALUE", dest="properties", action="append", default=[])
     options = arguments.parse_args()
     project = Project(ROOT)
@@ -38,13 +40,20 @@ def main() -> int:
     if options.test and not tests and not options.changed:
         print("check: --test needs the name of a test class, such as TaskFoldLawsTest", file=sys.stderr)
         return 64
+    # For JUnit, which also knows the tags of each method.
+    tags = "!long" if options.changed else "any() | none()"
     if options.fast:
         tests = [test for test in tests if not test.is_integration]
+    elif options.system:
+        tests, tags = [test for test in tests if test.needs - {"Nothing"}], "system & !long"
+    elif options.long:
+        tests, tags = [test for test in tests if test.has_tag("LongOnly", "Campaign")], "long | campaign"
     if not tests and not options.changed:
-        print("check: --fast leaves none of these tests", file=sys.stderr)
+        part = "--fast" if options.fast else "--system" if options.system else "--long"
+        print(f"check: {part} leaves none of these tests", file=sys.stderr)
         return 64
-    if options.kinds:
-        print(*{"integration" if test.is_integration else "unit" for test in tests})
+    if options.needs:
+        print(*sorted(set().union(*(test.needs for test in tests))))
         return 0
     if not tests:
         print("check: nothing that a test uses has changed")
@@ -55,14 +64,18 @@ def main() -> int:
             signal.signal(one, lambda number, _: sys.exit(128 + number))
     build = Build(project)
     is_some = bool(options.test or options.changed)
-    aside = [] if is_some else mostly_waiting(tests)
-    order = tests if is_some else longest_first([test for test in tests if test not in aside])
-    with Pool(build, order, aside, workers(), [f"-D{one}" for one in options.properties]) as pool:
+    properties = [f"echofield.tags={tags}", *options.properties]
+    if options.long:
+        properties += long_properties(options.properties)
+    with Pool(build, tests if is_some else longest_first(tests), [f"-D{one}" for one in properties]) as pool:
         try:
             if is_some:
                 build_some(build, pool, tests)
             else:
-                build.with_lint(built=lambda one: pool.admit(one, one.target / "test-classes"))
+                print("check: building", flush=True)
+                build.by_maven("-DskipTests")
+                for module in project.modules:
+                    pool.admit(module, module.target / "test-classes")
         except BuildFailed:
             print("check: the build failed, its reason is above")
             return 1
@@ -83,34 +96,20 @@ def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
         pool.admit(module, build.compile_tests(module, [test.source for test in tests if test.module == module]))
 
 
-def workers() -> int:
-    """One more than there are cores: tests wait for links, timers and programs a fifth of the time."""
-    return len(os.sched_getaffinity(0)) + 1
-
-
-def mostly_waiting(tests: Sequence[Test]) -> list[Test]:
-    """Returns the tests that spend most of their time on timers."""
-    known = Path(__file__).with_name("waiting-tests.txt").read_text("utf-8").split()
-    return [test for test in tests if test.name in known]
+def long_properties(given: Sequence[str]) -> list[str]:
+    """Full sizes, and a new first seed unless one is given."""
+    if any(one.startswith("echofield.seed=") for one in given):
+        return ["echofield.full=true"]
+    seed = f"echofield.seed={random.randrange(1, 10**9)}"
+    print(f"check: to repeat a test of this run: tools/check --long -D{seed} --test NAME", flush=True)
+    return ["echofield.full=true", seed]
 
 
 def longest_first(tests: Sequence[Test]) -> list[Test]:
-    """Those that are known to take long; then module by module, so that some compute while others wait for timers."""
+    """Those that are known to take long; then module by module."""
     known = Path(__file__).with_name("longest-tests.txt").read_text("utf-8").split()
     place = {name: number for number, name in enumerate(known)}
-    first = sorted((test for test in tests if test.name in place), key=lambda test: place[test.name])
-    rest = [test for test in tests if test.name not in place]
-    for module in dict.fromkeys(test.module for test in rest):
-        here = [test for test in rest if test.module == module]
-        waiting = [test for test in here if test.is_integration]
-        first += evenly_mixed(waiting, [test for test in here if not test.is_integration])
-    return first
-
-
-def evenly_mixed(*kinds: Sequence[Test]) -> list[Test]:
-    """All of them, each kind spread from the beginning to the end."""
-    placed = [(place / len(kind), test) for kind in kinds for place, test in enumerate(kind)]
-    return [test for _, test in sorted(placed, key=lambda one: one[0])]
+    return sorted(tests, key=lambda test: place.get(test.name, len(known)))
 
 
 def summarize(outcomes: Sequence[Outcome], wanted: int) -> bool:

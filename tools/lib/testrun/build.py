@@ -1,7 +1,6 @@
-"""Compiles what changed since the last build by Maven, in seconds and without lint.
+"""Compiles what changed since the last build by Maven, in seconds.
 
-Classes go where Maven puts them, but look older than their sources: the next build by Maven compiles them again, with
-all its checks.
+Classes go where Maven puts them, but look older than their sources: the next build by Maven compiles them again.
 """
 
 import os
@@ -11,7 +10,7 @@ import subprocess
 import tempfile
 import time
 import zipfile
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -19,13 +18,12 @@ from project import Module, Project
 
 # In the jar of the agent's laboratory; the other classes are in the agent's own.
 LAB_CLASSES = "io/echofield/swarmkit/lab/"
-BUILD_POLL_SECONDS = 0.5
 WORKER = Path(__file__).with_name("TestWorker.java")
 COMPILER_FLAGS = (
     *("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xshare:auto"),
     *("-nowarn", "-proc:none", "--release", "17", "-parameters", "-g", "-XDstringConcat=inline"),
 )
-MAVEN = ("mvn", "-B", "-ntp")
+MAVEN = ("mvn", "-B", "-ntp", "-q", "-Dstyle.color=never")
 CLASS_PATH_GOAL = ("dependency:build-classpath", "-Dmdep.includeScope=test", "-Dmdep.outputFile=target/test-classpath")
 
 
@@ -45,53 +43,17 @@ class Build:
     def __init__(self, project: Project) -> None:
         self.project = project
         self.dist = project.root / "tools/target/dist"
-        self.stamp = self.dist.with_suffix(".stamp")
 
-    def with_lint(self, built: Callable[[Module], None]) -> None:
-        """Builds everything with all checks by Maven; the format beside it, since compilers use one core."""
-        command = (*MAVEN, "-q", "spotless:check")
-        with subprocess.Popen(command, cwd=self.project.root, stdin=subprocess.DEVNULL) as format_check:
-
-            def built_in_good_form(module: Module) -> None:
-                if format_check.poll():
-                    raise BuildFailed
-                built(module)
-
-            try:
-                self.by_maven("verify", "-DskipTests", "-Dspotless.check.skip", built=built_in_good_form)
-            except BaseException:
-                format_check.kill()
-                raise
-        if format_check.returncode:
-            raise BuildFailed
-
-    def by_maven(self, *goals: str, built: Callable[[Module], None] = lambda module: None) -> None:
-        """Builds everything by Maven, and tells of each module when it is ready."""
-        stamps = [self.stamp, *(_stamp(module) for module in self.project.modules)]
-        ready = {module: module.target / "test-classpath" for module in self.project.modules}
-        for file in (*stamps, *ready.values()):
+    def by_maven(self, *options: str) -> None:
+        """Builds everything by Maven."""
+        stamps = [_stamp(module) for module in self.project.modules]
+        for file in (*stamps, *(module.target / "test-classpath" for module in self.project.modules)):
             file.unlink(missing_ok=True)
         started = time.time()  # a source saved from now on counts as newer
-        command = (*MAVEN, *goals, *CLASS_PATH_GOAL)
-        with subprocess.Popen(command, cwd=self.project.root, stdin=subprocess.DEVNULL) as maven:
-            try:
-                while maven.poll() is None:
-                    time.sleep(BUILD_POLL_SECONDS)
-                    # Those before the last one: the distribution is not ready yet.
-                    for module in self.project.modules[:-1]:
-                        if module in ready and ready[module].exists():
-                            del ready[module]
-                            built(module)
-            except BaseException:
-                maven.kill()
-                raise
-        if maven.returncode:
-            raise BuildFailed
+        _run(*MAVEN, "package", *options, *CLASS_PATH_GOAL, cwd=self.project.root)
         self.make_class_archive()
         for stamp in stamps:
             _date(stamp, started)
-        for module in ready:
-            built(module)
 
     def make_class_archive(self) -> None:
         """Else the first start would make it in the background, beside the tests."""
@@ -100,7 +62,7 @@ class Build:
     @contextmanager
     def counts_as_built(self) -> Iterator[None]:
         """Meanwhile tools/echofield, which tests call, builds nothing of what changed before."""
-        stamps = (self.stamp, self.dist.with_name("dist-lab.stamp"))
+        stamps = (self.dist.with_name("dist.stamp"), self.dist.with_name("dist-lab.stamp"))
         before = {stamp: stamp.stat().st_mtime if stamp.exists() else 0 for stamp in stamps}
         for stamp in stamps:
             _date(stamp, time.time())
@@ -117,10 +79,10 @@ class Build:
         # A moved checkout has the paths of its old place.
         is_here = lists[-1].exists() and f"{self.project.root}/" in lists[-1].read_text("utf-8")
         is_known = is_here and all(file.exists() and self._is_newer(file) for file in lists)
-        if is_known and (self.dist / "bin/echofield").exists():
+        if is_known and (self.dist / "bin/echofield").exists() and (self.dist / "lib/lab").exists():
             return
         print("check: building everything once; later runs compile only what changed", flush=True)
-        self.by_maven("-q", "-Dstyle.color=never", "package", "-Dmaven.test.skip=true")
+        self.by_maven("-Dmaven.test.skip=true")
 
     def _is_newer(self, made: Path) -> bool:
         """Whether it is newer than all that only Maven can build."""

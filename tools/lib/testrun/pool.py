@@ -15,11 +15,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from build import Build, java_program
+from cpu import CpuMeter, cores
 from project import POM, Module, Project, Test
 
 LOG_LINES_SHOWN_MAX = 300
 # How long a JVM may take to end after its last test.
 GOODBYE_SECONDS_MAX = 20
+# Tests that mostly wait leave room for others, but may all begin to compute at the same moment.
+TESTS_PER_CORE_MAX = 2
+CPU_SAMPLE_SECONDS = 2
 # The JDK that the pom's profile newer-access begins with.
 NEWER_FLAGS_FROM = 24
 
@@ -37,6 +41,11 @@ class Outcome:
     @property
     def ran(self) -> int:
         return self.passed + len(self.failed) + len(self.skipped)
+
+
+def may_be_left_out(test: Test) -> bool:
+    """Whether the tags of this run may exclude all of its methods."""
+    return os.environ.get("ECHOFIELD_WORDS") == "codes" or test.has_tag("LongOnly")
 
 
 class Worker:
@@ -80,7 +89,7 @@ class Worker:
                     (outcome.failed if kind == "failed" else outcome.skipped).append(name)
         if not ended:
             outcome.failed.append(f"the JVM ended with status {self.process.wait()}")
-        elif not outcome.ran and os.environ.get("ECHOFIELD_WORDS") != "codes":  # there all may be tests of words
+        elif not outcome.ran and not may_be_left_out(test):
             outcome.failed.append("no test in it ran")
         outcome.seconds = time.monotonic() - began
         with self.log.open("rb") as log:
@@ -109,14 +118,12 @@ class Worker:
 class Pool:
     """Workers that take the next test from one list, as soon as its module is built.
 
-    One more worker runs the tests `aside`, which mostly wait and so need no core of their own.
+    One test runs for each core, and a further one starts only while the CPUs have time to spare.
     """
 
-    def __init__(
-        self, build: Build, tests: Sequence[Test], aside: Sequence[Test], size: int, properties: Sequence[str]
-    ) -> None:
+    def __init__(self, build: Build, tests: Sequence[Test], properties: Sequence[str]) -> None:
         self.build = build
-        self.total = len(tests) + len(aside)
+        self.total = len(tests)
         self.flags = [*_jvm_flags(build.project), *properties]
         self.logs = build.project.root / "target/tests"
         shutil.rmtree(self.logs, ignore_errors=True)
@@ -124,13 +131,14 @@ class Pool:
         # guarded by the condition
         self.changed = threading.Condition()
         self.waiting = deque(tests)
-        self.aside = deque(aside)
+        self.running = 0
+        self.cpu = CpuMeter()
+        self.sampled = time.monotonic()
         self.class_folders: dict[Module, Path] = {}
         self.outcomes: list[Outcome] = []
         self.workers: set[Worker] = set()
         self.is_over = False
-        lists = [self.waiting] * min(size, len(tests)) + [self.aside] * min(1, len(aside))
-        self.threads = [threading.Thread(target=self._work, args=(one,)) for one in lists]
+        self.threads = [threading.Thread(target=self._work) for _ in range(cores() * TESTS_PER_CORE_MAX)]
 
     def __enter__(self) -> "Pool":
         for thread in self.threads:
@@ -155,14 +163,13 @@ class Pool:
         with self.changed:
             self.is_over = True
             self.waiting.clear()
-            self.aside.clear()
             for worker in self.workers:
                 worker.kill()
             self.changed.notify_all()
 
-    def _work(self, tests: deque[Test]) -> None:
+    def _work(self) -> None:
         worker: Worker | None = None
-        while test := self._next(tests):
+        while test := self._next():
             if worker and (worker.module != test.module or not worker.is_alive):
                 self._end(worker)
                 worker = None
@@ -172,15 +179,22 @@ class Pool:
         if worker:
             self._end(worker)
 
-    def _next(self, tests: deque[Test]) -> Test | None:
+    def _next(self) -> Test | None:
         with self.changed:
-            while tests:
-                for test in tests:
-                    if test.module in self.class_folders:
-                        tests.remove(test)
-                        return test
-                self.changed.wait()
+            while self.waiting:
+                test = next((test for test in self.waiting if test.module in self.class_folders), None)
+                if test and self._has_room():
+                    self.waiting.remove(test)
+                    self.running += 1
+                    return test
+                self.changed.wait(CPU_SAMPLE_SECONDS / 4)
             return None
+
+    def _has_room(self) -> bool:
+        is_sample_due = time.monotonic() - self.sampled >= CPU_SAMPLE_SECONDS
+        if is_sample_due:
+            self.sampled = time.monotonic()
+        return (is_sample_due and self.cpu.has_spare_time()) or self.running < cores()
 
     def _start(self, module: Module) -> Worker:
         jars = self.build.class_path(module)
@@ -207,6 +221,7 @@ class Pool:
 
     def _note(self, outcome: Outcome, said: str) -> None:
         with self.changed:
+            self.running -= 1
             if self.is_over:
                 return
             self.outcomes.append(outcome)

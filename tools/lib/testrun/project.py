@@ -10,6 +10,7 @@ from pathlib import Path
 
 TOP_PACKAGE = "io.echofield.swarmkit"
 METHOD = re.compile(r"^  (?:void|\w+<DynamicTest>) (\w+)\(", re.M)
+NEED = re.compile(r"^ *@Needs\.(\w+)", re.M)
 POM = "{http://maven.apache.org/POM/4.0.0}"
 
 
@@ -71,6 +72,15 @@ class Test:
     @property
     def is_integration(self) -> bool:
         return self.name.endswith("IT")
+
+    @property
+    def needs(self) -> set[str]:
+        """The @Needs tags of the class and its methods, such as Mosquitto."""
+        return set(NEED.findall(self.source.read_text("utf-8")))
+
+    def has_tag(self, *annotations: str) -> bool:
+        """Whether the class or one of its methods has one of these annotations."""
+        return bool(re.search(rf"^ *@({'|'.join(annotations)})\b", self.source.read_text("utf-8"), re.M))
 
     @property
     def checks_all(self) -> bool:

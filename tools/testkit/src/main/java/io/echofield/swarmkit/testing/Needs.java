@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
  * more.
  *
  * <p>All but {@link Nothing} make the test a system test, which {@code tools/check --system} runs
- * after installing the packages that {@code tools/lib/needs.sh} lists for the tag.
+ * after installing the packages that {@code tools/lib/check/needs.sh} lists for the tag.
  */
 public final class Needs {
   private static final String SYSTEM = "system";

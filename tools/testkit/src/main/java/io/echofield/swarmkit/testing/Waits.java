@@ -62,7 +62,7 @@ public final class Waits {
       try {
         return future.get(SAMPLE_MILLIS, MILLISECONDS);
       } catch (TimeoutException notYet) {
-        if (timeout.hasExpired()) {
+        if (timeout.hasExpired() && !future.isDone()) {
           throw new TimeoutException("no result; " + timeout);
         }
       }
@@ -86,7 +86,8 @@ public final class Waits {
     IdleTimeout timeout = new IdleTimeout(idleMax);
     while (!wait.succeeds()) {
       if (timeout.hasExpired()) {
-        return false;
+        // The sample may have found the test idle because the work has just ended.
+        return wait.succeeds();
       }
     }
     return true;
