@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
       "ledgers converge. Everything is in a temporary folder, which is deleted at the end."
     },
     footerHeading =
-        "%nExit code 0 only when all ledgers are equal, 2 when they were not in"
-            + " time.%n%nExamples%n",
+        "%nExit code 0 only when all ledgers are equal, 2 when nothing progressed for"
+            + " --seconds.%n%nExamples%n",
     footer = {
       "  echofield demo                                    until Ctrl-C",
       "  echofield demo --web                              the same in a browser",
@@ -73,7 +73,9 @@ final class DemoVerb extends Subcommand {
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      description = "time limit; ends earlier if the ledgers have converged")
+      description =
+          "end when converged, or give up after N seconds without progress; a slow machine may take"
+              + " longer in all. Keep --cut shorter than N")
   private Integer seconds;
 
   @Option(names = "--web", description = "also show the demo as a web page, and open it")
@@ -175,8 +177,8 @@ final class DemoVerb extends Subcommand {
   }
 
   /**
-   * Returns the length of the partition. The default leaves enough of the time limit for the other
-   * steps.
+   * Returns the length of the partition. Nothing progresses during it, so the default is well
+   * below the limit.
    */
   private long cutMillis(long limitMillis) {
     if (cut != null) {

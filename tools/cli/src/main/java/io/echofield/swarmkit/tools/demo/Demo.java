@@ -38,7 +38,7 @@ public final class Demo implements AutoCloseable {
    * Runs the demo. Returns when the swarm has converged. Without {@link DemoOptions#endsByItself},
    * continues until the thread is interrupted.
    *
-   * @throws DemoException if a process ended or the time limit passed
+   * @throws DemoException if a process ended or nothing progressed within the limit
    */
   public void run() throws DemoException, InterruptedException {
     story.run();

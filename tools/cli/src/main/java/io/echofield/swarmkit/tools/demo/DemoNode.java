@@ -2,12 +2,14 @@ package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,9 @@ final class DemoNode {
   /** Time for child processes to end after the node. */
   private static final long CHILD_MILLIS_MAX = 2_000;
 
+  /** A start takes a few seconds of CPU time. One that takes more than this is an endless loop. */
+  private static final long START_CPU_SECONDS_MAX = 120;
+
   // fixed
   private final String name;
   private final Path dataDir;
@@ -38,6 +43,7 @@ final class DemoNode {
   private Process process;
   private List<ProcessHandle> children = List.of();
   private Optional<AgentCalls> calls = Optional.empty();
+  private boolean hasAnswered;
 
   DemoNode(String name, Path folder, Function<Path, Optional<AgentCalls>> finder) {
     this.name = name;
@@ -85,9 +91,36 @@ final class DemoNode {
           name + " ended with code " + process.exitValue() + ": " + lastWords(), false);
     }
     Doc status = ask("status", Map.of());
+    if (status.fields().isEmpty()) {
+      // Each further call to a node that hangs would wait for its timeout too.
+      return new Photo(name, status, "", List.of());
+    }
+    hasAnswered = true;
     Doc hash = ask("ledger.hash", Map.of());
     Doc tasks = ask("task.list", Map.of());
     return new Photo(name, status, hash.text("ledger"), tasks.docs("tasks"));
+  }
+
+  /**
+   * Returns the seconds of CPU time that the node has used while it starts, and then those of its
+   * broker while that starts, as facts for {@link Progress}. A starting JVM shows no other progress.
+   */
+  List<String> startFacts(Photo photo) {
+    if (process == null) {
+      return List.of();
+    }
+    if (!hasAnswered) {
+      return List.of(name + " starts: " + cpuSeconds(process.toHandle()));
+    }
+    if (photo.status().text("broker").equals("starting")) {
+      return process.children().map(child -> name + " starts broker: " + cpuSeconds(child)).toList();
+    }
+    return List.of();
+  }
+
+  private static long cpuSeconds(ProcessHandle process) {
+    long seconds = process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L);
+    return Math.min(seconds, START_CPU_SECONDS_MAX);
   }
 
   /** Returns the link to the node's web page; empty until the node runs. */
@@ -96,11 +129,12 @@ final class DemoNode {
   }
 
   /**
-   * Adds a task and returns its ID.
+   * Adds a task and returns its ID; empty if the node did not answer. Repeating the call then adds
+   * no second task.
    *
    * @throws DemoException if the node refuses it
    */
-  String addNotify(String on, String text) throws DemoException {
+  Optional<String> addNotify(String on, String text) throws DemoException {
     Map<String, Object> arguments = new HashMap<>();
     arguments.put("action", "notify");
     arguments.put("on", on);
@@ -109,11 +143,14 @@ final class DemoNode {
         door()
             .orElseThrow(() -> new DemoException(name + " cannot be found", false))
             .call("task.add", arguments);
+    if (answer.isUnanswered() || answer.exit() == Exit.UNAVAILABLE) {
+      return Optional.empty();
+    }
     if (answer.isError()) {
       throw new DemoException(
           name + " refused a task: " + new Doc(answer.document()).text("error"), false);
     }
-    return new Doc(answer.document()).text("id");
+    return Optional.of(new Doc(answer.document()).text("id"));
   }
 
   /** Signals the process to stop, and does not wait. */

@@ -86,8 +86,6 @@ final class DemoShop implements AutoCloseable {
   Path configuration() throws IOException {
     String text =
         """
-        health:
-          checks:
             plugin: {shop: "'%s'"}
         remediation:
           mode: auto
@@ -96,7 +94,7 @@ final class DemoShop implements AutoCloseable {
               do: {command: "'%s'", daemon: true, disruptive: false}
         """
             .formatted(folder.resolve("check-shop"), folder.resolve("start-shop"));
-    return Files.writeString(folder.resolve("echo_config.yaml"), text);
+    return Files.writeString(folder.resolve("echo_config.yaml"), DemoSwarm.CONFIGURATION + text);
   }
 
   private void order() {

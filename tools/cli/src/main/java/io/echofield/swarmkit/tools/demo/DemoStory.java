@@ -55,7 +55,7 @@ final class DemoStory {
   /**
    * Runs all steps. Returns when the swarm has converged.
    *
-   * @throws DemoException if a process ended or the time limit passed
+   * @throws DemoException if a process ended or nothing progressed within the limit
    */
   void run() throws DemoException, InterruptedException {
     start();
@@ -122,16 +122,16 @@ final class DemoStory {
       throw new DemoException("cannot kill the shop: " + e.getMessage(), e);
     }
     say("Killed the small shop that " + keeper + " keeps open. Its orders pile up.");
-    await("the trouble is seen", photos -> photos.get(0).stateOf(keeper).equals("critical"));
-    say(
-        witness.name()
-            + " sees "
-            + keeper
-            + " as critical. "
-            + swarm.shop().waiting()
-            + " orders wait.");
-    List<Photo> cured =
-        await("the shop is open again", photos -> rescue(photos.get(0)).isPresent());
+    // On a slow machine the whole outage may pass between two looks.
+    Predicate<List<Photo>> critical = photos -> photos.get(0).stateOf(keeper).equals("critical");
+    Predicate<List<Photo>> repaired = photos -> rescue(photos.get(0)).isPresent();
+    if (critical.test(await("the trouble is seen", critical.or(repaired)))) {
+      say(
+          Texts.format(
+              "%s sees %s as critical. %d orders wait.",
+              witness.name(), keeper, swarm.shop().waiting()));
+    }
+    List<Photo> cured = await("the shop is open again", repaired);
     String id = rescue(cured.get(0)).orElseThrow().text("id");
     report.repairMillis = millis() - killed;
     report.tasks.add(new DemoTask(id, START_SHOP, keeper, keeper, "repair"));
@@ -164,15 +164,12 @@ final class DemoStory {
     add(swarm.first(), swarm.last(), "rest", "for later, from the near side");
     add(swarm.nodes().get(1), swarm.first(), "rest", "the rest goes on");
     say("Added 2 tasks on " + name + " and 2 on the others.");
-    List<Photo> split =
-        await("the sides differ", photos -> !linkUp(photos, name) && hashes(photos) > 1);
+    await(
+        "the sides differ",
+        photos -> allAnswered(photos) && !linkUp(photos, name) && hashes(photos) > 1);
     report.ledgersDiffered = true;
-    while (millis() < endMillis) {
-      split = look();
-      late("the cut ends");
-      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
-    }
-    report.ledgersDiffered &= hashes(split) > 1;
+    List<Photo> split = await("the cut ends", photos -> millis() >= endMillis);
+    report.ledgersDiffered = hashes(split) > 1;
     Photo near = split.get(0);
     Photo far = split.get(split.size() - 1);
     say(
@@ -199,9 +196,15 @@ final class DemoStory {
     keep(same);
   }
 
-  private void add(DemoNode from, DemoNode on, String side, String text) throws DemoException {
-    String id = from.addNotify(on.name(), text);
-    report.tasks.add(new DemoTask(id, "notify", from.name(), on.name(), side));
+  private void add(DemoNode from, DemoNode on, String side, String text)
+      throws DemoException, InterruptedException {
+    Progress progress = new Progress(millis());
+    Optional<String> id = from.addNotify(on.name(), text);
+    while (id.isEmpty()) {
+      pause(progress, look(), from.name() + " takes a task");
+      id = from.addNotify(on.name(), text);
+    }
+    report.tasks.add(new DemoTask(id.get(), "notify", from.name(), on.name(), side));
   }
 
   /**
@@ -209,11 +212,15 @@ final class DemoStory {
    * done.
    */
   private boolean converged(List<Photo> photos) {
-    return photos.stream().allMatch(Photo::answered)
+    return allAnswered(photos)
         && hashes(photos) == 1
         && photos.stream().allMatch(Photo::knowsEqualPeers)
         && photos.stream()
             .allMatch(photo -> report.tasks.stream().allMatch(task -> photo.isDone(task.id())));
+  }
+
+  private static boolean allAnswered(List<Photo> photos) {
+    return photos.stream().allMatch(Photo::answered);
   }
 
   private static long hashes(List<Photo> photos) {
@@ -241,13 +248,13 @@ final class DemoStory {
 
   private List<Photo> await(String what, Predicate<List<Photo>> condition)
       throws DemoException, InterruptedException {
+    Progress progress = new Progress(millis());
     while (true) {
       List<Photo> photos = look();
       if (condition.test(photos)) {
         return photos;
       }
-      late(what);
-      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+      pause(progress, photos, what);
     }
   }
 
@@ -259,15 +266,21 @@ final class DemoStory {
     return photos;
   }
 
-  private void late(String waitingFor) throws DemoException {
-    if (options.limitMillis() > 0 && millis() > options.limitMillis()) {
+  /**
+   * Waits for the next look.
+   *
+   * @throws DemoException if nothing progressed within the limit
+   */
+  private void pause(Progress progress, List<Photo> photos, String waitingFor)
+      throws DemoException, InterruptedException {
+    long limitMillis = options.stallMillisMax();
+    if (limitMillis > 0 && progress.stalledMillis(swarm.facts(photos), millis()) > limitMillis) {
       throw new DemoException(
-          "not converged within "
-              + TimeText.tenths(options.limitMillis())
-              + ": waited until "
-              + waitingFor,
+          "not converged: no progress for %s; waited until %s"
+              .formatted(TimeText.tenths(limitMillis), waitingFor),
           true);
     }
+    TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
   }
 
   private void say(String sentence) {

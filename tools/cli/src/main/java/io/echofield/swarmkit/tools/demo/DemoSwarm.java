@@ -39,6 +39,17 @@ final class DemoSwarm implements AutoCloseable {
   /** First part of each node's name; a letter follows. */
   static final String NAMES = "demo-";
 
+  /**
+   * The start of each node's configuration, ending inside {@code health.checks}. The nodes share one
+   * machine and cause much of its load themselves, so they do not judge it.
+   */
+  static final String CONFIGURATION =
+      """
+      health:
+        checks:
+          load: {degraded: 999, critical: 999}
+      """;
+
   private static final long STOP_MILLIS_MAX = 10_000;
 
   /** Short intervals, to keep the demo short. */
@@ -69,8 +80,7 @@ final class DemoSwarm implements AutoCloseable {
       }
       folder = Files.createTempDirectory("echofield-demo-");
       // The agents find this file first, so they ignore the links of this machine's own node.
-      Files.writeString(
-          folder.resolve("echo_config.yaml"), "# The demo has the default settings.\n");
+      Files.writeString(folder.resolve("echo_config.yaml"), CONFIGURATION);
     } catch (IOException e) {
       throw new DemoException("cannot make a temporary folder: " + e.getMessage(), e);
     }
@@ -215,6 +225,16 @@ final class DemoSwarm implements AutoCloseable {
       photos.add(node.photo());
     }
     return photos;
+  }
+
+  /** Returns the facts for {@link Progress}, given the result of {@link #photos}. */
+  List<String> facts(List<Photo> photos) {
+    List<String> facts = new ArrayList<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      facts.addAll(photos.get(i).facts());
+      facts.addAll(nodes.get(i).startFacts(photos.get(i)));
+    }
+    return facts;
   }
 
   @Override

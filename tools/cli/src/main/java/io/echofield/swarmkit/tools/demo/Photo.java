@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.tools.show.Doc;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,24 @@ record Photo(String node, Doc status, String ledger, List<Doc> tasks) {
 
   boolean answered() {
     return !ledger.isEmpty();
+  }
+
+  /** Returns what the node has reached, as facts for {@link Progress}. */
+  List<String> facts() {
+    List<String> facts = new ArrayList<>();
+    if (answered()) {
+      facts.add(node + " has " + ledger);
+      facts.add(node + " runs a broker: " + status.text("broker").endsWith(" running"));
+    }
+    for (Doc link : status.docs("links")) {
+      facts.add(node + " has link " + link.text("name") + " " + link.text("state"));
+    }
+    for (Doc peer : status.docs("peers")) {
+      String sees = node + " sees " + peer.text("node") + " ";
+      facts.add(sees + peer.text("state"));
+      facts.add(sees + peer.text("ledger"));
+    }
+    return facts;
   }
 
   long done() {
@@ -65,7 +84,7 @@ record Photo(String node, Doc status, String ledger, List<Doc> tasks) {
         .allMatch(hash -> !hash.isEmpty() && ledger.startsWith(hash));
   }
 
-  /** Returns the readings that make the node degraded: {@code load1 is 5.77}. */
+  /** Returns the readings that make the node degraded: {@code mem_pct is 93}. */
   List<String> weaknesses() {
     return status.docs("problems").stream()
         .filter(problem -> problem.texts("nodes").contains(status.text("node")))

@@ -3,17 +3,20 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The demo as programs and impatient people use it. */
+@Needs.Nothing
 class DemoIT extends InLab {
   @Test
   void threeNodesConvergeAfterARealPartition() throws Exception {
@@ -49,7 +52,7 @@ class DemoIT extends InLab {
     assertThat(demo.docs("tasks"))
         .extracting(task -> task.text("side"))
         .contains("together", "repair", "cut-off", "rest");
-    assertThat(demo.number("repair_ms")).isBetween(1L, 30_000L);
+    assertThat(demo.number("repair_ms")).isBetween(1L, demo.number("total_ms"));
     assertThat(demo.doc("cut").flag("ledgers_differed")).isTrue();
     assertThat(result.err()).contains("mosquitto_sub -h 127.0.0.1 -p").contains("Converged");
     assertThat(result.err()).contains("Watch it in a browser: http://127.0.0.1:");
@@ -58,12 +61,41 @@ class DemoIT extends InLab {
     nothingIsLeft();
   }
 
+  /** The cut stays within the limit, but the steps before it take longer than the rest of it. */
   @Test
-  void aDemoThatRunsOutOfTimeExitsWithCode2() throws Exception {
-    Lab.Result result = lab.run("demo", "--headless", "--seconds", "1", "-o", "json");
-    assertThat(result.exit()).isEqualTo(2);
+  @Needs.Time
+  void aDemoThatProgressesMayTakeLongerThanItsSeconds() throws Exception {
+    Lab.Result result =
+        lab.runLong(180, "demo", "--nodes", "2", "--seconds", "60", "--cut", "59s", "-o", "json");
+    assertThat(result.exit()).as(result.err()).isZero();
+    assertThat(result.json().number("total_ms")).isGreaterThan(60_000);
+    nothingIsLeft();
+  }
+
+  @Test
+  void aDemoWithoutProgressExitsWithCode2() throws Exception {
+    Lab.Result result = lab.run("demo", "--seconds", "1", "--cut", "1h", "-o", "json");
+    assertThat(result.exit()).as(result.err()).isEqualTo(2);
     assertThat(result.json().flag("converged")).isFalse();
-    assertThat(result.err()).contains("not converged within 1.0 s");
+    assertThat(result.err()).contains("not converged: no progress for 1.0 s; waited until ");
+    nothingIsLeft();
+  }
+
+  @Test
+  @Needs.Time
+  void aFrozenNodeEndsTheDemoWithCode2() throws Exception {
+    Path out = folder.resolve("out");
+    Process demo = lab.startCommand(out, out, "demo", "--headless", "--seconds", "10");
+    ProcessHandle node =
+        await("its first node starts", Lab.START_MAX)
+            .pollInterval(Duration.ofMillis(10))
+            .until(() -> demo.children().filter(DemoIT::isNode).findAny(), Optional::isPresent)
+            .orElseThrow();
+    assertThat(lab.runProgram(List.of("bash", "-c", "kill -STOP " + node.pid())).exit()).isZero();
+
+    assertThat(Waits.ends(demo, Duration.ofMinutes(2))).isTrue();
+    assertThat(demo.exitValue()).isEqualTo(2);
+    assertThat(out).content().contains("no progress for 10.0 s; waited until the broker starts");
     nothingIsLeft();
   }
 
@@ -73,9 +105,13 @@ class DemoIT extends InLab {
     Process demo = lab.startCommand(out, out, "demo", "--headless");
     await("its broker runs", Lab.START_MAX).until(() -> lab.leftovers().size() >= 3);
     demo.destroy();
-    assertThat(demo.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.ends(demo, Duration.ofSeconds(20))).isTrue();
     assertThat(demo.exitValue()).isEqualTo(130);
     nothingIsLeft();
+  }
+
+  private static boolean isNode(ProcessHandle process) {
+    return process.info().commandLine().filter(line -> line.contains("demo-a")).isPresent();
   }
 
   private void nothingIsLeft() throws IOException {
