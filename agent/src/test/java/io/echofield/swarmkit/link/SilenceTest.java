@@ -1,25 +1,38 @@
 package io.echofield.swarmkit.link;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class SilenceTest {
   private final Silence silence = new Silence();
+  private final ExecutorService watched = Executors.newSingleThreadExecutor();
+
+  @AfterEach
+  void end() {
+    watched.shutdown();
+  }
 
   @Test
   void onlyAnUnansweredCallCountsAsSilence() {
     silence.look();
     assertThat(silence.look()).as("nothing was asked").isZero();
-    silence.begin();
+    onWatchedThread(silence::begin);
     assertThat(silence.look()).isZero();
     assertThat(silence.look()).isEqualTo(Silence.LOOK_MILLIS);
     assertThat(silence.look()).isEqualTo(2 * Silence.LOOK_MILLIS);
-    silence.answered();
+    onWatchedThread(silence::answered);
     assertThat(silence.look()).isZero();
     assertThat(silence.look()).as("the next question").isEqualTo(Silence.LOOK_MILLIS);
-    silence.end();
+    onWatchedThread(silence::end);
     assertThat(silence.look()).isZero();
     assertThat(silence.look()).isZero();
   }
@@ -27,14 +40,28 @@ final class SilenceTest {
   /** Linux counts the time that a thread waits for a processor too. */
   @Test
   void aBusyThreadIsNotSilent() {
-    silence.begin();
+    onWatchedThread(silence::begin);
     silence.look();
     silence.look();
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200);
-    while (System.nanoTime() < end) {
-      Thread.onSpinWait();
-    }
+    onWatchedThread(SilenceTest::work);
     assertThat(silence.look()).isZero();
     assertThat(silence.look()).isEqualTo(Silence.LOOK_MILLIS);
+  }
+
+  /** Returns when the thread sleeps again: until then, its wait for a CPU would count as work. */
+  private void onWatchedThread(Runnable step) {
+    Thread thread =
+        CompletableFuture.runAsync(step, watched)
+            .thenApplyAsync(done -> Thread.currentThread(), watched)
+            .join();
+    await().until(() -> thread.getState() == Thread.State.WAITING);
+  }
+
+  private static void work() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long end = threads.getCurrentThreadCpuTime() + TimeUnit.MILLISECONDS.toNanos(200);
+    while (threads.getCurrentThreadCpuTime() < end) {
+      Thread.onSpinWait();
+    }
   }
 }

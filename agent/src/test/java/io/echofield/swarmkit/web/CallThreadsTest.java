@@ -3,15 +3,14 @@ package io.echofield.swarmkit.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Waits;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class CallThreadsTest {
   private static final int CALLS = 3;
 
@@ -45,7 +44,7 @@ class CallThreadsTest {
     assertThat(ended.getCount()).isEqualTo(1);
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(answered.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.opens(answered, Duration.ofSeconds(10))).isTrue();
     assertThat(ended.getCount()).isZero();
   }
 
@@ -73,7 +72,7 @@ class CallThreadsTest {
     }
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(answered.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.opens(answered, Duration.ofSeconds(10))).isTrue();
     release.countDown();
     assertThat(interrupted).isFalse();
   }
@@ -94,7 +93,7 @@ class CallThreadsTest {
     threads.execute(() -> waitForCaller(ended));
     CountDownLatch answered = new CountDownLatch(1);
     threads.execute(answered::countDown);
-    assertThat(threads.finish(20_000)).isTrue();
+    assertThat(threads.finish(Waits.ample().toMillis())).isTrue();
     assertThat(answered.getCount()).isZero();
     assertThat(ended.getCount()).isZero();
     assertThatThrownBy(() -> threads.execute(() -> {}))

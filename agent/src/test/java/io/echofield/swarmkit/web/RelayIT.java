@@ -3,6 +3,7 @@ package io.echofield.swarmkit.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -13,15 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Needs.Nothing
 class RelayIT {
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
   private static final int BYTES = 5_000_000;
+
+  /** The common pool may have fewer threads than this test has blocked writers. */
+  private static final Executor OWN_THREAD = task -> new Thread(task).start();
 
   private ServerSocket server;
   private Relay relay;
@@ -54,13 +58,13 @@ class RelayIT {
       sluggish.add(call());
       Socket accepted = server.accept();
       sluggish.add(accepted);
-      CompletableFuture<Void> unused = CompletableFuture.runAsync(() -> write(accepted, bytes));
+      CompletableFuture<Void> unused = CompletableFuture.runAsync(() -> write(accepted, bytes), OWN_THREAD);
     }
     try (Socket caller = call();
         Socket called = server.accept()) {
-      CompletableFuture<Void> there = CompletableFuture.runAsync(() -> write(caller, bytes));
-      CompletableFuture<Void> back = CompletableFuture.runAsync(() -> write(called, bytes));
-      CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> read(called, BYTES));
+      CompletableFuture<Void> there = CompletableFuture.runAsync(() -> write(caller, bytes), OWN_THREAD);
+      CompletableFuture<Void> back = CompletableFuture.runAsync(() -> write(called, bytes), OWN_THREAD);
+      CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> read(called, BYTES), OWN_THREAD);
       assertThat(read(caller, BYTES)).isEqualTo(bytes);
       assertThat(read.get()).isEqualTo(bytes);
       there.get();

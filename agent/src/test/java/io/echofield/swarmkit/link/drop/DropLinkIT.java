@@ -2,7 +2,6 @@ package io.echofield.swarmkit.link.drop;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -15,6 +14,8 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,10 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests two nodes with a real folder. */
+@Needs.Nothing
 class DropLinkIT {
   private static final Duration SOON = Duration.ofSeconds(10);
   private static final long NEVER_MILLIS = 86_400_000;
-  private static final long GRACE_MILLIS = 2_000;
+  private static final long GRACE_MILLIS = Waits.ample().toMillis();
 
   @TempDir Path temporary;
 
@@ -86,6 +89,7 @@ class DropLinkIT {
     a.send(Channel.DELTA, 0, "delta");
     a.send(Channel.SYNC, 0, "ranges");
     await(SOON).until(() -> b.events.received().size() >= 5);
+    await(SOON).until(() -> a.link.status().sentFrames() >= 6);
     assertThat(b.texts(Channel.BEACON)).containsExactly("beacon");
     assertThat(b.texts(Channel.HEAD)).containsExactly("head");
     assertThat(b.texts(Channel.TAIL)).containsExactly("tail");
@@ -109,7 +113,8 @@ class DropLinkIT {
     End a = new End("node-a", 1, 50).awaitUp();
     a.send(Channel.HEALTH, 0, "all is well");
     a.link.abandon();
-    assertThat(folder.resolve("swarm/node-a/health.json")).hasContent("offline");
+    Path health = folder.resolve("swarm/node-a/health.json");
+    await(SOON).untilAsserted(() -> assertThat(health).hasContent("offline"));
   }
 
   @Test
@@ -180,7 +185,7 @@ class DropLinkIT {
   @Test
   void aFolderThatDoesNotAnswerIsDownUntilItDoes() throws Exception {
     End a = new End("node-a", 1, 50).awaitUp();
-    CountDownLatch hangs = new CountDownLatch(1);
+    CompletableFuture<Thread> hangs = new CompletableFuture<>();
     CountDownLatch answer = new CountDownLatch(1);
     LinkRecorder events = new LinkRecorder();
     DropLink link = new DropLink(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
@@ -188,7 +193,7 @@ class DropLinkIT {
     LinkHello hello = new LinkHello(new NodeId("node-b"), 1, bytes("offline"));
     link.start(hello, new HangingEvents(events, hangs, answer));
     a.send(Channel.HEAD, 0, "head");
-    hangs.await();
+    awaitHanging(hangs);
     assertThat(link.status().state()).isEqualTo(State.UP);
 
     for (long silent = 0; silent <= Silence.SILENT_MILLIS_MAX; silent += Silence.LOOK_MILLIS) {
@@ -212,19 +217,24 @@ class DropLinkIT {
   void aLinkWhoseFolderDoesNotAnswerStopsInTime() throws Exception {
     End a = new End("node-a", 1, 50).awaitUp();
     a.send(Channel.HEAD, 0, "head");
-    CountDownLatch hangs = new CountDownLatch(1);
+    CompletableFuture<Thread> hangs = new CompletableFuture<>();
     CountDownLatch answer = new CountDownLatch(1);
     DropLink link = new DropLink(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
     LinkHello hello = new LinkHello(new NodeId("node-b"), 1, bytes("offline"));
     link.start(hello, new HangingEvents(new LinkRecorder(), hangs, answer));
-    hangs.await();
-    assertTimeoutPreemptively(SOON, link::abandon);
+    awaitHanging(hangs);
+    Waits.resultOf(CompletableFuture.runAsync(link::abandon), SOON);
     assertThat(link.status().reason()).isEqualTo("stopped");
     answer.countDown();
   }
 
+  /** Waits until the thread sleeps: until then, its wait for a CPU would count as work. */
+  private static void awaitHanging(CompletableFuture<Thread> hangs) {
+    await(SOON).until(() -> hangs.isDone() && hangs.join().getState() == Thread.State.WAITING);
+  }
+
   /** Blocks the link's thread, as a dead network share does. */
-  private record HangingEvents(LinkRecorder events, CountDownLatch hangs, CountDownLatch answer)
+  private record HangingEvents(LinkRecorder events, CompletableFuture<Thread> hangs, CountDownLatch answer)
       implements LinkEvents {
     @Override
     public void up() {
@@ -238,7 +248,7 @@ class DropLinkIT {
 
     @Override
     public boolean received(Incoming incoming) {
-      hangs.countDown();
+      hangs.complete(Thread.currentThread());
       try {
         answer.await();
       } catch (InterruptedException e) {

@@ -5,10 +5,12 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Damaged files of a shared folder. */
+@Campaign
 class FrameFileFuzzTest {
   @Test
   void aDamagedFileGivesTheFramesThatAreIntact() {

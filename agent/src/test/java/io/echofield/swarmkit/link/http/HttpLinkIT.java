@@ -15,6 +15,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Kind;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Shows;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests links with real calls on loopback. */
+@Needs.Nothing
 class HttpLinkIT extends HttpEnds {
   @Test
   @Shows({"L-4", "L-5"})

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.http.HttpWire.Kind;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
+import io.echofield.swarmkit.testing.Campaign;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Damaged calls, which a hub reads before it knows the caller, and damaged answers. */
+@Campaign
 class HttpWireFuzzTest {
   private static final Opening OPENING =
       new Opening(

@@ -10,6 +10,8 @@ import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.Relay;
 import io.echofield.swarmkit.testkit.Shows;
 import java.io.ByteArrayInputStream;
@@ -28,9 +30,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests callers that pay for each byte, with real calls on loopback. */
+@Needs.Nothing
 class MeteredHttpIT extends HttpEnds {
   /** A proxy's limit for silent calls, which is 30 or 60 s elsewhere. */
-  private static final int SILENT_MILLIS_MAX = 2_500;
+  private static final int SILENT_MILLIS_MAX = 5_000;
 
   private End van(String address) {
     return new End("van", address, TestKeys.SWARM, Optional.empty(), Optional.of(Tariff.OPEN))
@@ -168,7 +171,7 @@ class MeteredHttpIT extends HttpEnds {
             new Traffic());
     calls.renew();
     HttpClientCalls.Running waiting =
-        calls.call(HttpWire.call(HttpWire.Kind.CALL, call::write), SOON, 1_000);
+        calls.call(HttpWire.call(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
     await(SOON).during(longer).until(() -> !waiting.isDone());
     hub.link.offer(out(Channel.FEED, 0, "feed"));

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.wire.meshtastic.Load;
 import io.echofield.swarmkit.wire.meshtastic.Place;
 import io.echofield.swarmkit.wire.meshtastic.Report;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Damaged bytes from a radio's port, read as far as the link reads them. */
+@Campaign
 class RadioFuzzTest {
   private static final Bytes KEY = Bytes.ofHex("11".repeat(32));
   private static final Bytes RESTARTED = Bytes.ofHex("94c300024001");

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerDoor;
 import io.echofield.swarmkit.testkit.BrokerDoor.Version5;
 import io.echofield.swarmkit.testkit.LinkRecorder;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the link with brokers that accept only small messages, retain nothing, or refuse. */
+@Needs.Mosquitto
 class BrokersAsTheyAreIT {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final String OPEN = "allow_anonymous true";

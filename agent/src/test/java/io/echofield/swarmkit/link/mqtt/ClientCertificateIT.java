@@ -17,6 +17,7 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -44,6 +45,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests links whose server wants a certificate or a protocol name, with files made by openssl. */
+@Needs.Mosquitto
+@Needs.Servers
+@Needs.Tools
 class ClientCertificateIT {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final String GIVE =

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerDoor;
 import io.echofield.swarmkit.testkit.BrokerDoor.Version5;
 import io.echofield.swarmkit.testkit.LinkRecorder;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a link on which each byte costs money, with a real Mosquitto. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs.Mosquitto
 class MeteredLinkIT {
   private static final Duration SOON = Duration.ofSeconds(10);
   private static final String OPEN = "allow_anonymous true";

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,6 +24,8 @@ import org.testcontainers.utility.DockerImageName;
  * Connects two links to a Mosquitto in a container through a published port, as if it ran on
  * another machine.
  */
+@Needs.Containers
+@Needs.Mosquitto
 class MosquittoContainerIT {
   private static final int MQTT_PORT = 1883;
   private static final Duration SOON = Duration.ofSeconds(20);
@@ -32,7 +36,8 @@ class MosquittoContainerIT {
       // The port opens before the broker is ready, so wait for the broker's log line.
       broker
           .withExposedPorts(MQTT_PORT)
-          .waitingFor(Wait.forLogMessage(".*mosquitto.*running.*", 1));
+          .waitingFor(Wait.forLogMessage(".*mosquitto.*running.*", 1))
+          .withStartupTimeout(Waits.ample());
       broker.start();
       MqttLink a = link(broker);
       MqttLink b = link(broker);

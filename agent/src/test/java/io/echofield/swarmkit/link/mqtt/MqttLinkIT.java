@@ -14,6 +14,8 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.BrokerDoor;
 import io.echofield.swarmkit.testkit.BrokerDoor.Version5;
 import io.echofield.swarmkit.testkit.LinkRecorder;
@@ -31,18 +33,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the link with a real Mosquitto, in both versions of MQTT. */
+@Needs.Mosquitto
 class MqttLinkIT {
   private static final NodeId NODE_A = new NodeId("node-a");
   private static final NodeId NODE_B = new NodeId("node-b");
   private static final Duration SOON = Duration.ofSeconds(10);
-  private static final long GRACE_MILLIS = 2_000;
+  
+  /** Idle time for what must not wait for a timer of the link; the shortest one is 2.5 s. */
+  private static final Duration IMMEDIATELY = Duration.ofMillis(1_500);
+
+  private static final long GRACE_MILLIS = Waits.ample().toMillis();
 
   @TempDir Path folder;
 
@@ -193,12 +200,9 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
-      long killedNanos = System.nanoTime();
       broker.kill();
-      await(SOON).until(() -> a.events.states().size() + b.events.states().size() == 4);
-      assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
-          .as("a closed connection is noticed at once")
-          .isLessThan(Duration.ofSeconds(2));
+      await("a closed connection is noticed", IMMEDIATELY)
+          .until(() -> a.events.states().size() + b.events.states().size() == 4);
       await(SOON)
           .untilAsserted(
               () ->
@@ -254,15 +258,14 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       Process watcher =
-          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1", "-W", "10");
+          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
       try (BrokerDoor door = new BrokerDoor(broker.port(), Version5.PASSED)) {
         new End(NODE_A, settings(door.port())).awaitUp();
       } // closed without a DISCONNECT, as if the node's machine had vanished
 
       await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(b.events.vanished().get(0)).isEqualTo(new LinkRecorder.Vanished(NODE_A, 17));
-      assertThat(watcher.waitFor(10, TimeUnit.SECONDS)).isTrue();
-      assertThat(new String(watcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+      assertThat(output(watcher))
           .isEqualTo("offline node-a 17\n");
       assertThat(b.events.received()).isEmpty();
     }
@@ -307,8 +310,8 @@ class MqttLinkIT {
       assertThat(a.link.status().reason()).isEqualTo("stopped");
       await(SOON).until(() -> b.texts(Channel.DELTA).size() == 200);
       Process reader =
-          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1", "-W", "5");
-      assertThat(new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
+      assertThat(output(reader))
           .isEqualTo("goodbye of node-a\n");
       assertThat(b.events.vanished()).isEmpty();
       assertThat(a.events.states()).as("a stop is no fault").containsExactly("up");
@@ -331,11 +334,9 @@ class MqttLinkIT {
               "swarm/health/#",
               "-C",
               "1",
-              "-W",
-              "5",
               "-F",
               "%r %q %C %F %E %p");
-      assertThat(new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+      assertThat(output(reader))
           .startsWith("1 0 application/json 1 86")
           .endsWith(" {\"v\":1}\n");
     }
@@ -402,11 +403,11 @@ class MqttLinkIT {
       End old = new End(NODE_B, settings(door.port())).awaitUp();
       Process listener =
           broker.client(
-              "mosquitto_sub", "-q", "1", "-t", "alarms/#", "-C", "2", "-W", "10", "-F", "%q%r %p");
+              "mosquitto_sub", "-q", "1", "-t", "alarms/#", "-C", "2", "-F", "%q%r %p");
       await(SOON).until(() -> broker.log().contains("alarms/# (QoS 1)"));
       assertThat(answer(now, "alarms/a")).isEmpty();
       assertThat(answer(old, "alarms/b")).isEmpty();
-      assertThat(new String(listener.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+      assertThat(output(listener))
           .isEqualTo("10 alarms/a\n10 alarms/b\n");
       assertThat(answer(now, "private/a"))
           .hasValueSatisfying(
@@ -431,7 +432,7 @@ class MqttLinkIT {
   }
 
   private static Optional<String> answer(End end, String topic) throws Exception {
-    return end.link.publish(topic, bytes(topic)).get(10, TimeUnit.SECONDS);
+    return Waits.resultOf(end.link.publish(topic, bytes(topic)), SOON);
   }
 
   @Test
@@ -527,10 +528,7 @@ class MqttLinkIT {
       End a = new End(NODE_A, settings(silent.getLocalPort()));
       try (Socket accepted = silent.accept()) {
         assertThat(accepted.isConnected()).isTrue();
-        long startNanos = System.nanoTime();
-        a.link.stop(100);
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-            .isLessThan(Duration.ofSeconds(2));
+        Waits.resultOf(CompletableFuture.runAsync(() -> a.link.stop(100)), IMMEDIATELY);
         await(SOON).untilAsserted(() -> assertThat(mqttThreads()).isEmpty());
       }
     }
@@ -549,6 +547,15 @@ class MqttLinkIT {
               assertThat(status.next()).isNotEmpty();
               assertThat(status.sinceWallMillis()).isPositive();
             });
+  }
+
+  private static String output(Process client) throws IOException, InterruptedException {
+    try {
+      assertThat(Waits.ends(client, SOON)).as("the client ends").isTrue();
+      return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } finally {
+      client.destroyForcibly();
+    }
   }
 
   private static void publish(Mosquitto broker, String topic, String... arguments)

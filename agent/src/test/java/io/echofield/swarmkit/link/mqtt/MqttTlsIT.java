@@ -13,6 +13,7 @@ import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests links over TLS with a real Mosquitto. */
+@Needs.Mosquitto
 class MqttTlsIT {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final NodeId NODE = new NodeId("node-a");

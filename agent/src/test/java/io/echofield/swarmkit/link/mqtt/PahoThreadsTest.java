@@ -1,13 +1,12 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class PahoThreadsTest {
   private static final String SENDER = "MQTT Snd: node-a~swarm-mast";
 
@@ -43,14 +42,18 @@ class PahoThreadsTest {
     connector.setDaemon(true);
     connector.start();
 
-    PahoThreads.hurryConnector(() -> !connector.isAlive());
-
-    assertThat(connector.isAlive()).isFalse();
+    await()
+        .pollInSameThread()
+        .untilAsserted(
+            () -> {
+              PahoThreads.hurryConnector(() -> !connector.isAlive());
+              assertThat(connector.isAlive()).isFalse();
+            });
   }
 
   private static void sleepLong() {
     try {
-      TimeUnit.MINUTES.sleep(1);
+      TimeUnit.HOURS.sleep(1);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

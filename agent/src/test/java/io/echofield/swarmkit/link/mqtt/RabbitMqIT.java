@@ -15,6 +15,7 @@ import io.echofield.swarmkit.link.mqtt.BrokerProbe.Finding;
 import io.echofield.swarmkit.link.mqtt.BrokerProbe.Verdict;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import io.echofield.swarmkit.testkit.RabbitMq;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** RabbitMQ 3.10 closes the connection on MQTT 5 and ignores wildcards for retained messages. */
+@Needs.RabbitMq
 class RabbitMqIT {
   private static final Duration SOON = Duration.ofSeconds(15);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the connection with a real Mosquitto. */
+@Needs.Mosquitto
 class SideConnectionIT {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final String TOPIC = "homeassistant/device/a/config";

@@ -23,6 +23,8 @@ import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.notice.host.HostWays;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -38,7 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reaches a real mosquitto and web services through a real tinyproxy. */
+@Needs.Mosquitto
+@Needs.Servers
 class OutgoingProxyIT {
   private static final Duration SOON = Duration.ofSeconds(15);
 
@@ -140,9 +144,8 @@ class OutgoingProxyIT {
       MqttLink link =
           start(configured("http://127.0.0.1:" + silent.getLocalPort(), "", "hq.test", 443));
       silent.accept().getInputStream().read(); // the link waits for the answer now
-      long begin = System.nanoTime();
-      link.stop(0);
-      assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(2));
+      // A stop that cannot end the attempt is idle for 2.5 s.
+      Waits.resultOf(CompletableFuture.runAsync(() -> link.stop(0)), Duration.ofMillis(1_500));
     }
   }
 
@@ -249,7 +252,7 @@ class OutgoingProxyIT {
     return ways.to(Destination.of(Destination.Kind.URL, address))
         .send(
             new Notice("base", "mast-4 is silent", "a1", Instant.EPOCH, false),
-            System.nanoTime() + SOON.toNanos());
+            Waits.ampleDeadlineNanos());
   }
 
   private static String refused(HostWays ways, String address) {

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.notice.host;
 
+import static io.echofield.swarmkit.testing.Waits.ampleDeadlineNanos;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -10,6 +12,7 @@ import io.echofield.swarmkit.notice.Destination.Kind;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.Way;
 import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.WebStandIn;
 import io.echofield.swarmkit.testkit.WebStandIn.Request;
@@ -20,13 +23,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,12 +66,8 @@ class HostWaysTest {
     server.close();
   }
 
-  private static long soon() {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-  }
-
   private String send(Destination to) throws WayException {
-    return ways.to(to).send(NOTICE, soon());
+    return ways.to(to).send(NOTICE, ampleDeadlineNanos());
   }
 
   private String send(String address) throws WayException {
@@ -214,16 +214,16 @@ class HostWaysTest {
   void aSilentServerIsAbandonedAtTheDeadline() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "http://127.0.0.1:" + silent.getLocalPort() + "/";
-      long start = System.nanoTime();
-      WayException e =
-          catchThrowableOfType(
-              WayException.class,
+      Way way = ways.to(Destination.of(Kind.URL, address));
+      CompletableFuture<WayException> failure =
+          CompletableFuture.supplyAsync(
               () ->
-                  ways.to(Destination.of(Kind.URL, address))
-                      .send(NOTICE, start + TimeUnit.MILLISECONDS.toNanos(300)));
+                  catchThrowableOfType(
+                      WayException.class,
+                      () -> way.send(NOTICE, System.nanoTime() + MILLISECONDS.toNanos(300))));
+      WayException e = Waits.resultOf(failure, Duration.ofSeconds(5));
       assertThat(e).hasMessage("webhook at 127.0.0.1 did not answer in time");
       assertThat(e.isLasting()).isFalse();
-      assertThat(System.nanoTime() - start).isLessThan(TimeUnit.SECONDS.toNanos(5));
     }
   }
 
@@ -241,10 +241,10 @@ class HostWaysTest {
                     Tls.authorities(keys.certificate()))
                 .to(to);
         if (keys.equals(right)) {
-          assertThat(trusting.send(NOTICE, soon())).isEqualTo("answered 200");
+          assertThat(trusting.send(NOTICE, ampleDeadlineNanos())).isEqualTo("answered 200");
           assertThat(secure.only().line()).isEqualTo("POST /");
         } else {
-          assertThat(catchThrowableOfType(WayException.class, () -> trusting.send(NOTICE, soon())))
+          assertThat(catchThrowableOfType(WayException.class, () -> trusting.send(NOTICE, ampleDeadlineNanos())))
               .hasMessageStartingWith("no secure connection to ntfy at 127.0.0.1: ");
         }
         assertThat(catchThrowableOfType(WayException.class, () -> send(to)))
@@ -259,13 +259,13 @@ class HostWaysTest {
   void aDestinationIsOpenOnlyIfItsServerIsReachable() {
     Way way = ways.to(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
     assertThat(way.name()).isEqualTo("ntfy at 127.0.0.1");
-    assertThat(way.isOpen(soon())).isTrue();
+    assertThat(way.isOpen(ampleDeadlineNanos())).isTrue();
     assertThat(server.requests()).isEmpty();
     server.close();
-    assertThat(way.isOpen(soon())).isFalse();
+    assertThat(way.isOpen(ampleDeadlineNanos())).isFalse();
     assertThat(refused("ntfy+http://HOST/t"))
         .hasMessageStartingWith("no connection to ntfy at 127.0.0.1");
-    assertThat(ways.to(Destination.of(Kind.TOPIC, "a/b")).isOpen(soon())).isTrue();
+    assertThat(ways.to(Destination.of(Kind.TOPIC, "a/b")).isOpen(ampleDeadlineNanos())).isTrue();
   }
 
   @Test
@@ -315,10 +315,10 @@ class HostWaysTest {
   void theAliveCallIsAPlainGet() throws Exception {
     AliveCall alive = new AliveCall(Proxies.NONE);
     String url = "http://" + server.hostPort() + "/api/push/K3Y?status=up&msg=OK&ping=";
-    alive.call(url, soon());
+    alive.call(url, ampleDeadlineNanos());
     assertThat(server.only().line()).isEqualTo("GET /api/push/K3Y?status=up&msg=OK&ping=");
     server.answer(404, "{\"ok\":false,\"msg\":\"Monitor not found or not active.\"}");
-    assertThat(catchThrowableOfType(WayException.class, () -> alive.call(url, soon())))
+    assertThat(catchThrowableOfType(WayException.class, () -> alive.call(url, ampleDeadlineNanos())))
         .hasMessage("webhook at 127.0.0.1 answered 404");
   }
 }

@@ -9,13 +9,14 @@ import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Destination.Kind;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.SmtpServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mails through a real mail server. */
+@Needs.Python
 class MailWayIT {
   private static final String LOGIN = "ops@example.org:right%20one@";
   private static final Notice NOTICE =
@@ -58,7 +60,7 @@ class MailWayIT {
   private static String send(String address, Tls trusted) throws WayException {
     return new HostWays((topic, json, deadline) -> {}, Proxies.NONE, trusted)
         .to(Destination.of(Kind.URL, address))
-        .send(NOTICE, System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+        .send(NOTICE, Waits.ampleDeadlineNanos());
   }
 
   private static String at(SmtpServer server) {

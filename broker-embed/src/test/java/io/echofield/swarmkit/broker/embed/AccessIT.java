@@ -4,10 +4,14 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.eclipse.paho.client.mqttv3.MqttClient;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
@@ -21,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the access policy with real clients, over MQTT 5 and 3.1.1. */
+@Needs.Nothing
 class AccessIT {
   private static final int NOT_AUTHORIZED = 0x87;
   private static final int BAD_CLIENT_ID = 0x85;
@@ -159,22 +164,21 @@ class AccessIT {
       assertThat(node.publish("swarm/health/n1", "x".repeat(room), false)).isZero();
     }
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      silent.setSoTimeout(2 * BrokerLimits.CONNECT_WAIT_MILLIS);
-      assertThat(silent.getInputStream().read()).isEqualTo(-1);
+      assertThat(readUntilClosed(silent)).isEmpty();
     }
   }
 
   @Test
   void anOverlargePacketEndsTheConnection() throws Exception {
     try (Socket raw = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      raw.setSoTimeout(2 * BrokerLimits.CONNECT_WAIT_MILLIS);
       // A CONNECT that announces 65,537 more bytes than its header, and none of them.
       raw.getOutputStream().write(new byte[] {0x10, (byte) 0x81, (byte) 0x80, 0x04});
-      assertThat(raw.getInputStream().readAllBytes()).hasSizeLessThan(64);
+      assertThat(readUntilClosed(raw)).hasSizeLessThan(64);
     }
   }
 
   @Test
+  @Needs.Mosquitto
   void plainToolsReadHealth() throws Exception {
     for (String version : new String[] {"311", "5"}) {
       Tool published =
@@ -199,10 +203,10 @@ class AccessIT {
       assertThat(published).isEqualTo(new Tool(0, ""));
       Tool read =
           Tool.run(
-              "mosquitto_sub", port, "-V", version, "-t", "swarm/health/#", "-C", "1", "-W", "9");
+              "mosquitto_sub", port, "-V", version, "-t", "swarm/health/#", "-C", "1");
       assertThat(read).isEqualTo(new Tool(0, "{\"v\":" + version + "}"));
       Tool denied =
-          Tool.run("mosquitto_sub", port, "-V", version, "-t", "swarm/#", "-C", "1", "-W", "9");
+          Tool.run("mosquitto_sub", port, "-V", version, "-t", "swarm/#", "-C", "1");
       assertThat(denied.output()).contains("All subscription requests were denied");
     }
   }
@@ -229,6 +233,12 @@ class AccessIT {
       options.setPassword("wrong".toCharArray());
       refusedOld(4, () -> node.connect(options));
     }
+  }
+
+  private static byte[] readUntilClosed(Socket socket) throws Exception {
+    FutureTask<byte[]> read = new FutureTask<>(() -> socket.getInputStream().readAllBytes());
+    new Thread(read, "reader").start();
+    return Waits.resultOf(read, Duration.ofMillis(2L * BrokerLimits.CONNECT_WAIT_MILLIS));
   }
 
   private static void refused(int code, ThrowingCallable connect) {

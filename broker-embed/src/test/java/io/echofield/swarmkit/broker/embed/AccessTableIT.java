@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Removed is a node that was a member.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Needs.Nothing
 class AccessTableIT {
   /**
    * Credentials: {@code signed} and {@code derived} are a member's passwords for TLS and plain;

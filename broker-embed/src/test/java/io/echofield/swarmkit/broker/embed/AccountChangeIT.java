@@ -8,6 +8,7 @@ import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding and removing accounts while the broker runs. */
+@Needs.Nothing
 class AccountChangeIT {
   private static final List<String> TOPICS_OF_VAN_1 =
       List.of(

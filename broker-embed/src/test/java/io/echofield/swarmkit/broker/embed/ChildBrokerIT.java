@@ -9,6 +9,7 @@ import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.BrokerState;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs.Nothing
 class ChildBrokerIT {
   private static final int RETAINED_MESSAGES = 500;
 
@@ -92,7 +94,8 @@ class ChildBrokerIT {
     parent.destroyForcibly().waitFor();
     int port = Integer.parseInt(words[0]);
     Stopwatch orphan = new Stopwatch();
-    await(Duration.ofSeconds(5))
+    // An orphan is no longer a process of this test, so its work counts as idle time.
+    await(ChildBroker.START_MAX)
         .pollInterval(Duration.ofMillis(10))
         .until(() -> !runs(words[1]) && !Swarm.listens(port));
     orphan.print("broker child: gone after kill -9 of its agent");

@@ -6,26 +6,38 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.echofield.swarmkit.testing.Waits;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class ChildProcessTest {
   @Test
-  void theLogShowsWhatASlowStartIsWaitingFor() throws Exception {
+  void theLogShowsWhatASlowStartIsWaitingFor(@TempDir Path folder) throws Exception {
+    Path logged = folder.resolve("logged");
     String slow =
-        "echo swarmkit-broker awaits its files; sleep 0.5;"
+        "echo swarmkit-broker awaits its files; until [ -e \"$0\" ]; do sleep 0.05; done;"
             + " echo swarmkit-broker ready 127.0.0.1 1 2 -; cat >/dev/null";
     Logger log = (Logger) LoggerFactory.getLogger(ChildBroker.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    ListAppender<ILoggingEvent> lines =
+        new ListAppender<>() {
+          @Override
+          protected void append(ILoggingEvent line) {
+            super.append(line);
+            if (line.getFormattedMessage().contains("its files")) {
+              logged.toFile().mkdir();
+            }
+          }
+        };
     lines.start();
     log.setLevel(Level.INFO);
     log.addAppender(lines);
     ChildProcess child =
-        ChildProcess.launch(List.of("/bin/sh", "-c", slow), Swarm.settings(Path.of("/x"), 0));
+        ChildProcess.launch(List.of("/bin/sh", "-c", slow, logged.toString()), Swarm.settings(Path.of("/x"), 0));
     try {
-      assertThat(child.awaitReady(60_000, 200).port()).isEqualTo(1);
+      assertThat(child.awaitReady(Waits.ample().toMillis(), 200).port()).isEqualTo(1);
     } finally {
       log.detachAppender(lines);
       log.setLevel(null);
@@ -33,6 +45,8 @@ class ChildProcessTest {
     }
     assertThat(lines.list)
         .extracting(ILoggingEvent::getFormattedMessage)
-        .contains("broker=child state=starting seconds=0 waiting_for=\"its files\"");
+        .anyMatch(
+            line ->
+                line.matches("broker=child state=starting seconds=\\d+ waiting_for=\"its files\""));
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,7 +22,7 @@ final class Client implements AutoCloseable {
   static final int SUCCESS = 0;
 
   private static final int NO_MATCHING_SUBSCRIBERS = 0x10;
-  private static final long WAIT_MILLIS = 10_000;
+  private static final long WAIT_MILLIS = Waits.ample().toMillis();
 
   private final MqttAsyncClient paho;
   private final List<String> received = new CopyOnWriteArrayList<>();

@@ -15,6 +15,8 @@ import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ import org.eclipse.paho.mqttv5.common.MqttException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs.Nothing
 class InProcessBrokerIT {
   @TempDir Path folder;
 
@@ -82,7 +85,7 @@ class InProcessBrokerIT {
             Swarm.settings(folder, 0),
             configuration ->
                 CompletableFuture.runAsync(() -> starting.get().know(BrokerAccess.open(newKey)))
-                    .orTimeout(10, TimeUnit.SECONDS)
+                    .orTimeout(Waits.ample().toSeconds(), TimeUnit.SECONDS)
                     .join());
     starting.set(broker);
     try {

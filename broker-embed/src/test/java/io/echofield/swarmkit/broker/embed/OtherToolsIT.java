@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests programs that are not nodes, with their default settings: a mosquitto bridge, and clients
  * without an ID or keep-alive.
  */
+@Needs.Mosquitto
 class OtherToolsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -98,7 +100,7 @@ class OtherToolsIT {
       assertThat(home.subscribe("site/#")).isEqualTo(1);
       assertThat(base.publish("swarm/health/base", "ok", true)).isZero();
       await(PATIENCE).until(() -> Swarm.listens(port));
-      Tool read = Tool.run("mosquitto_sub", port, "-t", "swarm/#", "-C", "1", "-W", "20");
+      Tool read = Tool.run("mosquitto_sub", port, "-t", "swarm/#", "-C", "1");
       assertThat(read.output()).as(Files.readString(folder.resolve("bridge.log"))).isEqualTo("ok");
       Tool.run("mosquitto_pub", port, "-t", "site/x", "-q", "1", "-m", protocol);
       await(PATIENCE).until(() -> home.received().toString().contains(protocol));

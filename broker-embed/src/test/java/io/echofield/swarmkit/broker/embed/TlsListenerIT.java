@@ -12,6 +12,7 @@ import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the listener for other machines in a child process, as a node runs it. */
+@Needs.Nothing
 class TlsListenerIT {
   private static final Duration RENEWAL_MAX = Duration.ofSeconds(25);
 
@@ -41,6 +43,7 @@ class TlsListenerIT {
   }
 
   @Test
+  @Needs.Mosquitto
   void portsAccountsAndCertificateSurviveAKilledChild() throws Exception {
     BrokerAccess members = Fleet.members("base", "van-1");
     List<BrokerState> states = new CopyOnWriteArrayList<>();
@@ -116,9 +119,7 @@ class TlsListenerIT {
               "-t",
               "swarm/#",
               "-C",
-              "1",
-              "-W",
-              "9");
+              "1");
       assertThat(read).isEqualTo(new Tool(0, "well"));
     }
   }

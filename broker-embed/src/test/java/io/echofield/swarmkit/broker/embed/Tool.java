@@ -2,17 +2,18 @@ package io.echofield.swarmkit.broker.embed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A run of a standard command line client, {@code mosquitto_sub} or {@code mosquitto_pub}. */
 record Tool(int code, String output) {
   static Tool run(String program, int port, String... arguments)
       throws IOException, InterruptedException {
     Process process = start(program, port, arguments);
-    if (!process.waitFor(20, TimeUnit.SECONDS)) {
+    if (!Waits.ends(process, Duration.ofSeconds(20))) {
       process.destroyForcibly();
     }
     return of(process);

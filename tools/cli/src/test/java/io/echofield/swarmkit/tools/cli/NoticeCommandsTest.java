@@ -7,9 +7,6 @@ import io.echofield.swarmkit.api.Exit;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import org.assertj.core.api.Assertions;
-import org.assertj.core.data.TemporalUnitOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,15 +91,12 @@ class NoticeCommandsTest {
         .containsPattern("[A-Z][a-z]{2} \\d+ [A-Z][a-z]{2} \\d{4}, \\d\\d:\\d\\d \\(in 6 d 23 h\\)")
         .contains("echofield node back van-2");
     String until = agent.asked.get(0).replaceFirst(".*until=([^}]*)}", "$1");
-    assertThat(Instant.parse(until)).isCloseTo(week, within(Duration.ofMinutes(1)));
+    assertThat(Instant.parse(until))
+        .isBetween(week.minusSeconds(1), Instant.now().plus(Duration.ofDays(7)).plusSeconds(1));
 
     assertThat(agent.run("node", "away", "van-2", "--until", "2d", "--dry-run")).isZero();
     assertThat(agent.out()).startsWith("would declare van-2 away until ");
     assertThat(agent.asked).hasSize(1);
-  }
-
-  private static TemporalUnitOffset within(Duration span) {
-    return Assertions.within(span.toSeconds(), ChronoUnit.SECONDS);
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.AgentCalls;
@@ -13,6 +14,7 @@ import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,13 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 class TasksAddedOnceTest {
   private static final String HOST = "127.0.0.1";
   private static final String TOKEN = "00";
-  private static final int PATIENT_MILLIS = 30_000;
+  private static final int PATIENT_MILLIS = (int) Waits.ample().toMillis();
   private static final int HASTY_MILLIS = 100;
 
   @TempDir Path folder;
 
   private Agent node;
   private ApiServer server;
+  private final AtomicInteger arrived = new AtomicInteger();
 
   /** Calls wait here while the agent is frozen, and are carried out afterwards. */
   private volatile CountDownLatch thaw = new CountDownLatch(0);
@@ -46,6 +50,7 @@ class TasksAddedOnceTest {
   private final class Freezable implements AgentCalls {
     @Override
     public ApiAnswer call(String verb, Map<String, Object> arguments) {
+      arrived.incrementAndGet();
       try {
         thaw.await();
       } catch (InterruptedException e) {
@@ -133,7 +138,7 @@ class TasksAddedOnceTest {
       Files.setLastModifiedTime(remembered.findFirst().orElseThrow(), old);
     }
     assertThat(add("pump").document()).containsEntry("added_before", false);
-    assertThat(tasks()).hasSize(2);
+    await().untilAsserted(() -> assertThat(tasks()).hasSize(2));
   }
 
   @Test
@@ -147,7 +152,10 @@ class TasksAddedOnceTest {
     if (thaw.getCount() == 0) {
       thaw = new CountDownLatch(1);
     }
-    return add(text, folder, HASTY_MILLIS);
+    int before = arrived.get();
+    ApiAnswer answer = add(text, folder, HASTY_MILLIS);
+    await("the call arrives").until(() -> arrived.get() > before);
+    return answer;
   }
 
   private ApiAnswer add(String text) {

@@ -2,11 +2,13 @@ package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Damaged thresholds of monitoring systems. In this module, since the other one has no fuzzer. */
+@Campaign
 class AlertRangeFuzzTest {
   @Test
   void aDamagedRangeIsReadOrRefused() {

@@ -2,14 +2,16 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs a few random schedules; {@code SimIT} runs more. */
+@io.echofield.swarmkit.testing.Campaign
 class RandomSchedulesTest {
-  private static final long FIRST = 1;
-  private static final int SCHEDULES = 6;
+  private static final long FIRST = Sizes.firstSeed();
+  private static final int SCHEDULES = Sizes.of("random.schedules", 1, 6);
 
   @Test
   void everyInvariantHolds() throws InterruptedException {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Damaged scenarios. */
+@io.echofield.swarmkit.testing.Campaign
 class ScenarioFuzzTest {
   private static final String TEXT =
       """

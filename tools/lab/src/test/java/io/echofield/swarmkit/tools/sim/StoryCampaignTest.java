@@ -2,36 +2,40 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Sizes;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
+@io.echofield.swarmkit.testing.Campaign
 class StoryCampaignTest {
-  private static final int SCHEDULES = 25;
+  private static final long FIRST = Sizes.firstSeed();
 
   @Test
   void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
+    int schedules = Sizes.of("healing.schedules", 2, 25);
     StoryCampaign.Summary summary =
         StoryCampaign.run(
             HealingSchedule::run,
-            1,
-            SCHEDULES,
+            FIRST,
+            FIRST + schedules - 1,
             Runtime.getRuntime().availableProcessors(),
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
-    assertThat(summary.schedules()).isEqualTo(SCHEDULES);
+    assertThat(summary.schedules()).isEqualTo(schedules);
     // Otherwise nothing was checked.
-    assertThat(summary.deeds()).isGreaterThan(SCHEDULES);
+    assertThat(summary.deeds()).isGreaterThan(schedules);
   }
 
   @Test
   void eachLastingSilenceIsReportedOnceAndNothingElseIs() throws Exception {
-    int schedules = 12;
+    int schedules = Sizes.of("alarm.schedules", 1, 12);
     StoryCampaign.Summary summary =
         StoryCampaign.run(
             AlarmSchedule::run,
-            1,
-            schedules,
+            FIRST,
+            FIRST + schedules - 1,
             Runtime.getRuntime().availableProcessors(),
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
@@ -44,8 +48,12 @@ class StoryCampaignTest {
    * Metered nodes lose the one that reports to them, or hear two of them, or brokers are joined.
    */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {56, 71, 84, 88, 282, 315, 509, 928})
+  @MethodSource("meteredSeeds")
   void aMeteredNodeReportsNoFalseSilenceOrReturn(long seed) {
     assertThat(AlarmSchedule.run(seed).violations()).isEmpty();
+  }
+
+  static LongStream meteredSeeds() {
+    return LongStream.of(56, 71, 84, 88, 282, 315, 509, 928).limit(Sizes.of("alarm.metered", 1, 8));
   }
 }
