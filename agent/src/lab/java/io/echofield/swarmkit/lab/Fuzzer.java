@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.lab;
 
+import com.sun.management.ThreadMXBean;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -11,18 +13,23 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Damages valid inputs at random and gives them to a parser, which must return a result or throw an
- * exception that it declares for wrong input, soon and without much memory.
+ * exception that it declares for wrong input, without much CPU time or memory. CPU time is counted
+ * in {@link ReferenceWork}, so the verdict is the same on a fast and on a slow machine.
  *
  * <p>{@code -Dechofield.fuzz.cases=N} sets the number of cases for each parser, {@code
- * -Dechofield.fuzz.seed=S} the seed of the first. A failure prints the input.
+ * -Dechofield.fuzz.seed=S} the seed of the first. Without them, {@code -Dechofield.full=true} gives
+ * 50 times the cases, and {@code -Dechofield.seed} the seed. A failure prints the input.
  */
 public final class Fuzzer {
-  private static final int CASES = Integer.getInteger("echofield.fuzz.cases", 2_000);
-  private static final long SEED = Long.getLong("echofield.fuzz.seed", 1);
+  private static final int CASES =
+      Integer.getInteger(
+          "echofield.fuzz.cases", Boolean.getBoolean("echofield.full") ? 25_000 : 500);
+  private static final long SEED =
+      Long.getLong("echofield.fuzz.seed", Long.getLong("echofield.seed", 1));
 
   /** Longer inputs are cut: real ones are bounded before they are parsed. */
   private static final int INPUT_BYTES_MAX = 65_536;
@@ -32,10 +39,22 @@ public final class Fuzzer {
 
   private static final int SHOWN_BYTES_MAX = 1_000;
   private static final long ALLOCATED_BYTES_MAX = 128L << 20;
-  private static final long CPU_NANOS_MAX = 1_000_000_000L;
 
-  /** A case that takes longer than this, and less than twice as long, is given up. */
-  private static final long HANG_SECONDS = 60;
+  /** Most CPU time of a case, in {@link ReferenceWork}: about a second. */
+  private static final int WORK_MAX = 200;
+
+  /** An expensive case is measured again: the first call also loads and interprets classes. */
+  private static final int MEASUREMENTS_MAX = 3;
+
+  /** A case is given up while it runs if it has cost this many times the limit. */
+  private static final int ENDLESS_FACTOR = 30;
+
+  private static final long WATCH_MILLIS = 200;
+
+  /** A case is given up as blocked after this many intervals in a row without CPU time: 2 min. */
+  private static final int IDLE_INTERVALS_MAX = 600;
+
+  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** What numbers, texts and lengths look like that nobody expects. */
   private static final List<String> EXTREMES =
@@ -125,19 +144,22 @@ public final class Fuzzer {
 
   /** Tests a slow parser with fewer cases. */
   public static void test(Target target, int cases) {
-    AtomicLong current = new AtomicLong();
-    FutureTask<Boolean> all = new FutureTask<>(() -> testAll(target, cases, current));
+    test(target, cases, WORK_MAX);
+  }
+
+  /** Tests a parser with another limit, in {@link ReferenceWork}. */
+  static void test(Target target, int cases, int workMax) {
+    Trial trial = new Trial(target, workMax);
+    FutureTask<Boolean> all = new FutureTask<>(() -> trial.checkAll(cases), true);
     Thread thread = new Thread(null, all, "fuzzer", STACK_BYTES);
     thread.setDaemon(true);
     thread.start();
-    long before = -1;
-    while (before != current.get()) {
-      before = current.get();
+    while (true) {
       try {
-        all.get(HANG_SECONDS, TimeUnit.SECONDS);
+        all.get(WATCH_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
-        // It hangs if it is still at the same case.
+        trial.requireProgress(THREADS.getThreadCpuTime(thread.getId()));
       } catch (ExecutionException e) {
         throw new AssertionError(e.getCause().getMessage(), e.getCause());
       } catch (InterruptedException e) {
@@ -145,18 +167,6 @@ public final class Fuzzer {
         throw new AssertionError("interrupted", e);
       }
     }
-    throw new AssertionError(target.name() + ", seed " + before + ": does not end");
-  }
-
-  private static boolean testAll(Target target, int cases, AtomicLong current) {
-    for (byte[] sample : target.samples()) {
-      check(target, sample, 0);
-    }
-    for (long seed = SEED; seed < SEED + cases; seed++) {
-      current.set(seed);
-      check(target, new Fuzzer(seed, target.samples()).input(), seed);
-    }
-    return true;
   }
 
   /** The usual number of cases. */
@@ -164,37 +174,98 @@ public final class Fuzzer {
     return CASES;
   }
 
-  private static void check(Target target, byte[] input, long seed) {
-    com.sun.management.ThreadMXBean thread =
-        (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long allocated = thread.getCurrentThreadAllocatedBytes();
-    long cpu = thread.getCurrentThreadCpuTime();
-    try {
-      target.parser().read(input.clone());
-    } catch (Exception | StackOverflowError | OutOfMemoryError e) {
-      if (seed == 0 || !target.refusal().isInstance(e)) {
-        throw new AssertionError(fault(target, seed, input, e.toString()), e);
+  /** One call of the parser; {@code startNanos} is the CPU time of its thread before it. */
+  private record Call(String origin, Bytes input, long startNanos) {}
+
+  /** The cases of one parser: one thread checks them, and another watches it. */
+  private static final class Trial {
+    // fixed
+    private final Target target;
+    private final int workMax;
+    private final long referenceNanos = ReferenceWork.usualNanos();
+
+    // written by the checking thread
+    private final AtomicReference<Call> current = new AtomicReference<>();
+
+    // of the watching thread
+    private long seenNanos;
+    private int idleIntervals;
+
+    Trial(Target target, int workMax) {
+      this.target = target;
+      this.workMax = workMax;
+    }
+
+    void checkAll(int cases) {
+      for (byte[] sample : target.samples()) {
+        check("a valid input", Bytes.copyOf(sample), NoRefusal.class);
+      }
+      for (int i = 0; i < cases; i++) {
+        Bytes input = Bytes.copyOf(new Fuzzer(SEED + i, target.samples()).input());
+        check("-Dechofield.fuzz.seed=" + (SEED + i), input, target.refusal());
       }
     }
-    allocated = thread.getCurrentThreadAllocatedBytes() - allocated;
-    cpu = thread.getCurrentThreadCpuTime() - cpu;
-    if (allocated > ALLOCATED_BYTES_MAX || cpu > CPU_NANOS_MAX) {
-      String cost = allocated + " bytes and " + cpu / 1_000_000 + " ms";
-      throw new AssertionError(fault(target, seed, input, cost));
-    }
-  }
 
-  /** The seed gives the whole input again; a long one is shown in part. */
-  private static String fault(Target target, long seed, byte[] input, String what) {
-    byte[] part = Arrays.copyOf(input, Math.min(input.length, SHOWN_BYTES_MAX));
-    return Texts.format(
-        "%s, -Dechofield.fuzz.seed=%d: %s%n%d bytes: %s%nin hex: %s",
-        target.name(),
-        seed,
-        what,
-        input.length,
-        new String(part, StandardCharsets.UTF_8),
-        HexFormat.of().formatHex(part));
+    private void check(String origin, Bytes input, Class<? extends Exception> refusal) {
+      long unitNanos = referenceNanos;
+      for (int measurement = 1; ; measurement++) {
+        long allocated = THREADS.getCurrentThreadAllocatedBytes();
+        Call call = new Call(origin, input, THREADS.getCurrentThreadCpuTime());
+        read(call, refusal);
+        long work = (THREADS.getCurrentThreadCpuTime() - call.startNanos()) / unitNanos;
+        allocated = THREADS.getCurrentThreadAllocatedBytes() - allocated;
+        if (allocated <= ALLOCATED_BYTES_MAX && work <= workMax) {
+          return;
+        }
+        if (measurement == MEASUREMENTS_MAX) {
+          String cost = allocated + " bytes and " + work + " times the reference work";
+          throw new AssertionError(fault(call, cost));
+        }
+        // The speed of a CPU changes with its clock rate and with the load on its siblings.
+        unitNanos = ReferenceWork.measureNanos();
+      }
+    }
+
+    private void read(Call call, Class<? extends Exception> refusal) {
+      current.set(call);
+      try {
+        target.parser().read(call.input().toArray());
+      } catch (Exception | StackOverflowError | OutOfMemoryError e) {
+        if (!refusal.isInstance(e)) {
+          throw new AssertionError(fault(call, e.toString()), e);
+        }
+      } finally {
+        current.set(null);
+      }
+    }
+
+    /** Fails if the current call loops or is blocked, by the CPU time of the checking thread. */
+    void requireProgress(long cpuNanos) {
+      idleIntervals = cpuNanos == seenNanos ? idleIntervals + 1 : 0;
+      seenNanos = cpuNanos;
+      Call call = current.get();
+      if (call == null) {
+        return;
+      }
+      long work = (cpuNanos - call.startNanos()) / referenceNanos;
+      if (work > (long) ENDLESS_FACTOR * workMax || idleIntervals > IDLE_INTERVALS_MAX) {
+        throw new AssertionError(fault(call, "does not end"));
+      }
+    }
+
+    /** The seed gives the whole input again; a long one is shown in part. */
+    private String fault(Call call, String what) {
+      int size = call.input().size();
+      byte[] part = call.input().slice(0, Math.min(size, SHOWN_BYTES_MAX)).toArray();
+      return Texts.format(
+          "%s, %s: %s%n%d bytes: %s%nin hex: %s",
+          target.name(),
+          call.origin(),
+          what,
+          size,
+          new String(part, StandardCharsets.UTF_8),
+          HexFormat.of().formatHex(part));
+    }
   }
 
   private byte[] input() {
