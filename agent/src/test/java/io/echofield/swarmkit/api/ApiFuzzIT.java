@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,10 +19,11 @@ import org.junit.jupiter.api.Test;
  * Damaged requests to a real server on loopback: it answers or closes the connection, and keeps
  * working.
  */
+@Campaign
+@Needs.Nothing
 class ApiFuzzIT {
   private static final int PART = 4;
   private static final String HOST = "127.0.0.1";
-  private static final int TIMEOUT_MILLIS = 10_000;
 
   private static final String BODY =
       "{\"action\":\"notify\",\"on\":[\"a\"],\"parameters\":{\"n\":1.5}}";
@@ -67,7 +71,7 @@ class ApiFuzzIT {
 
   private static String ask(int port, String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(TIMEOUT_MILLIS);
+      socket.setSoTimeout((int) Waits.ample().toMillis());
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
       socket.shutdownOutput();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,8 +3,9 @@ package io.echofield.swarmkit.api;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real server and a real client. */
+@Needs.Nothing
 class ApiServerIT {
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final int TIMEOUT_MILLIS = (int) Waits.ample().toMillis();
   private static final String HOST = "127.0.0.1";
   private static final String TOKEN = "00";
 
@@ -31,7 +33,7 @@ class ApiServerIT {
     @Override
     public ApiAnswer call(String verb, Map<String, Object> arguments) {
       closer.start();
-      await(SOON).until(() -> WAITS_OR_ENDED.contains(closer.getState()));
+      await().until(() -> WAITS_OR_ENDED.contains(closer.getState()));
       return new ApiAnswer(Exit.OK, Map.of("stopping", true));
     }
 
@@ -57,23 +59,22 @@ class ApiServerIT {
           }
         };
     try (ApiServer server = ApiServer.start(host, 0, agent, TOKEN);
-        AgentCalls calls = new HttpAgentCalls(host, server.port(), TOKEN, (int) SOON.toMillis())) {
+        AgentCalls calls = new HttpAgentCalls(host, server.port(), TOKEN, TIMEOUT_MILLIS)) {
       assertThat(calls.call("status", Map.of()).document()).containsEntry("verb", "status");
     }
   }
 
   @Test
-  void theCallThatStopsTheAgentIsAnswered() throws IOException, InterruptedException {
+  void theCallThatStopsTheAgentIsAnswered() throws IOException {
     Stopping stopping = new Stopping();
     ApiServer server = ApiServer.start(HOST, 0, stopping, TOKEN);
     int port = server.port();
     stopping.server.complete(server);
-    try (AgentCalls calls = new HttpAgentCalls(HOST, port, TOKEN, (int) SOON.toMillis())) {
+    try (AgentCalls calls = new HttpAgentCalls(HOST, port, TOKEN, TIMEOUT_MILLIS)) {
       ApiAnswer answer = calls.call("stop", Map.of());
       assertThat(answer.document()).containsEntry("stopping", true);
       assertThat(answer.exit()).isEqualTo(Exit.OK);
-      stopping.closer.join(SOON.toMillis());
-      assertThat(stopping.closer.isAlive()).isFalse();
+      await("the server is closed").until(() -> !stopping.closer.isAlive());
       assertThat(calls.call("status", Map.of()).exit()).isEqualTo(Exit.UNAVAILABLE);
     }
   }

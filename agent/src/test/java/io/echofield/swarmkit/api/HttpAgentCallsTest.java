@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,17 +56,17 @@ class HttpAgentCallsTest {
   }
 
   @Test
-  void aChangeMayHaveBeenMadeBeforeTheConnectionBroke() {
+  void aChangeMayHaveBeenMadeBeforeTheConnectionBroke() throws Exception {
     CompletableFuture<Void> agent = CompletableFuture.runAsync(this::readAndHangUp);
-    ApiAnswer answer = call("task.add", Map.of());
+    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ample().toMillis());
     assertThat(answer.isUnanswered()).as("%s", answer.document()).isTrue();
-    assertThat(agent).succeedsWithin(Duration.ofSeconds(10));
+    Waits.resultOf(agent, Duration.ofSeconds(10));
   }
 
   @Test
   void nothingWasSentToAnAgentThatRefusesTheConnection() throws IOException {
     silent.close();
-    ApiAnswer answer = call("task.add", Map.of());
+    ApiAnswer answer = call("task.add", Map.of(), (int) Waits.ample().toMillis());
     assertThat(answer.text("error")).startsWith("no agent answers on ");
     assertThat(answer.isUnanswered()).isFalse();
   }
@@ -82,8 +83,12 @@ class HttpAgentCallsTest {
   }
 
   private ApiAnswer call(String call, Map<String, Object> arguments) {
+    return call(call, arguments, TIMEOUT_MILLIS);
+  }
+
+  private ApiAnswer call(String call, Map<String, Object> arguments, int timeoutMillis) {
     String host = silent.getInetAddress().getHostAddress();
-    try (AgentCalls agent = new HttpAgentCalls(host, silent.getLocalPort(), "00", TIMEOUT_MILLIS)) {
+    try (AgentCalls agent = new HttpAgentCalls(host, silent.getLocalPort(), "00", timeoutMillis)) {
       return agent.call(call, arguments);
     }
   }

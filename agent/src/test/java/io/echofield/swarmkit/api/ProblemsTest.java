@@ -19,11 +19,13 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.lab.swarm.SizedSwarms;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.testing.Campaign;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,13 +39,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The base of a virtual swarm lists each problem once, with who must act. */
+@Campaign
 class ProblemsTest {
   private static final long MINUTE = 60_000;
   private static final Reading HOT = new Reading("temp_c", 96_000, HealthState.DEGRADED);
   private static final Reading FULL = new Reading("disk_free_pct", 2_100, HealthState.CRITICAL);
   private static final Reading WEB_DOWN = new Reading("web_up", 0, HealthState.CRITICAL);
 
-  private final VirtualSwarm swarm = VirtualSwarm.closed(37);
+  private final VirtualSwarm swarm = SizedSwarms.closed(37);
   private final VirtualCell near = swarm.cell("near");
   private final VirtualCell ridge = swarm.cell("ridge");
   private final VirtualNode base = swarm.node("base", near, ridge);
@@ -409,6 +412,7 @@ class ProblemsTest {
   @Test
   void aKnownProblemNeedsNoPersonUntilTheAckExpiresOrIsWithdrawn() {
     reads(van, HOT);
+    run(2);
     know(van, "temp_c", HealthState.DEGRADED, 30);
     assertThat(only())
         .containsEntry("who", "nobody")

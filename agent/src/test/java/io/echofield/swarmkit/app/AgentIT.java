@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.store.mapdb.FolderLock;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.ProbePlugin;
 import java.nio.file.Files;
@@ -24,12 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents in this process, over a real broker of another make and real folders. */
+@Needs.Nothing
 class AgentIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir Path folder;
 
   @Test
+  @Needs.Mosquitto
   void twoAgentsOnAForeignBrokerEndWithEqualLedgers() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true");
         Agent a = start("node-a", "mqtt://127.0.0.1:" + broker.port());
@@ -45,6 +48,7 @@ class AgentIT {
   }
 
   @Test
+  @Needs.Mosquitto
   void tasksAddedWithAllLinksDownArriveOnceWhenTheBrokerStarts() throws Exception {
     Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true");
     String link = "mqtt://127.0.0.1:" + broker.port();

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may call the API of a real agent on loopback. */
+@Needs.Nothing
 class ApiAccessIT {
   private static final String LOCAL = "127.0.0.1:80";
   private static final String DONE = "HTTP/1.1 200";
@@ -56,7 +59,7 @@ class ApiAccessIT {
   /** By hand: Java's HTTP client sets the Host header itself. */
   private static String ask(Agent agent, String headers) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), agent.httpPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout((int) Waits.ample().toMillis());
       String request = "POST /v1/status HTTP/1.1\r\nContent-Length: 0\r\n" + headers + "\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.app.TestAgents.ok;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Shows;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers in a ring: two sides of it are bridges of mosquitto, and on each side is an agent. */
+@Needs.Mosquitto
 class BridgedBrokersIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int TASKS = 20;

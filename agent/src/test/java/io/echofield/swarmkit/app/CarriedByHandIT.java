@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.carry.BundleFiles;
 import io.echofield.swarmkit.app.carry.BundleTaker;
 import io.echofield.swarmkit.app.carry.CarryException;
 import io.echofield.swarmkit.app.ledger.LedgerCare;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines that no link connects work together by files that somebody carries. */
+@Needs.Nothing
 class CarriedByHandIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

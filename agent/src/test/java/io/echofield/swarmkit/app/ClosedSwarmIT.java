@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Shows;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines become a closed swarm over a shared folder, and work for each other. */
+@Needs.Nothing
 class ClosedSwarmIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

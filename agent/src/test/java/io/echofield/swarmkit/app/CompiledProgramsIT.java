@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs that were compiled against earlier versions run with today's classes. Their sources are
  * beside them, in {@code src/test/resources/programs}.
  */
+@Needs.Nothing
 class CompiledProgramsIT {
   @TempDir Path folder;
 

@@ -5,6 +5,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.BrokerDoor;
 import io.echofield.swarmkit.testkit.BrokerDoor.Version5;
 import io.echofield.swarmkit.testkit.Mosquitto;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that acknowledges everything and passes nothing on. */
+@Needs.Mosquitto
 class DeafBrokerIT {
   private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.app.TestAgents.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A ledger on a machine whose language has digits of its own. */
+@Needs.Nothing
 class EveryLanguageIT {
   private final Locale before = Locale.getDefault();
 

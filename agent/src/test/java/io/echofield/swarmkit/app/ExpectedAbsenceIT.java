@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.WebStandIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node tells where its messages go, tests that, and knows which machines may be away. */
+@Needs.Nothing
 class ExpectedAbsenceIT {
   private static final Duration SOON = Duration.ofSeconds(20);
 
@@ -82,8 +84,7 @@ class ExpectedAbsenceIT {
         .contains("nodes=[van]")
         .containsPattern("away.until");
 
-    String soon = Instant.now().plusMillis(300).toString();
-    TestAgents.ok(base, "node.away", Map.of("node", "van", "until", soon));
+    String soon = await(SOON).until(() -> awayForAMoment(base), Optional::isPresent).orElseThrow();
     await(SOON).until(() -> van(base).containsKey("late_since"));
     assertThat(overview(base).rows("problems"))
         .extracting(row -> row.get("id"))
@@ -97,6 +98,17 @@ class ExpectedAbsenceIT {
     ApiAnswer past = base.api().call("node.away", Map.of("node", "van", "until", soon));
     assertThat(past.exit()).isEqualTo(Exit.USAGE);
     assertThat(past.text("error")).endsWith(" has passed");
+  }
+
+  /** Returns the end of the absence; empty if it had passed before the agent read the call. */
+  private static Optional<String> awayForAMoment(Agent base) {
+    String until = Instant.now().plusMillis(300).toString();
+    ApiAnswer answer = base.api().call("node.away", Map.of("node", "van", "until", until));
+    if (answer.isError()) {
+      assertThat(answer.text("error")).endsWith(" has passed");
+      return Optional.empty();
+    }
+    return Optional.of(until);
   }
 
   private static ApiAnswer overview(Agent agent) {

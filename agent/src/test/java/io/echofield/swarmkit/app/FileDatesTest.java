@@ -17,9 +17,10 @@ class FileDatesTest {
     FileTime of2026 = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
     Files.setLastModifiedTime(old, of2026);
     Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2040-01-01T00:00:00Z")));
+    // The clock of files lags behind by a tick of the kernel.
+    Instant before = Instant.now().minusSeconds(1);
     FileDates.mend(folder, 8);
-    assertThat(Files.getLastModifiedTime(file).toInstant())
-        .isBetween(Instant.now().minusSeconds(60), Instant.now());
+    assertThat(Files.getLastModifiedTime(file).toInstant()).isBetween(before, Instant.now());
     assertThat(Files.getLastModifiedTime(old)).isEqualTo(of2026);
   }
 }

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.app.TestAgents.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever lies in the place of the file, a node tells its tasks as they are. */
+@Needs.Nothing
 class FoldedTasksFileIT {
   /** As many as the file is written for. */
   private static final int TASKS = 1_000;

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node tells Home Assistant of all nodes at a broker, as a real mosquitto passes it on. */
+@Needs.Mosquitto
 class HomeAssistantIT {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final String DEVICES = "homeassistant/device/+/config";

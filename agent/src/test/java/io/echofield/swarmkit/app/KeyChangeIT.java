@@ -22,6 +22,7 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents of a closed swarm whose key changes while one of them is off. */
+@Needs.Nothing
 class KeyChangeIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final HybridTime NOW = HybridTime.ofWall(System.currentTimeMillis());
@@ -77,6 +79,7 @@ class KeyChangeIT {
 
   @Test
   @Shows({"K-5", "K-13"})
+  @Needs.Mosquitto
   void overABrokerALateMemberGetsTheNewKeyAndARemovedOneIsIgnored() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true")) {
       check("mqtt://127.0.0.1:" + broker.port());

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.host.HostWays;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.WebStandIn;
 import io.echofield.swarmkit.testkit.WebStandIn.Request;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -64,7 +64,7 @@ class NoticeManualTest {
       Settings settings = machine.settings(yaml.replace("/etc/echofield", folder.toString()));
       HostWays ways = new HostWays((topic, json, deadline) -> {}, Proxies.NONE);
       for (Destination to : settings.notices().to()) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = Waits.ampleDeadlineNanos();
         assertThat(ways.to(to).send(NOTICE, deadline)).startsWith("answered 200");
         REQUESTS.put(Path.of(to.address()).getFileName().toString(), server.only());
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What browsers and Prometheus get from a real agent, by real requests. */
+@Needs.Nothing
 class PageHostIT {
   private final HttpClient client = HttpClient.newHttpClient();
 
@@ -161,6 +163,7 @@ class PageHostIT {
   }
 
   @Test
+  @Needs.Tools
   void otherMachinesReadByTlsWithTheKeyAlone() throws Exception {
     AgentFlags flags =
         AgentFlags.none()

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URL;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node keeps running whatever jars somebody put beside it. */
+@Needs.Nothing
 class PluginsIT {
   @TempDir Path folder;
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody on a foreign broker records everything that a closed swarm says, and says it again. */
+@Needs.Mosquitto
 class ReplayIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final int TIMES = 10;

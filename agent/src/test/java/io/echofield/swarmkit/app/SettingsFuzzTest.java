@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damaged configuration files, links and kept settings: the loader reports the faults and never
  * throws.
  */
+@Campaign
 class SettingsFuzzTest {
   /** A case takes about a millisecond. */
   private static final int PART = 2;

@@ -3,16 +3,19 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever a file holds, reading it ends with settings or with fault lines. */
 class SettingsLawsTest {
@@ -60,8 +63,13 @@ class SettingsLawsTest {
 
   @TempDir Path folder;
 
+  static LongStream seeds() {
+    return Sizes.seeds("settings.seeds", 2, 50);
+  }
+
+  @Campaign
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @MethodSource("seeds")
   void aDamagedFileNeverThrowsAndEachFaultIsOneLine(long seed) {
     Random random = new Random(seed);
     SettingsFixture machine = new SettingsFixture(folder);

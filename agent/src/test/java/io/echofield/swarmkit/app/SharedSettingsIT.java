@@ -29,6 +29,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.machine.FolderRemoval;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.ByteArrayOutputStream;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents of a closed swarm that share settings. Names with "base" are operators. */
+@Needs.Nothing
 class SharedSettingsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String ACTS = "accept: {shared_programs: true}\nremediation: {mode: auto}\n";

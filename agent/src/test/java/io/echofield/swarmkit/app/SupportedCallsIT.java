@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallForm;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.SupportedCalls;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of docs/scripts.md, on a running node. */
+@Needs.Nothing
 class SupportedCallsIT {
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "../docs/scripts.md");

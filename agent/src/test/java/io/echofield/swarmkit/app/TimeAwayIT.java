@@ -14,6 +14,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testing.IdleTimeout;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The past health of other nodes, over each kind of link. */
+@Needs.Nothing
 class TimeAwayIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int DAYS = 3;
@@ -70,6 +73,7 @@ class TimeAwayIT {
 
   @Shows({"P-1", "P-5"})
   @Test
+  @Needs.Mosquitto
   void tenNodesShareOneAnswerOverABrokerWithSmallPackets() throws Exception {
     String link = broker("allow_anonymous true", "max_packet_size 400");
     Agent van = withPast("van", link);
@@ -96,6 +100,7 @@ class TimeAwayIT {
 
   @Shows({"P-2", "P-6", "P-7", "P-8"})
   @Test
+  @Needs.Mosquitto
   void aGatewayForwardsHistoryNeverByRadioAndIfMeteredOnlyOnRequest() throws Exception {
     String site = broker() + "?name=site";
     String mast = broker();
@@ -225,10 +230,10 @@ class TimeAwayIT {
           new HistoryMessage(
               Kind.REQUEST, key(van), key(van), true, clock, from, clock, Bytes.EMPTY);
       deliver(rover, wire(rover).sign(request), van);
-      long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+      IdleTimeout refusal = new IdleTimeout(Duration.ofSeconds(3));
       await(PATIENCE)
           .pollInterval(Duration.ofMillis(5))
-          .until(() -> sentBytes(van) > before + ANSWER_BYTES_MIN || System.nanoTime() > endNanos);
+          .until(() -> sentBytes(van) > before + ANSWER_BYTES_MIN || refusal.hasExpired());
       answered = sentBytes(van) > before + ANSWER_BYTES_MIN;
     }
   }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,6 +49,7 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.MemoryKeeper;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.EnrolMessage;
@@ -58,6 +60,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +70,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -104,7 +107,7 @@ class NodeDriverTest {
 
   @AfterEach
   void stop() {
-    driver.stop(1_000);
+    driver.stop(Waits.ample().toMillis());
   }
 
   @Test
@@ -285,8 +288,8 @@ class NodeDriverTest {
     eventually(() -> jobs.started.size() == 1);
     store.readFailures.set(1);
     Command cancel = new Command.CancelTask(task.key(), "");
-    assertRefused(() -> driver.command(cancel).get(10, TimeUnit.SECONDS), StoreException.Reason.IO);
-    assertThat(driver.command(cancel).get(10, TimeUnit.SECONDS)).isInstanceOf(Reply.Accepted.class);
+    assertRefused(() -> resultOf(driver.command(cancel)), StoreException.Reason.IO);
+    assertThat(resultOf(driver.command(cancel))).isInstanceOf(Reply.Accepted.class);
   }
 
   @Test
@@ -328,9 +331,7 @@ class NodeDriverTest {
   @Test
   void anOversizedCommandIsRefusedWithoutAffectingOthers() throws Exception {
     TaskId before = add();
-    assertRefused(
-        () -> driver.command(tooLarge()).get(60, TimeUnit.SECONDS),
-        StoreException.Reason.TOO_LARGE);
+    assertRefused(() -> resultOf(driver.command(tooLarge())), StoreException.Reason.TOO_LARGE);
     assertThat(tasks()).isEqualTo(1);
     assertThat(status(before)).isNotNull();
     assertThat(status(add())).isNotNull();
@@ -339,7 +340,7 @@ class NodeDriverTest {
   @Test
   void aNodeWithLinksDoesNotStartOnAFullDiskButCanBeInspected() throws Exception {
     add();
-    driver.stop(1_000);
+    driver.stop(Waits.ample().toMillis());
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     NodeDriver live = driver(List.of(new RecordingLink()));
     assertThatThrownBy(live::start).isInstanceOf(StoreException.class);
@@ -347,10 +348,10 @@ class NodeDriverTest {
     NodeDriver look = driver(List.of());
     look.startWithoutLinks();
     try {
-      assertThat(look.query(node -> node.ledger().taskCount()).get(10, TimeUnit.SECONDS))
-          .isEqualTo(1);
+      long tasks = resultOf(look.query(node -> node.ledger().taskCount()));
+      assertThat(tasks).isEqualTo(1);
     } finally {
-      look.stop(1_000);
+      look.stop(Waits.ample().toMillis());
     }
     assertThatThrownBy(live::startWithoutLinks).isInstanceOf(IllegalStateException.class);
   }
@@ -374,7 +375,7 @@ class NodeDriverTest {
     TaskId before = add();
     store.fail(StoreException.Reason.IO, ALWAYS);
     assertRefused(this::add, StoreException.Reason.IO);
-    await(() -> store.failed.get() == 2);
+    await().until(() -> store.failed.get() == 2);
     for (int i = 0; i < 20; i++) {
       int failures = store.failed.get();
       clock.addAndGet(StoreGuard.FAILED_PAUSE_MILLIS_MAX);
@@ -436,7 +437,7 @@ class NodeDriverTest {
     store.openFailure = StoreException.Reason.DAMAGED;
     store.openFailures.set(ALWAYS);
     assertThatThrownBy(this::add).isInstanceOf(ExecutionException.class);
-    assertThat(driver.ended().get(10, TimeUnit.SECONDS))
+    assertThat(resultOf(driver.ended()))
         .get()
         .isInstanceOf(StoreException.class)
         .extracting(Throwable::getMessage)
@@ -450,7 +451,7 @@ class NodeDriverTest {
   void anErrorIsNotACleanEnd() throws Exception {
     store.error = Optional.of(new OutOfMemoryError("planted"));
     assertThatThrownBy(this::add).isInstanceOf(ExecutionException.class);
-    assertThat(driver.ended().get(10, TimeUnit.SECONDS)).containsInstanceOf(OutOfMemoryError.class);
+    assertThat(resultOf(driver.ended())).containsInstanceOf(OutOfMemoryError.class);
   }
 
   @Test
@@ -460,7 +461,7 @@ class NodeDriverTest {
     driver.post(new LinkName("nowhere"), one);
     driver.post(WIRE, one);
     driver.postAll(two);
-    await(() -> enrolments.size() == 2);
+    await().until(() -> enrolments.size() == 2);
     assertThat(enrolments).containsExactly(one, two);
   }
 
@@ -468,7 +469,7 @@ class NodeDriverTest {
   void aRemovedLinkIsStoppedHasNothingPendingAndFreesItsName() throws Exception {
     add();
     assertThat(ask(SwarmNode::pendingEntries)).isPositive();
-    driver.removeLink(WIRE).get(10, TimeUnit.SECONDS);
+    resultOf(driver.removeLink(WIRE));
     assertThat(order).contains("link stopped");
     assertThat(driver.links()).isEmpty();
     assertThat(ask(SwarmNode::pendingEntries)).isZero();
@@ -565,7 +566,7 @@ class NodeDriverTest {
   private Reply.Result tryToAdd() throws Exception {
     Spec spec = Spec.of(new TreeMap<>());
     Command.AddTask add = new Command.AddTask(new ActionName("noop"), keys.author(), spec, false);
-    return driver.command(add).get(10, TimeUnit.SECONDS);
+    return resultOf(driver.command(add));
   }
 
   /** Entries of one unknown author, together larger than one commit may be. */
@@ -610,7 +611,11 @@ class NodeDriverTest {
   }
 
   private <T> T ask(Function<SwarmNode, T> question) throws Exception {
-    return driver.query(question).get(10, TimeUnit.SECONDS);
+    return resultOf(driver.query(question));
+  }
+
+  private static <T> T resultOf(Future<T> future) throws Exception {
+    return Waits.resultOf(future, Duration.ofSeconds(10));
   }
 
   private TaskStatus status(TaskId task) throws Exception {
@@ -626,13 +631,6 @@ class NodeDriverTest {
       long unused = ask(SwarmNode::pendingEntries);
     }
     throw new AssertionError("it never came to hold");
-  }
-
-  /** Lets the node's thread run when no query can show the result. */
-  private static void await(Condition condition) throws Exception {
-    while (!condition.holds()) {
-      Thread.onSpinWait();
-    }
   }
 
   private interface Condition {

@@ -16,6 +16,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,20 +26,18 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/**
- * Frames of real nodes, each with one flipped bit. {@code -Dechofield.frames=N} tests N frames
- * instead of a thousand.
- */
+/** Frames of real nodes, each with one flipped bit. {@code -Dechofield.frames=N} tests N frames. */
+@Campaign
 class FlippedFramesTest {
-  private static final int FRAMES = Integer.getInteger("echofield.frames", 1_000);
+  private static final int FRAMES = Sizes.of("frames", 200, 10_000);
   private static final int KINDS = Message.class.getPermittedSubclasses().length;
   private static final long MINUTE = 60_000;
 
-  private final SplittableRandom random = new SplittableRandom(1);
+  private final SplittableRandom random = new SplittableRandom(Sizes.firstSeed());
 
   @Test
   void noFrameWithAFlippedBitIsAcceptedAndTheLedgerStaysAsItWas() {
-    VirtualSwarm swarm = VirtualSwarm.closed(1);
+    VirtualSwarm swarm = VirtualSwarm.closed(Sizes.firstSeed());
     List<Bytes> frames = frames(swarm);
     VirtualNode reader = swarm.node(0);
     FrameCodec codec = swarm.frames(reader.author());
@@ -54,8 +54,8 @@ class FlippedFramesTest {
         flipped++;
       }
     }
-    assertThat(refused(reader) - refusedBefore).isEqualTo(flipped);
-    assertThat(reader.state()).isEqualTo(before);
+    assertThat(refused(reader) - refusedBefore).as("seed %d", Sizes.firstSeed()).isEqualTo(flipped);
+    assertThat(reader.state()).as("seed %d", Sizes.firstSeed()).isEqualTo(before);
   }
 
   private static long refused(VirtualNode node) {

@@ -6,20 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.Service.Life;
+import io.echofield.swarmkit.testing.IdleTimeout;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What real init scripts answer, and what they would do to a process with an old number. */
-@Timeout(60)
+@Needs.Python
+@Needs.Tools
 class InitScriptsIT {
   private static final String SERVER =
       "/usr/bin/python3 -m http.server $PORT --bind 127.0.0.1 -d $SERVED";
@@ -65,7 +69,7 @@ class InitScriptsIT {
   void aForeignProcessWithThePidOfADeadServiceIsSpared(String script) throws Exception {
     write(script);
     killed();
-    Process other = new ProcessBuilder("/bin/sleep", "50").start();
+    Process other = new ProcessBuilder("/bin/sleep", "600").start();
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Service service = look();
     assertThat(service.life()).isEqualTo(Life.DOWN);
@@ -75,7 +79,7 @@ class InitScriptsIT {
                 + other.pid()
                 + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
 
-    Services.Restarted restarted = services.restart("ef-web", in(20));
+    Services.Restarted restarted = services.restart("ef-web", Waits.ampleDeadlineNanos());
     assertThat(restarted.service().life()).isEqualTo(Life.RUNS);
     assertThat(restarted.service().pids()).containsExactly(machine.pid());
     Path old = Path.of(machine.pidFile() + ".old");
@@ -106,13 +110,16 @@ class InitScriptsIT {
     killed();
     machine.web("start");
     long pid = machine.pid();
-    for (int i = 0; i < 60; i++) {
+    IdleTimeout timeout = new IdleTimeout(Duration.ofSeconds(20));
+    int looksAtServer = 0;
+    while (looksAtServer < 20) {
       Service service = look();
       assertThat(service.life()).as(service.reason()).isEqualTo(Life.RUNS);
       assertThat(service.pids()).startsWith(pid);
+      assertThat(timeout.hasExpired()).as("it is no server yet; %s", timeout).isFalse();
+      looksAtServer += ProcessTable.stat(pid).orElseThrow().name().equals("python3") ? 1 : 0;
       TimeUnit.MILLISECONDS.sleep(50);
     }
-    assertThat(ProcessTable.stat(pid).orElseThrow().name()).isEqualTo("python3");
   }
 
   /** For example, another script started it, or somebody removed the file. */
@@ -123,7 +130,11 @@ class InitScriptsIT {
     await().until(() -> look().life() == Life.RUNS);
     String number = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
-    assertThat(new Services(machine.root()).look("ef-web", in(5)).orElseThrow().life())
+    assertThat(
+            new Services(machine.root())
+                .look("ef-web", Waits.ampleDeadlineNanos())
+                .orElseThrow()
+                .life())
         .isEqualTo(Life.RUNS);
     assertThat(look().reason()).isEqualTo("its script says: ef-web is running");
     Files.writeString(machine.pidFile(), number);
@@ -161,7 +172,7 @@ class InitScriptsIT {
     machine.program(
         "etc/init.d/bad",
         "PIDFILE=/run/ef-none.pid\n[ $1 = start ] || exit 0\necho bad is already running\nexit 1");
-    assertThatThrownBy(() -> services.restart("bad", in(10)))
+    assertThatThrownBy(() -> services.restart("bad", Waits.ampleDeadlineNanos()))
         .hasMessageEndingWith(
             "etc/init.d/bad start failed with exit code 1: bad is already running");
   }
@@ -174,7 +185,7 @@ class InitScriptsIT {
     machine.web("start");
     killed();
     Files.delete(tried);
-    Service service = services.restart("ef-web", in(20)).service();
+    Service service = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
     assertThat(service.pids()).containsExactly(machine.pid());
     assertThat(look().life()).isEqualTo(Life.RUNS);
   }
@@ -200,10 +211,6 @@ class InitScriptsIT {
   }
 
   private Service look() throws IOException, InterruptedException {
-    return services.look("ef-web", in(5)).orElseThrow();
-  }
-
-  private static long in(int seconds) {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    return services.look("ef-web", Waits.ampleDeadlineNanos()).orElseThrow();
   }
 }

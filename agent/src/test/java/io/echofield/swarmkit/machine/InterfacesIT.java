@@ -2,6 +2,7 @@ package io.echofield.swarmkit.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -13,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests a real interface in a separate network namespace, which a second JVM enters. */
+@Needs.Root
+@Needs.Tools
 class InterfacesIT {
   private static final String NETWORK =
       """
@@ -161,7 +164,8 @@ class InterfacesIT {
 
   /** Runs steps in the other network; each is {@code restart}, {@code show} or a command of ip. */
   public static void main(String[] steps) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    // The test kit is not on the class path of this process.
+    long end = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
     Interfaces interfaces = new Interfaces(Path.of("/nowhere"));
     interfaces.remember("a0", end);
     for (String step : steps) {

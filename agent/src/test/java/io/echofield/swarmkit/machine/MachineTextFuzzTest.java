@@ -3,6 +3,7 @@ package io.echofield.swarmkit.machine;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged start scripts, command lines and tables of file systems. */
+@Campaign
 class MachineTextFuzzTest {
   private static final int FILES_PART = 4;
 

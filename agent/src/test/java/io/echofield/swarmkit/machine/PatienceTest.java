@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.machine;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -19,7 +21,7 @@ class PatienceTest {
   void aCallThatHasReturnedNeverBlocksTheNext() throws Exception {
     for (int i = 0; i < 5_000; i++) {
       int number = i;
-      assertThat(patience.call(() -> number, in(20_000))).isEqualTo(i);
+      assertThat(patience.call(() -> number, Waits.ampleDeadlineNanos())).isEqualTo(i);
     }
   }
 
@@ -28,17 +30,13 @@ class PatienceTest {
     CountDownLatch end = new CountDownLatch(1);
     assertThatThrownBy(() -> patience.call(() -> hang(end), in(20)))
         .isInstanceOf(TimeoutException.class);
-    assertThatThrownBy(() -> patience.call(() -> "second", in(20_000)))
+    assertThatThrownBy(() -> patience.call(() -> "second", Waits.ampleDeadlineNanos()))
         .isInstanceOf(TimeoutException.class);
     end.countDown();
-    String third = "";
-    for (long deadline = in(20_000); third.isEmpty() && System.nanoTime() < deadline; ) {
-      try {
-        third = patience.call(() -> "third", in(20_000));
-      } catch (TimeoutException e) {
-        Thread.onSpinWait(); // the first has yet to end
-      }
-    }
+    String third =
+        await("the first call ends")
+            .ignoreException(TimeoutException.class)
+            .until(() -> patience.call(() -> "third", Waits.ampleDeadlineNanos()), text -> true);
     assertThat(third).isEqualTo("third");
   }
 

@@ -4,15 +4,18 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,21 +24,24 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that misbehaving programs end in bounded time with a clear result and leave no process
  * behind.
  */
-@Timeout(60)
+@Needs.Nothing
 class ProgramIT {
+  /** Less than the programs sleep. */
+  private static final long LATE_SECONDS_MAX = 32;
+
   @TempDir Path folder;
 
   @Test
   void exitCodeAndOutputAreReturned() throws Exception {
-    Program.Ended ended = run(5, "echo one; echo two >&2; exit 3");
+    Program.Ended ended = run("echo one; echo two >&2; exit 3");
     assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, 0));
     assertThat(ended.lastLine()).isEqualTo("two");
-    assertThat(run(5, "kill -9 $$").exit()).isEqualTo(137);
+    assertThat(run("kill -9 $$").exit()).isEqualTo(137);
   }
 
   @Test
   void theEnvironmentIsEmptyTheInputClosedAndTheFolderItsOwn() throws Exception {
-    Program.Ended ended = run(5, "cat; pwd; ls -A; env | cut -d= -f1 | sort");
+    Program.Ended ended = run("cat; pwd; ls -A; env | cut -d= -f1 | sort");
     assertThat(ended.output().lines().toList().subList(1, 5))
         .containsExactly("ECHOFIELD_RUN", "LC_ALL", "PATH", "PWD");
     Path own = Path.of(ended.output().lines().findFirst().orElseThrow());
@@ -50,14 +56,14 @@ class ProgramIT {
         List.of("; rm -rf /", "$(id)", "`id`", "--flag", "../..", "", "a b", "*");
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(hostile);
-    assertThat(Program.run(command, in(5)).output().lines())
+    assertThat(Program.run(command, Waits.ampleDeadlineNanos()).output().lines())
         .containsExactlyElementsOf(hostile.stream().map(text -> "<" + text + ">").toList());
   }
 
   @Test
   void aProcessThatIgnoresSigtermIsKilled() throws Exception {
     Program.Ended ended =
-        run(1, "trap '' TERM; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done");
+        runLate("trap '' TERM; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done");
     assertThat(ended.late()).isTrue();
     assertThat(ended.exit()).isEqualTo(137);
     assertNoneLeft();
@@ -65,17 +71,24 @@ class ProgramIT {
 
   @Test
   void aProcessThatEndsOnSigtermCausesNoWait() throws Exception {
-    long start = System.nanoTime();
-    Program.Ended ended = run(1, "trap 'echo bye; exit 4' TERM; sleep 50 & wait");
+    String script = "trap 'echo bye; exit 4' TERM; sleep 50 & echo $! >" + pidFile(1) + "; wait";
+    List<String> command = List.of(program("program", script).toString());
+    Program.Ended ended =
+        late(
+            deadline -> {
+              FutureTask<Program.Ended> call =
+                  new FutureTask<>(() -> Program.run(command, deadline));
+              new Thread(call).start();
+              Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
+              return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
+            });
     assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, 0));
-    assertThat(System.nanoTime() - start).isLessThan(TimeUnit.SECONDS.toNanos(4));
   }
 
   @Test
   void aChildThatLeavesItsSessionIsFoundAfterANormalEnd() throws Exception {
     Program.Ended ended =
         run(
-            5,
             "setsid sh -c 'trap \"\" TERM HUP; echo $$ >"
                 + pidFile(1)
                 + "; while :; do sleep 1; done' & sleep 60 & echo $! >"
@@ -102,20 +115,20 @@ class ProgramIT {
   void aChildThatLeavesItsSessionAndEnvironmentIsFound(String escape) throws Exception {
     Path stray = program("stray", "echo $$ >" + pidFile(1) + "; exec sleep 60");
     String wait = "; until [ -s " + pidFile(1) + " ]; do :; done";
-    assertThat(run(5, escape.formatted(stray) + wait).strays()).isPositive();
+    assertThat(run(escape.formatted(stray) + wait).strays()).isPositive();
     assertNoneLeft();
   }
 
   @Test
   void aChildThatLeavesItsSessionAndHangsIsFoundAtTheDeadline() throws Exception {
     String loop = "trap \"\" TERM HUP; echo $$ >" + pidFile(1) + "; while :; do sleep 1; done";
-    assertThat(run(1, "(setsid sh -c '" + loop + "' &) ; sleep 60").late()).isTrue();
+    assertThat(runLate("(setsid sh -c '" + loop + "' &) ; sleep 60").late()).isTrue();
     assertNoneLeft();
   }
 
   @Test
   void aGigabyteOfOutputIsReadAndDropped() throws Exception {
-    Program.Ended ended = run(30, "head -c 1000000000 /dev/zero | tr '\\0' x; exit 5");
+    Program.Ended ended = run("head -c 1000000000 /dev/zero | tr '\\0' x; exit 5");
     assertThat(ended.exit()).isEqualTo(5);
     assertThat(ended.output()).hasSize(Program.OUTPUT_BYTES_MAX);
   }
@@ -124,17 +137,19 @@ class ProgramIT {
   void theBeginningAndTheEndOfALongOutputAreKept() throws Exception {
     String row = "head -c 100000000 /dev/zero | tr '\\0' x; echo";
     String script = "echo 'first line | more=1'; " + row + "; echo last line";
-    Program.Ended ended = run(30, script);
+    Program.Ended ended = run(script);
     assertThat(ended.output()).startsWith("first line | more=1\n").hasSize(65_536);
     assertThat(ended.lastLine()).isEqualTo("last line");
     String text = "é".repeat(30_000);
     Path file = Files.writeString(folder.resolve("text"), "a" + text);
-    assertThat(run(5, "cat " + file).output()).isEqualTo("a" + text);
+    assertThat(run("cat " + file).output()).isEqualTo("a" + text);
   }
 
   @Test
   void aChildThatPrintsForEverEndsWithItsParent() throws Exception {
-    Program.Ended ended = run(10, "yes & echo $! >" + pidFile(1) + "; sleep 1; exit 6");
+    // proc(5): wchar counts the bytes that a process has written; six digits are enough.
+    String untilFull = "until grep -q 'wchar: ......' /proc/$!/io; do sleep 0.1; done";
+    Program.Ended ended = run("yes & echo $! >" + pidFile(1) + "; " + untilFull + "; exit 6");
     assertThat(ended.exit()).isEqualTo(6);
     assertThat(ended.output()).hasSize(Program.OUTPUT_BYTES_MAX);
     assertNoneLeft();
@@ -143,7 +158,7 @@ class ProgramIT {
   @Test
   void aProcessThatClosesItsOutputAndKeepsRunningIsKilledAtTheDeadline() throws Exception {
     Program.Ended ended =
-        run(1, "echo first; exec >&- 2>&-; echo $$ >" + pidFile(1) + "; sleep 60");
+        runLate("echo first; exec >&- 2>&-; echo $$ >" + pidFile(1) + "; sleep 60");
     assertThat(ended.late()).isTrue();
     assertThat(ended.output()).isEqualTo("first\n");
     assertNoneLeft();
@@ -155,8 +170,9 @@ class ProgramIT {
         program(
             "changing",
             "printf '#!/bin/sh\\necho new\\n' >\"$0.new\"; chmod 777 \"$0.new\"; mv \"$0.new\" \"$0\"; echo old");
-    assertThat(Program.run(List.of(program.toString()), in(5)).output()).isEqualTo("old\n");
-    assertThatThrownBy(() -> Program.run(List.of(program.toString()), in(5)))
+    assertThat(Program.run(List.of(program.toString()), Waits.ampleDeadlineNanos()).output())
+        .isEqualTo("old\n");
+    assertThatThrownBy(() -> Program.run(List.of(program.toString()), Waits.ampleDeadlineNanos()))
         .isInstanceOf(IOException.class)
         .hasMessage(
             "refused to run " + program + ": others may change it; type: chmod go-w " + program);
@@ -164,21 +180,22 @@ class ProgramIT {
 
   @Test
   void anUnsafeProgramIsNotRun() throws Exception {
-    assertThatThrownBy(() -> Program.run(List.of("sh"), in(5)))
+    assertThatThrownBy(() -> Program.run(List.of("sh"), Waits.ampleDeadlineNanos()))
         .hasMessage("\"sh\" is no absolute path; write it from / on");
-    assertThatThrownBy(() -> Program.run(List.of("/no/such"), in(5)))
+    assertThatThrownBy(() -> Program.run(List.of("/no/such"), Waits.ampleDeadlineNanos()))
         .hasMessage("there is no program /no/such");
-    assertThatThrownBy(() -> Program.run(List.of(folder.toString()), in(5)))
+    assertThatThrownBy(() -> Program.run(List.of(folder.toString()), Waits.ampleDeadlineNanos()))
         .hasMessage("there is no program " + folder);
     Path text = Files.writeString(folder.resolve("text"), "x");
-    assertThatThrownBy(() -> Program.run(List.of(text.toString()), in(5)))
+    assertThatThrownBy(() -> Program.run(List.of(text.toString()), Waits.ampleDeadlineNanos()))
         .hasMessage(text + " is not executable; type: chmod a+rx " + text);
   }
 
   @Test
   void aServiceKeepsRunningIfThatIsIntended() throws Exception {
     Path program = program("start", "sleep 50 & echo $! >" + pidFile(1));
-    assertThat(Program.launch(List.of(program.toString()), in(5)).exit()).isZero();
+    assertThat(Program.launch(List.of(program.toString()), Waits.ampleDeadlineNanos()).exit())
+        .isZero();
     ProcessHandle daemon = ProcessHandle.of(pid(1)).orElseThrow();
     assertThat(daemon.isAlive()).isTrue();
     daemon.destroyForcibly();
@@ -187,7 +204,8 @@ class ProgramIT {
   @Test
   void aServiceScriptThatHangsLeavesNothing() throws Exception {
     Path program = program("hang", "sleep 50 & echo $! >" + pidFile(1) + "; sleep 60");
-    assertThat(Program.launch(List.of(program.toString()), in(1)).late()).isTrue();
+    assertThat(late(deadline -> Program.launch(List.of(program.toString()), deadline)).late())
+        .isTrue();
     assertNoneLeft();
   }
 
@@ -198,7 +216,7 @@ class ProgramIT {
         new Thread(
             () -> {
               try {
-                Program.run(List.of(program.toString()), in(50));
+                Program.run(List.of(program.toString()), Waits.ampleDeadlineNanos());
               } catch (IOException | InterruptedException e) {
                 Thread.currentThread().interrupt();
               }
@@ -223,8 +241,8 @@ class ProgramIT {
     await().until(() -> LimitMark.of(nameless.pid()).isPresent() || !nameless.isAlive());
     try {
       assertThat(Program.endLeftovers()).isLessThanOrEqualTo(2);
-      assertThat(orphan.waitFor(5, TimeUnit.SECONDS)).isTrue();
-      assertThat(nameless.waitFor(5, TimeUnit.SECONDS)).isTrue();
+      assertThat(Waits.ends(orphan, Duration.ofSeconds(5))).isTrue();
+      assertThat(Waits.ends(nameless, Duration.ofSeconds(5))).isTrue();
       assertThat(ours.isAlive()).isTrue();
       assertThat(service.isAlive()).isTrue();
     } finally {
@@ -242,17 +260,37 @@ class ProgramIT {
   void textReachesTheInput() throws Exception {
     Path mail = folder.resolve("mail");
     Path program = program("sendmail", "cat >" + mail);
-    Program.tell(List.of(program.toString()), "héllo", in(5));
+    Program.tell(List.of(program.toString()), "héllo", Waits.ampleDeadlineNanos());
     assertThat(mail).hasContent("héllo");
-    assertThat(Program.tell(List.of("/bin/true"), "unread", in(5)).exit()).isZero();
+    assertThat(Program.tell(List.of("/bin/true"), "unread", Waits.ampleDeadlineNanos()).exit())
+        .isZero();
   }
 
-  private Program.Ended run(int seconds, String script) throws Exception {
-    return Program.run(List.of(program("program", script).toString()), in(seconds));
+  private Program.Ended run(String script) throws Exception {
+    return Program.run(List.of(program("program", script).toString()), Waits.ampleDeadlineNanos());
   }
 
-  private static long in(int seconds) {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+  private Program.Ended runLate(String script) throws Exception {
+    List<String> command = List.of(program("program", script).toString());
+    return late(deadline -> Program.run(command, deadline));
+  }
+
+  /**
+   * Runs a program that hangs after it has written the first pid file. Doubles the timeout until
+   * the program gets that far.
+   */
+  private Program.Ended late(Attempt attempt) throws Exception {
+    for (long seconds = 1; seconds <= LATE_SECONDS_MAX; seconds *= 2) {
+      Program.Ended ended = attempt.until(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+      if (Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0) {
+        return ended;
+      }
+    }
+    throw new AssertionError("the program never wrote " + pidFile(1));
+  }
+
+  private interface Attempt {
+    Program.Ended until(long deadlineNanos) throws Exception;
   }
 
   private Path program(String name, String script) throws IOException {

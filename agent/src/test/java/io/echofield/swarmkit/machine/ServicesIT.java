@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.Service.Kind;
 import io.echofield.swarmkit.machine.Service.Life;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests real daemons below a folder that represents the machine. Scripts stand in for systemd and
  * Docker.
  */
-@Timeout(60)
+@Needs.Python
+@Needs.Tools
 class ServicesIT {
   private TestMachine machine;
   private Services services;
@@ -47,6 +49,7 @@ class ServicesIT {
   @Test
   void aKillIsDistinguishedFromAnIntendedStop() throws Exception {
     assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
+    long beforeMillis = Uptime.millis();
     machine.web("start");
     awaitLife(Life.RUNS);
     Service runs = look("ef-web");
@@ -55,7 +58,7 @@ class ServicesIT {
     // Its process is there before its program.
     await().until(() -> Services.memoryBytes(runs) > 1_000_000);
     assertThat(Services.memoryBytes(runs)).isLessThan(100_000_000);
-    assertThat(runs.ageMillis()).isLessThan(30_000);
+    assertThat(runs.ageMillis()).isLessThanOrEqualTo(Uptime.millis() - beforeMillis);
     machine.signal("KILL");
     awaitLife(Life.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("no process");
@@ -75,7 +78,7 @@ class ServicesIT {
     long old = machine.pid();
     machine.signal("STOP");
     awaitLife(Life.DOWN);
-    assertThat(services.restart("ef-web", in(30)).service().pids())
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
         .containsExactly(machine.pid())
         .doesNotContain(old);
     assertThat(ProcessTable.stat(old)).isEmpty();
@@ -91,7 +94,7 @@ class ServicesIT {
       machine.web(action);
       awaitLife(Life.UNSEEN);
     }
-    services.restart("ef-web", in(20));
+    services.restart("ef-web", Waits.ampleDeadlineNanos());
     await().until(this::answers);
     machine.web("stop");
   }
@@ -118,7 +121,7 @@ class ServicesIT {
     Files.writeString(script, Files.readString(script).replace("start) ", "start) " + how + " "));
     Services.Restarted restarted = services.restart("ef-web", in(5));
     assertThat(restarted.remark()).startsWith("its start does not return: end the line");
-    assertThat(answers()).isTrue();
+    await().until(this::answers);
     List<Long> old = restarted.service().pids();
     assertThat(old).hasSize(how.equals("exec") ? 1 : 2);
     assertThat(look("ef-web").pids()).isEqualTo(old);
@@ -150,7 +153,7 @@ class ServicesIT {
             "no python3 process; its number "
                 + other.pid()
                 + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
-    Services.Restarted after = services.restart("ef-web", in(20));
+    Services.Restarted after = services.restart("ef-web", Waits.ampleDeadlineNanos());
     assertThat(after.service().life()).isEqualTo(Life.RUNS);
     Path old = Path.of(machine.pidFile() + ".old");
     assertThat(after.remark()).isEqualTo("its old pid file is " + old + " now");
@@ -191,7 +194,7 @@ class ServicesIT {
     long old = machine.pid();
     assertThat(look("ef-web").pids()).containsExactly(old);
     assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
-    Service after = services.restart("ef-web", in(30)).service();
+    Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
     assertThat(after.pids()).containsExactly(machine.pid()).doesNotContain(old);
     assertThat(ProcessTable.stat(old)).isEmpty();
     awaitName(nameNow);
@@ -217,7 +220,8 @@ class ServicesIT {
     machine.web("start");
     await().until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
     assertThat(look("ef-web").pids()).containsExactly(first);
-    assertThat(services.restart("ef-web", in(30)).service().pids()).doesNotContain(first);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
+        .doesNotContain(first);
     assertThat(ProcessTable.stat(first)).isEmpty();
     await().until(this::answers);
   }
@@ -244,7 +248,7 @@ class ServicesIT {
     awaitName("python3");
     assertThat(look("ef-web").life()).isEqualTo(Life.UNKNOWN);
     assertThat(look("ef-web").reason()).isEqualTo(reason);
-    assertThatThrownBy(() -> services.restart("ef-web", in(20)))
+    assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
         .hasMessage(reason + "; restart it by hand");
     assertThat(other.isAlive()).isTrue();
     other.destroyForcibly();
@@ -262,7 +266,8 @@ class ServicesIT {
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
     assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
-    assertThat(services.restart("ef-web", in(20)).service().life()).isEqualTo(Life.RUNS);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
+        .isEqualTo(Life.RUNS);
     assertThat(other.isAlive()).isTrue();
     other.destroyForcibly();
   }
@@ -285,7 +290,7 @@ class ServicesIT {
     machine.signal("STOP");
     awaitLife(Life.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("its process " + old + " is halted by a signal");
-    Service after = services.restart("ef-web", in(30)).service();
+    Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
     assertThat(after.life()).isEqualTo(Life.RUNS);
     assertThat(after.pids()).doesNotContain(old);
     assertThat(ProcessTable.stat(old).filter(stat -> !stat.isDead())).isEmpty();
@@ -294,9 +299,9 @@ class ServicesIT {
   @Test
   void anUnknownServiceIsReported() throws Exception {
     for (String name : List.of("none", "../ef-web", "-x", "a b", "")) {
-      assertThat(services.look(name, in(5))).as(name).isEmpty();
+      assertThat(services.look(name, Waits.ampleDeadlineNanos())).as(name).isEmpty();
     }
-    assertThatThrownBy(() -> services.restart("none", in(5)))
+    assertThatThrownBy(() -> services.restart("none", Waits.ampleDeadlineNanos()))
         .isInstanceOf(IOException.class)
         .hasMessage("no service none here: no unit, init script or container");
   }
@@ -304,7 +309,7 @@ class ServicesIT {
   @Test
   void aScriptThatFailsToStartSaysSo() throws Exception {
     machine.program("etc/init.d/bad", "PIDFILE=/run/ef-none.pid\n[ $1 = start ] && exit 6; exit 0");
-    assertThatThrownBy(() -> services.restart("bad", in(10)))
+    assertThatThrownBy(() -> services.restart("bad", Waits.ampleDeadlineNanos()))
         .hasMessageEndingWith("etc/init.d/bad start failed with exit code 6");
   }
 
@@ -314,7 +319,8 @@ class ServicesIT {
     machine.web("start");
     awaitLife(Life.RUNS);
     Path jammed = Files.createFile(machine.jam());
-    assertThatThrownBy(() -> services.restart("ef-web", in(20))).hasMessageContaining("code 6");
+    assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+        .hasMessageContaining("code 6");
     assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("its restart failed");
 
@@ -336,7 +342,10 @@ class ServicesIT {
     long old = machine.pid();
     machine.signal("STOP");
     Thread restart =
-        new Thread(() -> assertThatThrownBy(() -> services.restart("ef-web", in(30))).isNotNull());
+        new Thread(
+            () ->
+                assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+                    .isNotNull());
     restart.start();
     await().until(() -> !Files.exists(machine.pidFile()));
     restart.interrupt();
@@ -344,7 +353,8 @@ class ServicesIT {
     assertThat(ProcessTable.stat(old)).isPresent();
     assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
 
-    assertThat(services.restart("ef-web", in(30)).service().life()).isEqualTo(Life.RUNS);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
+        .isEqualTo(Life.RUNS);
     assertThat(ProcessTable.stat(old)).isEmpty();
   }
 
@@ -352,7 +362,7 @@ class ServicesIT {
   void aServiceThatWasRestartedCanBeStopped() throws Exception {
     machine.web("start");
     awaitLife(Life.RUNS);
-    services.restart("ef-web", in(20));
+    services.restart("ef-web", Waits.ampleDeadlineNanos());
     machine.web("stop");
     awaitLife(Life.STOPPED);
   }
@@ -372,7 +382,7 @@ class ServicesIT {
             + state
             + "; exit 0");
     Files.writeString(state, "LoadState=not-found\nActiveState=inactive\n");
-    assertThat(services.look("ef-none", in(5))).isEmpty();
+    assertThat(services.look("ef-none", Waits.ampleDeadlineNanos())).isEmpty();
     Files.writeString(state, "LoadState=loaded\nActiveState=inactive\nSubState=dead\n");
     assertThat(look("app").life()).isEqualTo(Life.STOPPED);
     Files.writeString(state, "ActiveState=activating\nSubState=auto-restart\n");
@@ -382,7 +392,8 @@ class ServicesIT {
     assertThat(look("app").life()).isEqualTo(Life.DOWN);
     assertThat(look("app").reason()).isEqualTo("failed: signal 11");
     Files.delete(calls);
-    assertThat(services.restart("app", in(10)).service().reason()).isEqualTo("active (exited)");
+    assertThat(services.restart("app", Waits.ampleDeadlineNanos()).service().reason())
+        .isEqualTo("active (exited)");
     assertThat(Files.readAllLines(calls).stream().filter(line -> !line.startsWith("show")))
         .containsExactly("stop --no-block -- app", "reset-failed -- app", "restart -- app");
   }
@@ -422,7 +433,7 @@ class ServicesIT {
             .formatted(pid));
     Process old = new ProcessBuilder("/bin/sleep", "50").start();
     Files.writeString(pid, old.pid() + "\n");
-    services.restart("box", in(20));
+    services.restart("box", Waits.ampleDeadlineNanos());
     Service box = look("box");
     assertThat(box.life()).isEqualTo(Life.RUNS);
     box.pids()
@@ -436,11 +447,11 @@ class ServicesIT {
     String units = "app.service enabled enabled\\nwg-quick@.service disabled enabled\\n";
     machine.program("usr/bin/systemctl", "printf '" + units + "'");
     machine.program("usr/bin/podman", "echo box");
-    assertThat(services.names(in(5))).containsExactly("app", "box", "ef-web");
+    assertThat(services.names(Waits.ampleDeadlineNanos())).containsExactly("app", "box", "ef-web");
   }
 
   private Service look(String name) throws IOException, InterruptedException {
-    return services.look(name, in(5)).orElseThrow();
+    return services.look(name, Waits.ampleDeadlineNanos()).orElseThrow();
   }
 
   private void awaitLife(Life life) {

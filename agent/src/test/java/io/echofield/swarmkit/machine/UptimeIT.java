@@ -2,14 +2,16 @@ package io.echofield.swarmkit.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Needs.Nothing
 class UptimeIT {
   @Test
   void theStartTimeOfANewProcessEqualsTheUptime() throws Exception {
     long before = Uptime.millis();
-    Process process = new ProcessBuilder("/bin/sleep", "9").start();
+    Process process = new ProcessBuilder("/bin/sleep", "600").start();
     long begun =
         ProcessTable.stat(process.pid()).orElseThrow().startTicks() * ProcessTable.TICK_MILLIS;
     assertThat(begun).isBetween(before, Uptime.millis());

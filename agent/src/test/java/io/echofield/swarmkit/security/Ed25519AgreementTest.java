@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -26,9 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the cases are built on purpose, with plain arithmetic that shares no code with either.
  */
 class Ed25519AgreementTest {
-  /** Each seed is 256 cases. */
-  private static final int SEEDS = Integer.getInteger("echofield.signatures.seeds", 4);
-
   private static final BigInteger P = TWO.pow(255).subtract(BigInteger.valueOf(19));
   private static final BigInteger L =
       TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
@@ -86,12 +85,14 @@ class Ed25519AgreementTest {
     return all;
   }
 
+  /** Each seed is 256 cases. */
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, SEEDS);
+    return Sizes.seeds("signatures.seeds", 1, 20);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Campaign
   void agreesWhenKeyAndNonceHaveAPartOfSmallOrder(long seed) {
     Random random = new Random(seed);
     BigInteger secret = new BigInteger(250, random);

@@ -11,12 +11,15 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class EntryCodecTest {
   private static final int ENTRIES = 300;
@@ -25,8 +28,13 @@ final class EntryCodecTest {
   private final EntryWire codec = new EntryWire(hash);
   private final TestKeys key = TestKeys.of(1);
 
+  static LongStream seeds() {
+    return Sizes.seeds("entry-codec.seeds", 1, 20);
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
+  @Campaign
   void everyEntrySurvivesEncodingAndDecoding(long seed) {
     RandomLedger ledger = new RandomLedger(seed, codec, List.of(key, TestKeys.of(2)));
     for (int i = 0; i < ENTRIES; i++) {

@@ -11,14 +11,18 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class FrameCodecTest {
@@ -30,8 +34,13 @@ final class FrameCodecTest {
   private final Bytes frameKey = Bytes.ofHex("11".repeat(32));
   private final FrameWire codec = new FrameWire(hash, frameKey, self.author(), entries);
 
+  static LongStream seeds() {
+    return Sizes.seeds("frame-codec.seeds", 1, 20);
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
+  @Campaign
   void everyMessageSurvivesEncodingAndDecoding(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {
@@ -46,7 +55,8 @@ final class FrameCodecTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
+  @Campaign
   @Shows("F-16")
   void aCompressedFrameHasTheSameContentAndIsNoLonger(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
@@ -100,7 +110,8 @@ final class FrameCodecTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {21, 22, 23, 24})
+  @MethodSource("seeds")
+  @Campaign
   void theSizeBoundsHold(long seed) {
     RandomLedger ledger = ledger(seed);
     for (int i = 0; i < MESSAGES; i++) {

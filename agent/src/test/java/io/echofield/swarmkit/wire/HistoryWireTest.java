@@ -14,6 +14,7 @@ import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testkit.Shows;
 import io.echofield.swarmkit.wire.HistoryWire.Part;
 import io.echofield.swarmkit.wire.HistoryWire.Signed;
@@ -68,6 +69,7 @@ class HistoryWireTest {
   }
 
   @Test
+  @Campaign
   void damagedMessagesAndPartsAreReadOrRefused() {
     Bytes signed = wire.sign(answer(20));
     Bytes frame = wire.frames(signed, BASE, 1, LinkLimits.FRAME_BYTES_MIN).get(1);

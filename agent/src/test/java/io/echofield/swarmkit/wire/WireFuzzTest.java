@@ -12,6 +12,7 @@ import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.lab.RandomWrites;
+import io.echofield.swarmkit.testing.Campaign;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Damaged frames, entries, bundles, journal records, enrolment messages and health documents. */
+@Campaign
 class WireFuzzTest {
   private static final int SAMPLES = 60;
   private static final int MAC_BYTES = 9;

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.lab.Fuzzer;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testkit.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,6 +159,7 @@ class ExcerptTest {
   }
 
   @Test
+  @Campaign
   void damagedSummariesAreRefusedOrCanBeShown() throws IOException {
     PastDays.feed(history, 1, NOW - DAY + 2 * HOUR);
     Window first = new Window(WEEK.from(), NOW - 2 * DAY + 4 * HOUR);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -181,6 +183,7 @@ class HealthHistoryTest {
   }
 
   @Test
+  @Campaign
   void damageHidesOneFileAtMost() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     for (int i = 0; i < 6_000; i++) {
@@ -190,7 +193,7 @@ class HealthHistoryTest {
     int all = samples(new HealthHistory(folder)).size();
     Path middle = files().filter(f -> f.toString().contains("cycles")).skip(1).findFirst().get();
     byte[] bytes = Files.readAllBytes(middle);
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < Sizes.of("history.damages", 3, 60); i++) {
       byte[] damaged = bytes.clone();
       damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
       Files.write(middle, damaged);

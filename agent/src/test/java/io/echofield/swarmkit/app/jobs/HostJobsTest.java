@@ -21,7 +21,9 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,17 +32,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Code that never returns, as on a dead network share, delays nothing else. */
-@Timeout(60)
 class HostJobsTest {
+  private static final long AMPLE_MILLIS = Waits.ample().toMillis();
+  private static final Reading FLOW = new Reading("flow", 42_000, HealthState.OK);
   private static final Now NOW = new Now(0, 0);
   private static final ActionCatalog NO_ACTIONS = new ActionCatalog(List.of());
 
@@ -54,22 +57,39 @@ class HostJobsTest {
 
   @Test
   void aCheckThatHangsCountsAsFailedAndTheOthersCount() throws Exception {
-    HealthCheck hangs = deadline -> hang(List.of());
-    HealthCheck works = deadline -> List.of(new Reading("flow", 42_000, HealthState.OK));
-    HostJobs jobs = jobs(Map.of("a-share", hangs, "flow", works), Map.of(), 200);
-    jobs.start(new Job.RunChecks(), ended::add);
-    assertThat(((Event.CheckFinished) end()).faults()).isEmpty();
-    Event.CheckFinished first = (Event.CheckFinished) end();
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    HealthCheck hangs =
+        deadline -> {
+          hasBegun.set(true);
+          return hang(List.of());
+        };
+    HealthCheck works = deadline -> List.of(FLOW);
+    List<Event.CheckFinished> results = new ArrayList<>();
+    // Starts again if the time was over before both checks had their turn.
+    HostJobs jobs =
+        await()
+            .until(
+                () -> {
+                  hasBegun.set(false);
+                  results.clear();
+                  HostJobs fresh = jobs(Map.of("a-share", hangs, "flow", works), Map.of(), 200);
+                  fresh.start(new Job.RunChecks(), ended::add);
+                  do {
+                    results.add((Event.CheckFinished) end());
+                  } while (!results.get(results.size() - 1).complete());
+                  return fresh;
+                },
+                fresh -> hasBegun.get() && results.get(0).readings().contains(FLOW));
+    assertThat(results).hasSize(2);
+    assertThat(results.get(0).faults()).isEmpty();
+    Event.CheckFinished first = results.get(1);
     assertThat(first.readings())
-        .containsExactly(
-            new Reading("a_share_check_failed", 1_000, HealthState.DEGRADED),
-            new Reading("flow", 42_000, HealthState.OK));
+        .containsExactly(new Reading("a_share_check_failed", 1_000, HealthState.DEGRADED), FLOW);
     assertThat(first.faults())
         .containsExactly("check a-share: did not end in time, and may still run");
     assertThat(first.findings().reasons())
         .containsEntry("a_share_check_failed", "did not end in time, and may still run");
-    jobs.start(new Job.RunChecks(), ended::add);
-    Event.CheckFinished second = (Event.CheckFinished) end();
+    Event.CheckFinished second = cycleWithFlow(jobs);
     assertThat(second.readings()).isEqualTo(first.readings());
     assertThat(second.faults())
         .singleElement()
@@ -81,17 +101,16 @@ class HostJobsTest {
   @Test
   void cyclesContinueWhileACheckHangs() throws Exception {
     HealthCheck hangs = deadline -> hang(List.of(new Reading("slow", 7_000, HealthState.OK)));
-    HealthCheck works = deadline -> List.of(new Reading("flow", 42_000, HealthState.OK));
+    HealthCheck works = deadline -> List.of(FLOW);
     Map<String, HealthCheck> checks = Map.of("a-share", hangs, "flow", works);
     long patience = TimeUnit.MILLISECONDS.toNanos(300);
-    long limit = TimeUnit.SECONDS.toNanos(50);
+    long limit = Waits.ample().toNanos();
     HostJobs jobs =
         new HostJobs(
             checks, NO_ACTIONS, (action, order) -> Optional.empty(), patience, limit, limit);
     for (int cycle = 0; cycle < 3; cycle++) {
-      jobs.start(new Job.RunChecks(), ended::add);
-      Event.CheckFinished end = (Event.CheckFinished) end();
-      assertThat(end.readings()).containsExactly(new Reading("flow", 42_000, HealthState.OK));
+      Event.CheckFinished end = cycleWithFlow(jobs);
+      assertThat(end.readings()).containsExactly(FLOW);
       assertThat(end.faults()).isEmpty();
       assertThat(end.late()).isFalse();
       assertThat(end.complete()).isFalse();
@@ -114,7 +133,7 @@ class HostJobsTest {
   })
   void aCheckOfAnyNameMayFail(String name, String reading) throws Exception {
     HealthCheck broken = deadline -> null;
-    HostJobs jobs = jobs(Map.of(name, broken), Map.of(), 10_000);
+    HostJobs jobs = jobs(Map.of(name, broken), Map.of(), AMPLE_MILLIS);
     jobs.start(new Job.RunChecks(), ended::add);
     assertThat(((Event.CheckFinished) end()).readings())
         .containsExactly(new Reading(reading, 1_000, HealthState.DEGRADED));
@@ -132,7 +151,7 @@ class HostJobsTest {
             throw new CheckException("ended", e);
           }
         };
-    HostJobs jobs = jobs(Map.of("plugin", check), Map.of(), 20_000);
+    HostJobs jobs = jobs(Map.of("plugin", check), Map.of(), AMPLE_MILLIS);
     jobs.start(new Job.RunChecks(), ended::add);
     await().until(() -> sleepers() == 2);
     jobs.stop(0);
@@ -155,16 +174,23 @@ class HostJobsTest {
     Event.RemedyFinished first = (Event.RemedyFinished) end();
     assertThat(first.done()).isFalse();
     assertThat(first.text()).isEqualTo("did not end in time, and may still run");
-    jobs.start(remedy("works"), ended::add);
-    Event.RemedyFinished second = (Event.RemedyFinished) end();
-    assertThat(second.done()).isTrue();
+    // The short time limit applies to this one too.
+    Event.RemedyFinished second =
+        await()
+            .until(
+                () -> {
+                  jobs.start(remedy("works"), ended::add);
+                  return (Event.RemedyFinished) end();
+                },
+                Event.RemedyFinished::done);
     assertThat(second.text()).isEqualTo("done it");
     jobs.stop(0);
   }
 
   @Test
   void aHandlerThatReturnsNothingHasFailed() throws Exception {
-    HostJobs jobs = jobs(Map.of(), Map.of("mute", (parameters, dryRun, deadline) -> null), 10_000);
+    HostJobs jobs =
+        jobs(Map.of(), Map.of("mute", (parameters, dryRun, deadline) -> null), AMPLE_MILLIS);
 
     jobs.start(remedy("mute"), ended::add);
 
@@ -179,7 +205,7 @@ class HostJobsTest {
     log.start();
     logger.addAppender(log);
     RemediationHandler broken = (parameters, dryRun, deadline) -> "" + Integer.parseInt("x");
-    HostJobs jobs = jobs(Map.of(), Map.of("broken", broken), 10_000);
+    HostJobs jobs = jobs(Map.of(), Map.of("broken", broken), AMPLE_MILLIS);
 
     for (int i = 0; i < 2; i++) {
       jobs.start(remedy("broken"), ended::add);
@@ -193,6 +219,21 @@ class HostJobsTest {
         .asString()
         .contains("NumberFormatException", "(HostJobsTest.java:");
     jobs.stop(0);
+  }
+
+  /** Runs cycles until the check that works is in time for one, and returns its result. */
+  private Event.CheckFinished cycleWithFlow(HostJobs jobs) {
+    return await()
+        .until(
+            () -> {
+              jobs.start(new Job.RunChecks(), ended::add);
+              Event.CheckFinished cycle = (Event.CheckFinished) end();
+              if (cycle.fresh().readings().stream().noneMatch(r -> r.name().startsWith("flow"))) {
+                assertThat(((Event.CheckFinished) end()).late()).isTrue();
+              }
+              return cycle;
+            },
+            cycle -> cycle.fresh().readings().contains(FLOW));
   }
 
   private Event end() throws InterruptedException {

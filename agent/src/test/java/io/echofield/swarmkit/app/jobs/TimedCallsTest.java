@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.TimeUnit;
+import io.echofield.swarmkit.testing.Waits;
 import org.junit.jupiter.api.Test;
 
 class TimedCallsTest {
@@ -11,7 +11,7 @@ class TimedCallsTest {
   @Test
   void aNewCallMayStartImmediatelyAfterAnAnswer() throws Exception {
     TimedCalls calls = new TimedCalls("test");
-    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    long deadline = Waits.ampleDeadlineNanos();
     for (int i = 0; i < CALLS; i++) {
       int answer = i;
       assertThat(TimedCalls.await(calls.start("share", () -> answer), deadline)).isEqualTo(i);

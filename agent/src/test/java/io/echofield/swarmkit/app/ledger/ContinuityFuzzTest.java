@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 /** Damaged continuity files whose checksum is valid all the same. */
+@Campaign
 class ContinuityFuzzTest {
   private static final String LINES =
       """

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class OutletTest {
   private static final Notice NOTICE = new Notice("base", "hello", "", Instant.EPOCH, false);
@@ -78,7 +77,6 @@ class OutletTest {
 
   /** Otherwise {@code status} would wait for a server that does not answer. */
   @Test
-  @Timeout(20)
   void itsStateCanBeReadDuringACall() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);

@@ -10,9 +10,7 @@ import io.echofield.swarmkit.app.page.News.Reader;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class NewsTest {
   private static final AgentCalls NOTHING =
       new AgentCalls() {

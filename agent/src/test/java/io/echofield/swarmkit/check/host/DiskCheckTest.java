@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +105,6 @@ class DiskCheckTest {
   }
 
   private static Findings look(DiskCheck check) throws Exception {
-    return check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
+    return check.look(Waits.ampleDeadlineNanos());
   }
 }

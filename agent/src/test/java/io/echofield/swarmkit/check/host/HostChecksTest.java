@@ -7,12 +7,12 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,7 +209,7 @@ class HostChecksTest {
     write(sys.resolve("class/hwmon/hwmon3/temp1_input"), "96000\n");
     assertThat(
             new TemperatureCheck(sys, LIMITS.temperatureC(), List.of())
-                .look(System.nanoTime() + 1_000_000_000L)
+                .look(Waits.ampleDeadlineNanos())
                 .reasons())
         .containsEntry("temp_c", "sensor nvme");
   }
@@ -306,6 +306,6 @@ class HostChecksTest {
   }
 
   private static List<Reading> run(HealthCheck check) throws CheckException {
-    return check.run(System.nanoTime() + TimeUnit.SECONDS.toNanos(5));
+    return check.run(Waits.ampleDeadlineNanos());
   }
 }

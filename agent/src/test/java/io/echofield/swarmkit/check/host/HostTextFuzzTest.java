@@ -4,17 +4,19 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Waits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damaged output of plugins and damaged files of the kernel. */
+@Campaign
 class HostTextFuzzTest {
   private static final int FILES_PART = 4;
   private static final Limit LIMIT = Limit.of(80, 90);
@@ -51,7 +53,6 @@ class HostTextFuzzTest {
   void damagedKernelTextIsReadOrRefused(String name, String text, @TempDir Path folder)
       throws Exception {
     Path file = folder.resolve(name);
-    long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
     Target target =
         new Target(
             name,
@@ -60,9 +61,9 @@ class HostTextFuzzTest {
             input -> {
               Files.write(file, input);
               if (name.equals("loadavg")) {
-                new LoadCheck(folder, folder, LIMIT).run(deadline);
+                new LoadCheck(folder, folder, LIMIT).run(Waits.ampleDeadlineNanos());
               } else {
-                new MemoryCheck(folder, folder, LIMIT).run(deadline);
+                new MemoryCheck(folder, folder, LIMIT).run(Waits.ampleDeadlineNanos());
               }
             });
     Fuzzer.test(target, Fuzzer.cases() / FILES_PART);

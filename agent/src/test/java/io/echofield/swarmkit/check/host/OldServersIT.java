@@ -7,6 +7,8 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.FreePort;
 import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,16 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Web servers as old routers have them: they answer, though nobody would call them secure. */
-@Timeout(60)
+@Needs.Tools
 class OldServersIT {
   private static final String EVERYTHING = " -cipher ALL:@SECLEVEL=0";
 
@@ -84,7 +84,7 @@ class OldServersIT {
   }
 
   private static void bothAreUp(Target target) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    long deadline = Waits.ampleDeadlineNanos();
     assertThat(new ReachCheck("site", List.of(target)).look(deadline).readings())
         .containsExactly(new Reading("site_up", 1_000, HealthState.OK));
     LocalService router =

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Waits;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,11 @@ class PluginCheckTest {
   @Test
   void aLatePluginNeedsALongerTimeout() {
     PluginCheck check = new PluginCheck("clock", List.of("/bin/sleep", "60"));
+    // The message names the time that was left when the check began, which a stall shortens.
+    await().untilAsserted(() -> assertIsLate(check));
+  }
+
+  private static void assertIsLate(PluginCheck check) {
     assertThatThrownBy(() -> check.look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300)))
         .isInstanceOf(CheckException.class)
         .hasMessage(
@@ -112,6 +119,6 @@ class PluginCheckTest {
 
   private static Findings look(String command) throws CheckException {
     List<String> words = plugin(command).command();
-    return new PluginCheck("clock", words).look(System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
+    return new PluginCheck("clock", words).look(Waits.ampleDeadlineNanos());
   }
 }

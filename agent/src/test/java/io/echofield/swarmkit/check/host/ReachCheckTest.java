@@ -1,16 +1,17 @@
 package io.echofield.swarmkit.check.host;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,10 +61,9 @@ class ReachCheckTest {
   }
 
   @Test
-  void aServerThatAcceptsAndIsSilentIsDown() throws Exception {
-    Findings found = look(address("http"));
+  void aServerThatAcceptsAndIsSilentIsDown() {
+    Findings found = unanswered("connected, no answer in 0.5 s", address("http"));
     assertThat(found.readings()).containsExactly(DOWN);
-    assertThat(found.reasons()).containsEntry("wan_up", "connected, no answer in 0.5 s");
   }
 
   @Test
@@ -71,9 +71,9 @@ class ReachCheckTest {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String other = "http://127.0.0.1:" + silent.getLocalPort();
       assertThat(look(other, address("tcp")).readings()).containsExactly(UP);
-      Findings found = look(other, address("http"));
+      Findings found =
+          unanswered("none of 2: connected, no answer in 0.5 s", other, address("http"));
       assertThat(found.readings()).containsExactly(DOWN);
-      assertThat(found.reasons().get("wan_up")).startsWith("none of 2: connected, no answer");
     }
   }
 
@@ -88,11 +88,7 @@ class ReachCheckTest {
     Findings found = look(address("tcp") + " via wwan77");
     assertThat(found.readings()).containsExactly(DOWN);
     assertThat(found.reasons()).containsEntry("wan_up", "no interface wwan77");
-    // The program that reports the route may take a moment to start.
-    Findings local =
-        new ReachCheck("wan", List.of(target(address("tcp") + " via lo")))
-            .look(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
-    assertThat(local.readings()).containsExactly(UP);
+    assertThat(look(address("tcp") + " via lo").readings()).containsExactly(UP);
   }
 
   @Test
@@ -164,7 +160,18 @@ class ReachCheckTest {
   }
 
   private static Findings look(String... targets) throws Exception {
-    List<Target> all = Stream.of(targets).map(ReachCheckTest::target).toList();
-    return new ReachCheck("wan", all).look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500));
+    return check(targets).look(Waits.ampleDeadlineNanos());
+  }
+
+  /** Checks silent servers until the reason is this one: 0.5 s may be too short to connect. */
+  private static Findings unanswered(String reason, String... targets) {
+    return await(reason)
+        .until(
+            () -> check(targets).look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500)),
+            found -> reason.equals(found.reasons().get("wan_up")));
+  }
+
+  private static ReachCheck check(String... targets) {
+    return new ReachCheck("wan", Stream.of(targets).map(ReachCheckTest::target).toList());
   }
 }

@@ -10,26 +10,31 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.machine.TestMachine;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a real web server with an init script. */
-@Timeout(60)
+@Needs.Python
+@Needs.Tools
 class ServiceCheckIT {
   private static final Reading UP = new Reading("web_up", 1_000, HealthState.OK);
   private static final Reading DOWN = new Reading("web_up", 0, HealthState.CRITICAL);
+
+  private static final long LONG_START_MILLIS = Waits.ample().toMillis();
+  private static final String NO_ANSWER = "connected, no answer in 1 s";
 
   private TestMachine machine;
 
@@ -45,19 +50,19 @@ class ServiceCheckIT {
 
   @Test
   void aKilledServiceIsDownAndAStoppedOneIsNot() throws Exception {
-    ServiceCheck check = check(url("/"), 30_000);
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
     assertThat(look(check).readings()).extracting(Reading::name).containsExactly("web_stopped");
     machine.web("start");
-    await(check, UP);
+    awaitReading(check, UP);
     assertThat(look(check).details())
         .extracting(Reading::text)
         .contains("web_procs 1 ok", "web_starts 1 ok");
     machine.signal("KILL");
-    Findings killed = await(check, DOWN);
+    Findings killed = awaitReading(check, DOWN);
     assertThat(killed.reasons()).containsEntry("web_up", "no process");
     assertThat(killed.details()).extracting(Reading::text).contains("web_procs 0 ok");
     machine.web("start");
-    await(check, UP);
+    awaitReading(check, UP);
     assertThat(look(check).details()).extracting(Reading::text).contains("web_starts 2 ok");
     machine.web("stop");
     Findings stopped = look(check);
@@ -69,12 +74,18 @@ class ServiceCheckIT {
   @Test
   void aHungServiceIsDownAlthoughItsPortAccepts() throws Exception {
     machine.web("start");
-    ServiceCheck check = check(url("/"), 30_000);
-    await(check, UP);
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
+    awaitReading(check, UP);
     machine.signal("STOP");
-    assertThat(await(check, DOWN).reasons()).containsEntry("web_up", "connected, no answer in 1 s");
+    await(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> {
+              Findings hung = unanswered(check);
+              assertThat(hung.readings()).containsExactly(DOWN);
+              assertThat(hung.reasons()).containsEntry("web_up", NO_ANSWER);
+            });
     machine.signal("CONT");
-    await(check, UP);
+    awaitReading(check, UP);
   }
 
   /** A restart would add to the work, however long that lasts. */
@@ -95,18 +106,18 @@ class ServiceCheckIT {
         new ServiceCheck(
             "web", service, new Services(machine.root()), new Shortage(proc, Path.of("/sys")));
     await(Duration.ofSeconds(30))
-        .until(() -> "connected, no answer in 1 s".equals(look(check).reasons().get("web_up")));
+        .until(() -> NO_ANSWER.equals(unanswered(check).reasons().get("web_up")));
 
     Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 10001/80 11206\n");
-    Findings busy = look(check);
+    Findings busy = unanswered(check);
     assertThat(busy.readings()).isEmpty();
     assertThat(busy.reasons().get("web_slow"))
-        .startsWith("connected, no answer in 1 s, but this machine is busy: 10000 programs share ");
+        .startsWith(NO_ANSWER + ", but this machine is busy: 10000 programs share ");
     for (int i = 0; i < 3; i++) {
-      assertThat(look(check).reasons()).containsOnlyKeys("web_slow");
+      assertThat(unanswered(check).reasons()).containsOnlyKeys("web_slow");
     }
     Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 1/80 11206\n");
-    assertThat(look(check).readings()).containsExactly(DOWN);
+    assertThat(unanswered(check).readings()).containsExactly(DOWN);
   }
 
   /** Its time to start would never be over. */
@@ -124,7 +135,7 @@ class ServiceCheckIT {
             + restarts
             + ")");
     Files.writeString(restarts, "40");
-    ServiceCheck check = check(url("/"), 30_000);
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
     assertThat(look(check).reasons()).containsKey("web_starting");
     Files.writeString(restarts, "43");
     Findings loop = look(check);
@@ -133,7 +144,7 @@ class ServiceCheckIT {
         .startsWith("restarted 3 times in ")
         .endsWith("; connection refused");
     machine.web("start");
-    await(check, UP);
+    awaitReading(check, UP);
   }
 
   /** Otherwise, a service that its owner stopped would be started again. */
@@ -141,10 +152,10 @@ class ServiceCheckIT {
   void aServiceIsNotDownIfAStopAndACrashLookTheSame() throws Exception {
     machine.plain("&", machine.kill());
     machine.web("start");
-    await(check(url("/"), 0), UP);
+    awaitReading(check(url("/"), 0), UP);
     machine.web("stop");
     Reading stopped = new Reading("web_stopped", 1_000, HealthState.DEGRADED);
-    assertThat(await(check(url("/"), 0), stopped).reasons())
+    assertThat(awaitReading(check(url("/"), 0), stopped).reasons())
         .containsEntry(
             "web_stopped",
             "connection refused; stopped or failed? its script has no status and no pid file:"
@@ -157,7 +168,7 @@ class ServiceCheckIT {
   @Test
   void aServiceThatAnswersIsUpWhateverItsPidFileSays() throws Exception {
     machine.web("start");
-    await(check(url("/"), 0), UP);
+    awaitReading(check(url("/"), 0), UP);
     String right = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
     assertThat(look(check(url("/"), 0)).readings()).containsExactly(UP);
@@ -176,9 +187,9 @@ class ServiceCheckIT {
   void anOpenPortProvesNothingForAHaltedProcess() throws Exception {
     machine.web("start");
     ServiceCheck check = check(target("tcp://127.0.0.1:" + machine.port()), 0);
-    await(check, UP);
+    awaitReading(check, UP);
     machine.signal("STOP");
-    assertThat(await(check, DOWN).reasons().get("web_up")).endsWith("is halted by a signal");
+    assertThat(awaitReading(check, DOWN).reasons().get("web_up")).endsWith("is halted by a signal");
   }
 
   @Test
@@ -196,8 +207,8 @@ class ServiceCheckIT {
   @Test
   void aBadAnswerMeansDownExceptDuringTheStartPeriod() throws Exception {
     machine.web("start");
-    await(check(url("/"), 30_000), UP);
-    Findings early = look(check(url("/missing"), 30_000));
+    awaitReading(check(url("/"), LONG_START_MILLIS), UP);
+    Findings early = look(check(url("/missing"), LONG_START_MILLIS));
     assertThat(early.readings()).isEmpty();
     assertThat(early.reasons()).containsEntry("web_starting", "HTTP 404");
     Findings late = look(check(url("/missing"), 0));
@@ -210,18 +221,17 @@ class ServiceCheckIT {
     Path log = Files.writeString(machine.root().resolve("web.log"), "old error\n");
     Files.setLastModifiedTime(log, FileTime.fromMillis(System.currentTimeMillis() - 600_000));
     machine.web("start");
-    await(check(url("/"), 0), UP);
+    awaitReading(check(url("/"), 0), UP);
     ServiceCheck check = check(new Proof.WrittenFile(log, 3_600_000), 0);
-    assertThat(lookLong(check).reasons())
-        .containsEntry("web_starting", "web.log silent for 10 min");
+    assertThat(look(check).reasons()).containsEntry("web_starting", "web.log silent for 10 min");
     Files.writeString(log, "new line\n");
-    assertThat(lookLong(check).readings()).containsExactly(UP);
+    assertThat(look(check).readings()).containsExactly(UP);
   }
 
   @Test
   void anUnmanagedServiceIsJudgedByItsAnswersAlone() throws Exception {
     machine.web("start");
-    await(check(url("/"), 0), UP);
+    awaitReading(check(url("/"), 0), UP);
     Services services = new Services(machine.root());
     LocalService answers = new LocalService("app", url("/"), 0);
     assertThat(look(new ServiceCheck("web", answers, services)).readings()).containsExactly(UP);
@@ -250,16 +260,19 @@ class ServiceCheckIT {
     return new ServiceCheck("web", service, new Services(machine.root()));
   }
 
-  /** A busy disk may take its time. */
-  private static Findings lookLong(ServiceCheck check) throws CheckException {
-    return check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
-  }
-
   private static Findings look(ServiceCheck check) throws CheckException {
-    return check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+    return check.look(Waits.ampleDeadlineNanos());
   }
 
-  private static Findings await(ServiceCheck check, Reading reading) {
+  /** Checks a silent server with a timeout of 1 s; again if that was too short to connect. */
+  private static Findings unanswered(ServiceCheck check) {
+    return await(Duration.ofSeconds(30))
+        .until(
+            () -> check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(1)),
+            found -> found.reasons().values().stream().anyMatch(why -> why.startsWith(NO_ANSWER)));
+  }
+
+  private static Findings awaitReading(ServiceCheck check, Reading reading) {
     return await(Duration.ofSeconds(30))
         .until(() -> look(check), found -> found.readings().contains(reading));
   }

@@ -18,10 +18,12 @@ import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.lab.swarm.SizedSwarms;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One node of a virtual swarm can send messages, and tells what people should know. */
+@Campaign
 class AlarmWatchTest {
   private static final long SLICE_MILLIS = 10_000;
   private static final long MINUTE = 60_000;
@@ -52,7 +55,7 @@ class AlarmWatchTest {
 
   @BeforeEach
   void start() {
-    swarm = VirtualSwarm.closed(33);
+    swarm = SizedSwarms.closed(33);
     near = swarm.cell("near");
     far = swarm.cell("far");
     base = swarm.node("base", near, far);

@@ -23,6 +23,8 @@ import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +36,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which node runs an any-node task, and what operators may change about it. */
+@Campaign
 class ClaimTest {
   private static final Spec ONCE = Spec.of(new TreeMap<>());
 
+  /** The same seeds in every run: the bounds on claims are statistical. */
   static LongStream seeds() {
-    return LongStream.range(0, 8);
+    return LongStream.range(0, Sizes.of("claim.seeds", 1, 8));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -17,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes converge after a partition, whatever happened before. */
+@Campaign
 class ConvergenceTest {
-  private static final int SEEDS = 8;
   private static final int STEPS = 60;
   private static final long HEALED_WITHIN_MILLIS = 180_000;
 
   static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
+    return Sizes.seeds("convergence.seeds", 2, 16);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -16,6 +16,8 @@ import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Partitions cause double runs. These are rare and detected, and both results are kept. */
+@Campaign
 class DoubleRunTest {
   static LongStream seeds() {
-    return LongStream.range(0, 8);
+    return Sizes.seeds("double-run.seeds", 1, 16);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -24,6 +24,8 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
@@ -31,9 +33,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Forged entries, forked logs and restored backups are noticed and do no harm. */
@@ -171,8 +175,13 @@ class ForgeryTest {
     assertThat(swarm.converged()).isTrue();
   }
 
+  static LongStream backupSeeds() {
+    return Sizes.seeds("backups.seeds", 2, 16);
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("backupSeeds")
+  @Campaign
   void backupsRestoredAtRandomForkLogsButLoseNothing(long seed) {
     VirtualSwarm forking = VirtualSwarm.ofOneCell(seed, 3);
     List<List<List<Write>>> backups = new ArrayList<>(List.of(List.of(), List.of(), List.of()));

@@ -22,16 +22,19 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Remediation on virtual machines, from the first bad reading to the proof that it helped. */
 class HealingTest {
@@ -400,8 +403,14 @@ class HealingTest {
     assertThat(nodes.get(3).executed).hasSize(1);
   }
 
+  /** Small numbers, because each also shifts the times of the scenario. */
+  static LongStream shifts() {
+    return LongStream.rangeClosed(1, Sizes.of("healing.shifts", 2, 12));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @MethodSource("shifts")
+  @Campaign
   void noNodeRepairsAFaultThatEndedOnAllNodesTogether(long seed) {
     VirtualSwarm fleet = VirtualSwarm.closed(seed);
     VirtualCell cell = fleet.cell("lan");

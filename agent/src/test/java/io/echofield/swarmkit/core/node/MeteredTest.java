@@ -17,6 +17,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -94,11 +96,13 @@ class MeteredTest {
 
   @Test
   @Shows("X-49")
+  @Campaign
   void anIdleMeteredNodeAmongThirtyTransfersFewBytes() {
     List<VirtualNode> site = begin(29, false);
-    swarm.run(2 * HOUR);
+    int minutes = Sizes.of("metered.minutes", 30, 120);
+    swarm.run(minutes * MINUTE);
     assertThat(received.frames).containsOnlyKeys(Channel.FEED);
-    assertThat(received.bytes / 120).as("bytes a minute").isLessThan(200);
+    assertThat(received.bytes / minutes).as("bytes a minute").isLessThan(200);
     site.forEach(node -> assertThat(seen(van, node)).isEqualTo(PeerState.OK));
     site.forEach(node -> assertThat(seen(node, van)).isEqualTo(PeerState.OK));
   }

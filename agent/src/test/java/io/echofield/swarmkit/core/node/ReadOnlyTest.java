@@ -23,6 +23,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The behaviour of a node whose store takes no writes. {@link VirtualNode} checks after each event
  * that it writes nothing.
  */
+@Campaign
 class ReadOnlyTest {
   private static final long MINUTE = 60_000;
   private static final int STEPS = 80;
@@ -45,7 +48,7 @@ class ReadOnlyTest {
   private final VirtualNode full = swarm.node(1);
 
   static LongStream seeds() {
-    return LongStream.range(0, 8);
+    return Sizes.seeds("read-only.seeds", 2, 16);
   }
 
   @Test

@@ -21,6 +21,8 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.ArrayList;
@@ -34,12 +36,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guarantees of a swarm of real cores, one test for each. */
+@Campaign
 class SwarmTest {
-  private static final int SEEDS = 4;
   private static final long MINUTE = 60_000;
 
+  /** The same seeds in every run: some bounds on times and traffic are statistical. */
   static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
+    return LongStream.range(0, Sizes.of("swarm.seeds", 1, 4));
   }
 
   @ParameterizedTest(name = "seed {0}")

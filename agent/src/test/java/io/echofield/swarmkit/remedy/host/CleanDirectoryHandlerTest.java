@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -321,7 +322,7 @@ class CleanDirectoryHandlerTest {
     for (int i = 0; i < more.length; i += 2) {
       parameters.put(more[i], more[i + 1]);
     }
-    return handler.run(parameters, dryRun, System.nanoTime() + TimeUnit.SECONDS.toNanos(3));
+    return handler.run(parameters, dryRun, Waits.ampleDeadlineNanos());
   }
 
   private void file(String name, int ageDays, int bytes) throws IOException {

@@ -4,16 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs.Nothing
 class CommandHandlerIT {
   @TempDir Path folder;
 
@@ -69,7 +71,7 @@ class CommandHandlerIT {
   void aRebootUsesTheFirstAvailableProgram() throws Exception {
     Path asked = folder.resolve("asked");
     PowerHandler reboot = PowerHandler.reboot(folder);
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    long end = Waits.ampleDeadlineNanos();
     assertThatThrownBy(() -> reboot.run(new TreeMap<>(), false, end))
         .hasMessageContaining("{reboot: /path/of/a/program}");
     Files.createDirectories(folder.resolve("sbin"));
@@ -86,7 +88,7 @@ class CommandHandlerIT {
   }
 
   private static String run(boolean dryRun, Map<String, String> parameters) throws RemedyException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    long end = Waits.ampleDeadlineNanos();
     return new CommandHandler().run(new TreeMap<>(parameters), dryRun, end);
   }
 

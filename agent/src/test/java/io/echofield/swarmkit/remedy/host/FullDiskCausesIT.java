@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -16,13 +18,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the reported cause when cleaning does not help, with real processes that fill the disk. */
+@Needs.Python
 class FullDiskCausesIT {
   /** Most of the file is sparse. */
   private static final long HUGE = 100_000_000_000L;
@@ -48,18 +50,33 @@ class FullDiskCausesIT {
   @Test
   void theWriterOfTheGrowingFileIsNamed() throws Exception {
     Path log = spool.resolve("now.log");
+    // It writes 1 MB/s by the clock, however seldom it gets a CPU.
     start(
-        "exec python3 -c 'import time\nf = open(\""
-            + log
-            + "\", \"ab\", 0)\nwhile 1: f.write(b\"x\" * 100000); time.sleep(0.1)'");
+        Texts.format(
+            """
+        exec python3 -c '
+        import time
+        f = open("%s", "ab", 0)
+        start = time.monotonic()
+        while 1:
+            f.write(b"x" * (int((time.monotonic() - start) * 1e6) - f.tell()))
+            time.sleep(0.02)
+        '
+        """,
+            log));
     await().until(() -> Files.exists(log));
+    // A stall at either end of the measurement distorts the rate.
+    await(Duration.ofSeconds(20)).untilAsserted(this::assertGrowthIsNamed);
+    assertThat(log).exists();
+  }
+
+  private void assertGrowthIsNamed() {
     assertThatThrownBy(() -> clean(InstantSource.system()))
         .isInstanceOf(RemedyException.class)
         .hasMessageMatching(
             "nothing old enough in .*, kept 1; now\\.log grows (1\\.0 MB|9..\\.. kB|[78]..\\.. kB)/s, written by "
                 + other.pid()
                 + " python3");
-    assertThat(log).exists();
   }
 
   /** A recorder closes each file before it opens the next, and the last one is empty. */
@@ -145,6 +162,6 @@ class FullDiskCausesIT {
         .run(
             new TreeMap<>(Map.of("path", spool.toString(), "older_than", "7d")),
             false,
-            System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+            Waits.ampleDeadlineNanos());
   }
 }

@@ -1,40 +1,29 @@
 package io.echofield.swarmkit.remedy.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.machine.Mounts;
-import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cleans real files a year from now, so that all of them are old. */
-class NeededFilesTest {
+/** Cleaning keeps the files that programs need. */
+class NeededFilesTest extends CleaningFixture {
   /**
    * What programs make, as a reason names it: the names in their folder, then folders below that
    * are part of it, then folders below that are not.
@@ -98,15 +87,6 @@ class NeededFilesTest {
       SSH keys | authorized_keys known_hosts | |
       """;
 
-  @TempDir Path root;
-  private Path spool;
-
-  @BeforeEach
-  void folder() throws IOException {
-    root = root.toRealPath();
-    spool = Files.createDirectories(root.resolve("Aufnahmen für später"));
-  }
-
   static Stream<String> layouts() {
     return LAYOUTS.lines();
   }
@@ -158,44 +138,6 @@ class NeededFilesTest {
     }
     assertThat(clean(spool)).startsWith("deleted " + (free.size() - 1) + " files,");
     assertThat(files(spool)).isEqualTo(stay);
-  }
-
-  @Test
-  void thePackageDatabaseOfThisMachineStays() throws Exception {
-    Path copy = spool.resolve("dpkg");
-    run(root, "cp", "-a", "/var/lib/dpkg", copy.toString());
-    SortedSet<Path> before = files(copy);
-    assertThat(before).hasSizeGreaterThan(100);
-    assertRefused(copy, "it holds Debian's package database (");
-    assertRefused(copy.resolve("info"), "it belongs to Debian's package database in " + copy);
-    assertNothingGoes(spool, copy + " holds Debian's package database (");
-    assertThat(files(copy)).isEqualTo(before);
-  }
-
-  /** A recorder often keeps its database beside the folder of the recordings. */
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"frigate.db", "state", "Données é.vscdb"})
-  void aDatabaseInOneFileProtectsItsFolderButNotANamedOneBelow(String name) throws Exception {
-    Path recordings = spool.resolve("recordings/12");
-    write(recordings.resolve("old.mp4"));
-    write(spool.resolve("old"));
-    Path database = spool.resolve(name);
-    run(
-        spool,
-        "python3",
-        "-c",
-        "import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute('create table t (a)')",
-        database.toString());
-    assertRefused(
-        spool,
-        "it holds the database "
-            + name
-            + "; name a folder below it, such as "
-            + recordings.getParent());
-    assertNothingGoes(root, spool + " holds the database " + name);
-    assertThat(files(spool)).hasSize(3);
-    assertThat(clean(recordings)).startsWith("deleted 1 file,");
-    assertThat(files(spool)).containsExactlyInAnyOrder(database, spool.resolve("old"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -278,68 +220,6 @@ class NeededFilesTest {
   }
 
   @Test
-  void filesTrackedByGitStay() throws Exception {
-    for (String name :
-        List.of("src/a", "logs/.gitkeep", "logs/old", "logs/kept/é", "logs/x/old", "out/old")) {
-      write(spool.resolve(name));
-    }
-    git("init", "-q");
-    assertThat(clean(spool.resolve("out"))).startsWith("deleted 1 file,");
-    git("add", "src", "logs/.gitkeep", "logs/kept");
-    assertRefused(spool, "it holds a git working tree (.git); name a folder below it, such as ");
-    assertRefused(spool.resolve("src"), "it holds a, which git tracks");
-    assertRefused(spool.resolve(".git/objects"), "it belongs to a git repository in " + spool);
-    assertThat(clean(spool.resolve("logs")))
-        .startsWith("deleted 2 files,")
-        .contains("logs/kept holds é, which git tracks");
-    assertThat(spool.resolve("logs/.gitkeep")).exists();
-    assertThat(run(spool, "git", "ls-files", "--deleted")).isEmpty();
-    assertNothingGoes(root, spool + " holds a git working tree (.git)");
-  }
-
-  @ParameterizedTest(name = "git {0}")
-  @CsvSource({
-    "update-index --index-version 4, has an unknown format",
-    "update-index --split-index, is split",
-    "init --object-format=sha256, has longer hashes",
-    "add -N new,",
-    "worktree add -q --orphan more,"
-  })
-  void nothingIsDeletedIfAGitIndexCannotBeRead(String command, String fault) throws Exception {
-    boolean isNew = command.startsWith("init");
-    git(isNew ? command.split(" ") : new String[] {"init", "-q"});
-    for (String name : List.of("src/a", "src/b", "new", "logs/old")) {
-      write(spool.resolve(name));
-    }
-    git("add", "src");
-    if (!isNew && !command.startsWith("worktree")) {
-      git(command.split(" "));
-    }
-    if (fault == null) {
-      assertRefused(spool.resolve("src"), "which git tracks");
-      assertThat(clean(spool.resolve("logs"))).startsWith("deleted 1 file,");
-    } else {
-      assertRefused(spool.resolve("logs"), "it may hold files that git tracks: ");
-      assertRefused(spool.resolve("logs"), fault);
-    }
-  }
-
-  @Test
-  void aLinkedWorkingTreeHasItsOwnIndex() throws Exception {
-    Path main = Files.createDirectories(root.resolve("main"));
-    run(main, "git", "init", "-q");
-    String[] commit =
-        "git -c user.name=a -c user.email=a@b commit -q --allow-empty -m a".split(" ");
-    run(main, commit);
-    run(main, "git", "worktree", "add", "-q", spool.resolve("tree").toString());
-    write(spool.resolve("tree/src/a"));
-    write(spool.resolve("tree/logs/old"));
-    run(spool.resolve("tree"), "git", "add", "src");
-    assertRefused(spool.resolve("tree/src"), "it holds a, which git tracks");
-    assertThat(clean(spool.resolve("tree/logs"))).startsWith("deleted 1 file,");
-  }
-
-  @Test
   void filesOfPackagesStay() throws Exception {
     for (String name : List.of("chrome/chrome", "chrome/data/old", "other/old")) {
       write(spool.resolve(name));
@@ -363,49 +243,6 @@ class NeededFilesTest {
     assertThat(new PackageFiles(root.resolve("none")).below(spool)).isEmpty();
   }
 
-  private void git(String... arguments) throws Exception {
-    run(spool, Stream.concat(Stream.of("git"), Stream.of(arguments)).toArray(String[]::new));
-  }
-
-  private static String run(Path folder, String... command) throws Exception {
-    Process process =
-        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    return output;
-  }
-
-  private String clean(Path folder) throws RemedyException {
-    return new CleanDirectoryHandler(
-            Path.of("/home/me/node"),
-            Path.of("/home/me"),
-            InstantSource.fixed(Instant.now().plus(Duration.ofDays(365))),
-            new Mounts())
-        .run(
-            new TreeMap<>(
-                Map.of("path", folder.toString(), "older_than", "7d", "recursive", "true")),
-            false,
-            System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
-  }
-
-  private void assertRefused(Path folder, String why) throws IOException {
-    SortedSet<Path> before = files(folder);
-    assertThatThrownBy(() -> clean(folder))
-        .isInstanceOf(RemedyException.class)
-        .hasMessageStartingWith("refused to clean " + folder + ": ")
-        .hasMessageContaining(why);
-    assertThat(files(folder)).isEqualTo(before);
-  }
-
-  private void assertNothingGoes(Path folder, String leftOut) throws IOException {
-    SortedSet<Path> before = files(folder);
-    assertThatThrownBy(() -> clean(folder))
-        .isInstanceOf(RemedyException.class)
-        .hasMessageStartingWith("nothing old enough in " + folder + ", kept 0; left out 1 folder, ")
-        .hasMessageContaining(leftOut);
-    assertThat(files(folder)).isEqualTo(before);
-  }
-
   private static List<String> words(String text) {
     return text.isBlank() ? List.of() : List.of(text.strip().split(" "));
   }
@@ -419,17 +256,5 @@ class NeededFilesTest {
       }
     }
     return folder;
-  }
-
-  private static Path write(Path file) throws IOException {
-    Files.createDirectories(file.getParent());
-    return Files.writeString(file, "x");
-  }
-
-  private static SortedSet<Path> files(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(file -> !Files.isDirectory(file))
-          .collect(Collectors.toCollection(TreeSet::new));
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Waits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,7 +135,7 @@ class NotifyHandlerTest {
   }
 
   private String run(Map<String, String> parameters) throws RemedyException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    long end = Waits.ampleDeadlineNanos();
     return handler.run(new TreeMap<>(parameters), false, end);
   }
 

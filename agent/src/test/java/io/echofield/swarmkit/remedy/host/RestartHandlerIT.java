@@ -8,6 +8,8 @@ import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.machine.TestMachine;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs.Python
+@Needs.Tools
 class RestartHandlerIT {
   @Test
   void aKilledServiceIsRestartedAndItsTracesAreKept(@TempDir Path root) throws Exception {
@@ -53,10 +57,10 @@ class RestartHandlerIT {
   }
 
   private static String run(Path root, String name, boolean dryRun) throws RemedyException {
-    return run(root, name, dryRun, 50);
+    return run(root, name, dryRun, Waits.ample().toSeconds());
   }
 
-  private static String run(Path root, String name, boolean dryRun, int seconds)
+  private static String run(Path root, String name, boolean dryRun, long seconds)
       throws RemedyException {
     RemediationHandler diagnostics = (parameters, dry, end) -> "wrote /x/diagnostics.txt";
     return new DiagnosedHandler(

@@ -19,6 +19,8 @@ import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,10 +33,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Creates the state of a folder after a crash or damage, and checks the next open. */
 final class MapDbStoreCrashTest {
@@ -48,8 +51,13 @@ final class MapDbStoreCrashTest {
 
   @TempDir private Path root;
 
+  static LongStream seeds() {
+    return Sizes.seeds("store-crash.seeds", 1, 10);
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2})
+  @MethodSource("seeds")
+  @Campaign
   void everyAcknowledgedBatchSurvivesACrashAfterIt(long seed) throws Exception {
     RandomWrites source = new RandomWrites(seed, NodeStoreContract.CODEC);
     SplittableRandom random = new SplittableRandom(seed);

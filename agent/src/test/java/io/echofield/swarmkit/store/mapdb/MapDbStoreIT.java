@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +13,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A second process in the same folder, and special file systems. CrashTestIT covers crashes. */
+@Needs.Nothing
 final class MapDbStoreIT {
-  private static final long PROCESS_SECONDS_MAX = 20;
+  private static final Duration IDLE_MAX = Duration.ofSeconds(20);
   private static final long BTRFS_BYTES = 48 << 20;
 
   @TempDir private Path root;
@@ -35,7 +39,7 @@ final class MapDbStoreIT {
       assertThatThrownBy(() -> store(folder).open()).isInstanceOf(StoreException.class);
       Process second = startSecond(folder);
       String error = new String(second.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(second.waitFor(PROCESS_SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
+      assertThat(Waits.ends(second, IDLE_MAX)).isTrue();
       assertThat(error)
           .contains("is in use by pid " + ProcessHandle.current().pid() + ", node alpha");
     }
@@ -51,11 +55,12 @@ final class MapDbStoreIT {
       assertThat(second.inputReader().readLine()).isEqualTo("opening");
       assertThat(second.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
     }
-    assertThat(second.waitFor(PROCESS_SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.ends(second, IDLE_MAX)).isTrue();
     assertThat(second.exitValue()).isZero();
   }
 
   @Test
+  @Needs.Root
   void aReadOnlyDiskIsNotWritable() throws Exception {
     Path disk = Files.createDirectory(root.resolve("disk"));
     run("mount", "-t", "tmpfs", "-o", "size=1m,ro", "tmpfs", disk.toString());
@@ -71,6 +76,8 @@ final class MapDbStoreIT {
 
   /** A folder on squashfs cannot be synced, but it has no new names either. */
   @Test
+  @Needs.Root
+  @Needs.Tools
   void aStoreBeginsOnADiskThatIsMountedInASystemImage() throws Exception {
     Files.createDirectories(root.resolve("system/var/data"));
     Path mounted = Files.createDirectory(root.resolve("mounted"));
@@ -92,6 +99,7 @@ final class MapDbStoreIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"EINVAL, 0", "EIO, 1"})
+  @Needs.Tools
   void folderSyncsMayBeImpossibleButMayNotFail(String error, int exit) throws Exception {
     List<String> strace = new ArrayList<>(List.of("strace", "-f", "-o", "/dev/null"));
     strace.addAll(List.of("-e", "trace=fsync", "-e", "inject=fsync:error=" + error));
@@ -107,6 +115,7 @@ final class MapDbStoreIT {
   }
 
   @Test
+  @Needs.Root
   void aDiskWithoutInodesIsFullAlthoughBytesAreFree() throws Exception {
     Path disk = Files.createDirectory(root.resolve("disk"));
     run("mount", "-t", "tmpfs", "-o", "size=32m,nr_inodes=20,mode=777", "tmpfs", disk.toString());
@@ -132,6 +141,8 @@ final class MapDbStoreIT {
 
   /** btrfs copies on write, so even a write that keeps the length needs space. */
   @Test
+  @Needs.Root
+  @Needs.Tools
   void aFullDiskThatCopiesOnWritingCanBeOpenedToRead() throws Exception {
     Path disk = Files.createDirectory(root.resolve("disk"));
     Path image = root.resolve("image");

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged invitation codes, memberships, recovery files, rosters and key files. */
+@Campaign
 class KeyTextFuzzTest {
   /** Each case writes a file. */
   private static final int FILES_PART = 8;
