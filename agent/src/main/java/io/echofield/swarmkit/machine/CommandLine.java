@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public record CommandLine(List<String> words) {
   private static final int CHARACTERS_MAX = 1_024;
   private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f&&[^\t]]");
-  private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
+  private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
   private static final Pattern PLACE = Pattern.compile("\\{([a-z0-9][a-z0-9_-]{0,31})\\}");
   private static final Set<String> OF_SHELLS =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,14 @@ class CommandLineTest {
   void aPlaceholderAfterASlashIsPartOfAPath() {
     assertThat(read("/bin/a {a} /srv/{b} --dir={c} --file=x/{d}-{e} {f}/x").placesInPaths())
         .containsExactly("b", "d", "e");
+  }
+
+  @Test
+  void theLongestArgumentFitsASmallStack() throws Exception {
+    String word = "x".repeat(1_000);
+    FutureTask<CommandLine> line = new FutureTask<>(() -> read("/bin/a " + word));
+    new Thread(null, line, "small stack", 256 << 10).start();
+    assertThat(line.get().words()).containsExactly("/bin/a", word);
   }
 
   @Test

@@ -24,10 +24,11 @@ final class PluginOutput {
   /** Further numbers are ignored. */
   static final int NUMBERS_MAX = 16;
 
+  /** The lookbehinds keep a search from starting again inside a label, which is quadratic. */
   private static final Pattern PART =
       Pattern.compile(
-          "(?:'((?:[^']++|'')++)'|([^\\s'=|]+))=(-?[0-9]{1,15}(?:[.,][0-9]{1,15})?)"
-              + "(?:[eE]([+-]?[0-9]{1,2}))?");
+          "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))"
+              + "=(-?[0-9]{1,15}(?:[.,][0-9]{1,15})?)(?:[eE]([+-]?[0-9]{1,2}))?");
 
   private static final BigDecimal HIGHEST = BigDecimal.valueOf(Long.MAX_VALUE / 1_000);
   private static final int CHARACTERS_MAX = 32;
