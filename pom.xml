@@ -60,6 +60,8 @@
     <hivemq.version>2025.5</hivemq.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <jna.version>5.18.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- A baseline in benchmarks. -->
@@ -254,6 +256,22 @@
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang3.version}</version>
       </dependency>
+      <!-- The broker and Testcontainers share these. One version, so that the list of licences names what is shipped. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna-platform</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
@@ -421,6 +439,9 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>1C</forkCount>
             <argLine>${test.jvm.flags}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <includes>
               <include>**/*Test.java</include>
@@ -436,6 +457,9 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>1C</forkCount>
             <argLine>${test.jvm.flags}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <includes>
               <include>**/*IT.java</include>

@@ -53,6 +53,8 @@
             </goals>
             <configuration>
               <excludedScopes>test</excludedScopes>
+              <fileTemplate>${project.basedir}/src/main/libraries.ftl</fileTemplate>
+              <force>true</force>
               <failOnMissing>true</failOnMissing>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <thirdPartyFilename>libraries.txt</thirdPartyFilename>

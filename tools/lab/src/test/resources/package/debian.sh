@@ -30,6 +30,8 @@ dpkg -i "$packages"/echofield_*.deb "$packages"/echofield-broker_*.deb >/tmp/dpk
 [[ -s /var/cache/echofield/classes.jsa ]] || fail 'no class archive'
 scripts=/etc/echofield/actions.d
 [[ $(stat -c '%U %a' $scripts) == 'root 755' ]] || fail 'no folder for scripts'
+grep -q '^org.mapdb:mapdb:.*Apache' /usr/share/doc/echofield/LIBRARIES.txt || fail 'MapDB has no licence'
+grep -q '^com.hivemq:hivemq-community' /usr/share/doc/echofield-broker/LIBRARIES.txt || fail 'HiveMQ has no licence'
 for unit in /lib/systemd/system/echofield*; do
   said=$(systemd-analyze verify "$unit" 2>&1) || fail "$said"
   [[ -z $said ]] || fail "$said"
@@ -295,8 +297,20 @@ step 'stay without the right to serial ports once it is taken away'
 gpasswd -d echofield dialout >/dev/null
 systemctl stop echofield # or the start would wait for RestartSec
 # As in the next upgrade, without its 20 s for the class archive.
-sed '/^ *make_class_archive$/d' /var/lib/dpkg/info/echofield.postinst | sh -s configure 99
+upgrade() { sed '/^ *make_class_archive$/d' /var/lib/dpkg/info/echofield.postinst | sh -s configure 99; }
+upgrade
 await link_has '"reason":"echofield may not open /dev/ttyACM0","next":"sudo usermod -aG dialout echofield'
+
+step 'restart a service that is not enabled only if it runs'
+systemctl disable --quiet echofield
+agent=$(systemctl show -P MainPID echofield)
+upgrade
+systemctl is-active --quiet echofield || fail 'the upgrade stopped the service'
+[[ $(systemctl show -P MainPID echofield) != "$agent" ]] || fail 'the old version still runs'
+systemctl stop echofield
+upgrade
+if systemctl is-active --quiet echofield; then fail 'the upgrade started a service that was switched off'; fi
+systemctl enable --quiet echofield
 
 step 'take orders that another machine gave while it was away'
 install -d -m 2775 -g echofield /srv/swarm

@@ -6,12 +6,21 @@ fail() {
   exit 1
 }
 # Each question starts Java, which takes the machine's time from what is awaited.
+# Gives up after 60 s in which nothing else here had work to do, as Waits does in Java, or after 900 tries.
 await() {
-  local end=$((SECONDS + 60))
+  local idle=0 tries=0
   until ("$@") >/dev/null 2>&1; do
-    ((SECONDS < end)) || fail "waited in vain for: $*"
+    ((idle < 60 && ++tries < 900)) || fail "waited in vain for: $*"
     sleep 1
+    is_busy || idle=$((idle + 1))
   done
+}
+is_busy() {
+  local thread stat
+  for thread in /proc/[0-9]*/task/*/stat; do
+    if read -r stat 2>/dev/null <"$thread" && [[ $stat != "$BASHPID "* && ${stat##*) } == [RD]* ]]; then return 0; fi
+  done
+  return 1
 }
 # Makes a switch with machines, each a network namespace with the address 10.77.0.NUMBER.
 connect() {

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.LongOnly;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The packages as users get them and type on them, in copies of this machine that are gone
  * afterwards.
  */
+@Needs.Root
+@Needs.Tools
 class MachinesIT extends InLab {
   private static final long SECONDS_MAX = 300;
 
@@ -39,11 +43,18 @@ class MachinesIT extends InLab {
   }
 
   @Test
-  void packagesAreTheSameEachTime() throws Exception {
+  void packagesHaveTheVersionOfTheirBuild() throws Exception {
     assertThat(names(packages))
         .allMatch(
             name -> name.matches("echofield(-broker|-lab)?[-_][^/]*\\.(tar\\.gz|deb)|SHA256SUMS"))
-        .hasSize(7);
+        .hasSize(7)
+        .filteredOn(name -> !name.equals("SHA256SUMS"))
+        .allMatch(name -> name.matches(".*[-_][0-9.]+[+~]20\\d{12}\\.\\w+(\\.changed)?[._].*"));
+  }
+
+  @Test
+  @LongOnly
+  void packagesAreTheSameEachTime() throws Exception {
     Lab.Result again = lab.runProgram(List.of("diff", "-r", packages + "", make("again") + ""));
     assertThat(again.exit()).as("two runs of tools/package: %s", again).isZero();
   }
@@ -53,6 +64,8 @@ class MachinesIT extends InLab {
    * while it was away.
    */
   @Test
+  @Needs.Systemd
+  @Needs.Python
   void debianPackagesInstallRunUpgradeAndLeaveTheDataBehind() throws Exception {
     allStepsWork("package/debian.sh", "--systemd");
   }
@@ -64,6 +77,7 @@ class MachinesIT extends InLab {
 
   /** Three machines become a closed swarm, over a network and over a shared folder. */
   @Test
+  @Needs.Mosquitto
   void machinesJoinWorkAndLeave() throws Exception {
     allStepsWork("fleet/steps.sh");
   }
