@@ -7,11 +7,13 @@ permissions:
   contents: read
 jobs:
   check:
+    name: ${{ matrix.part || 'verify' }}, Java ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        part: ["", --lint, --system]
         java: ["17", "25"]
     steps:
       - uses: actions/checkout@v4
@@ -20,11 +22,19 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: .ci/run
-      - run: tools/package packages
-        if: matrix.java == '17'
+      - run: tools/check ${{ matrix.part }}
+  packages:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: tools/package "$RUNNER_TEMP/packages"
       - uses: actions/upload-artifact@v4
-        if: matrix.java == '17'
         with:
           name: packages
-          path: packages
+          path: ${{ runner.temp }}/packages
