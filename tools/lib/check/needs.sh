@@ -6,7 +6,7 @@ provide() {
   local tag
   for tag in "$@"; do
     case $tag in
-      Nothing | Time | Containers) ;; # The engine installs its own packages.
+      Nothing | Time | Ipv6 | Containers) ;; # The engine installs its own packages.
       Root)
         as_root true || fail 'some of these tests need root: run them as root, or allow sudo without a password' 77
         need ip iproute2

@@ -43,6 +43,7 @@ class ApiServerIT {
     }
   }
 
+  @Needs.Ipv6
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "::1", "localhost"})
   void callsReachTheServerOnEachLocalAddress(String host) throws IOException {

@@ -40,6 +40,13 @@ public final class Needs {
   @Tag(SYSTEM)
   public @interface Root {}
 
+  /** IPv6 on loopback, which many containers lack. */
+  @Target({TYPE, METHOD})
+  @Retention(RUNTIME)
+  @Tag("ipv6")
+  @Tag(SYSTEM)
+  public @interface Ipv6 {}
+
   /** systemd and its tools. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)

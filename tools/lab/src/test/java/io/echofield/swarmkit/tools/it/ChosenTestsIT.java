@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code tools/check --test} and {@code --changed} run, in a project of two small modules. */
+@Needs.Python
+@Needs.Tools
 class ChosenTestsIT {
   private static final String LIMIT = "core/src/main/java/p/Limit.java";
   private static final String USER = "app/src/main/java/p/app/User.java";
@@ -124,7 +127,7 @@ class ChosenTestsIT {
     assertThat(project.resolve("core/target/classes/p/User.class")).doesNotExist();
 
     Files.delete(project.resolve(LIMIT));
-    assertThat(run("--changed", "--kinds").out()).isEqualTo("unit\n");
+    assertThat(run("--changed").err()).contains("cannot find symbol");
     write(LIMIT, limit("10", "return n * 2;"));
     write("core/src/main/java/p/Box.java", box(""));
     assertThat(run("--test", "LimitTest").err()).contains("cannot find symbol");
@@ -191,6 +194,7 @@ class ChosenTestsIT {
     }
     write(".gitignore", "target/\n");
     write("tools/target/dist/bin/echofield", "");
+    write("tools/target/dist/lib/lab/peers", "");
     String libraries =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*/(junit-|opentest4j|apiguardian)[^/]*\\.jar"))

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Maven works offline, so a version range or a library that the build itself does not use fails.
  */
+@Needs.Time
 class LibraryPageIT {
   /** A code block, with the file that it belongs to if the text before it ends with one. */
   private static final Pattern BLOCK =

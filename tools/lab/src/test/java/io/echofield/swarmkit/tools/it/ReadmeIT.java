@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs every {@code shell} block of a page, in order, as a new user would; each page in a folder of
  * its own.
  */
+@Needs.Nothing
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```shell\\n(.*?)^```$");
   private static final Pattern PYTHON =
@@ -46,17 +49,28 @@ class ReadmeIT {
       set -euo pipefail
       """;
 
+  @Test
+  void everyCommandOfTheReadmeWorks(@TempDir Path folder) throws Exception {
+    run("README.md", folder);
+  }
+
+  @Needs.Mosquitto
+  @Needs.Python
+  @Needs.Tools
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "README.md",
         "docs/quickstart.md",
         "docs/configuration.md",
         "docs/operations.md",
         "docs/scripts.md",
         "docs/testing.md"
       })
-  void everyCommandWorks(String page, @TempDir Path folder) throws Exception {
+  void everyCommandOfTheManualWorks(String page, @TempDir Path folder) throws Exception {
+    run(page, folder);
+  }
+
+  private static void run(String page, Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       Path project = lab.home().resolve("../../..").toRealPath();
       Path tools = Files.createSymbolicLink(folder.resolve("tools"), project.resolve("tools"));
