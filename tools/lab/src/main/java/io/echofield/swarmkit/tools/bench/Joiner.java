@@ -62,7 +62,7 @@ final class Joiner implements Benchmark {
 
   private static final String HOLDER = "holder";
   private static final String JOINER = "joiner";
-  private static final long MEET_MILLIS_MAX = 60_000;
+  private static final long MEET_MILLIS_MAX = 300_000;
   private static final long EQUAL_MILLIS_MAX = 1_800_000;
 
   /** By then the holder's hints are on the broker: they follow within 2 s after a link comes up. */

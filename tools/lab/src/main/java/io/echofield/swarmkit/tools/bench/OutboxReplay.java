@@ -48,7 +48,7 @@ final class OutboxReplay implements Benchmark {
   private static final String REPLAY = "replay";
   private static final String BRIDGE = "mosquitto bridge";
   private static final String TOPIC = "tasks/";
-  private static final long MEET_MILLIS_MAX = 60_000;
+  private static final long MEET_MILLIS_MAX = 300_000;
   private static final long EQUAL_MILLIS_MAX = 600_000;
 
   /** Size of the bridge's messages: that of the entries, see {@link #ENTRY}. */

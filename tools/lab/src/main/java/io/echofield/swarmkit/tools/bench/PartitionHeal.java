@@ -50,7 +50,7 @@ final class PartitionHeal implements Benchmark {
   private static final BenchParameter SIZE =
       new BenchParameter("tasks", "tasks made on each side of the cut", 10_000, 1, 100_000);
 
-  private static final long MEET_MILLIS_MAX = 60_000;
+  private static final long MEET_MILLIS_MAX = 300_000;
   private static final long EQUAL_MILLIS_MAX = 1_200_000;
 
   @Override

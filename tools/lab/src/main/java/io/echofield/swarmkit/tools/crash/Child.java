@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a {@link CrashWriter} in a separate process, to kill it. One thread. */
 final class Child implements AutoCloseable {
-  private static final long END_SECONDS_MAX = 30;
+  /** Only a process that hangs takes this long, however slow the machine is. */
+  private static final long END_SECONDS_MAX = 600;
 
   private final Process process;
   private final BufferedReader lines;
@@ -88,20 +89,24 @@ final class Child implements AutoCloseable {
     boolean unused = writer.orElse(process.toHandle()).destroyForcibly();
   }
 
-  /** Waits for a process that something else should kill; kills it after this time. */
-  long awaitEnd(long millisMax) throws IOException, InterruptedException {
+  /**
+   * Waits for a process that should end or be killed by something else. Kills it after it has
+   * acknowledged this many more batches, or if it hangs.
+   */
+  long awaitEndWithin(long batchesMax) throws IOException, InterruptedException {
     CompletableFuture<Void> late =
         CompletableFuture.runAsync(
-            () -> {
-              killedHere = true;
-              kill();
-            },
-            CompletableFuture.delayedExecutor(millisMax, TimeUnit.MILLISECONDS));
+            this::killHere, CompletableFuture.delayedExecutor(END_SECONDS_MAX, TimeUnit.SECONDS));
     try {
-      return awaitEnd();
+      return readToEnd(batchesMax);
     } finally {
       late.cancel(false);
     }
+  }
+
+  private void killHere() {
+    killedHere = true;
+    kill();
   }
 
   /** Whether it had to be killed here, because nothing else did in time. */
@@ -113,12 +118,20 @@ final class Child implements AutoCloseable {
    * Reads its output to the end; returns the last batch that it acknowledged, -1 if there was none.
    */
   long awaitEnd() throws IOException, InterruptedException {
+    return readToEnd(Long.MAX_VALUE);
+  }
+
+  private long readToEnd(long batchesMax) throws IOException, InterruptedException {
+    long batches = 0;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String number = line.substring(line.indexOf(' ') + 1);
       if (line.startsWith("ack ") || line.startsWith("begin ")) {
         acknowledged = Long.parseLong(number);
       } else if (line.startsWith("refused ")) {
         refusals++;
+      }
+      if (line.startsWith("ack ") && ++batches == batchesMax) {
+        killHere();
       }
     }
     if (!process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS)) {

@@ -17,7 +17,6 @@ final class DescriptorTrial {
   private static final int LEFT_FOR_THE_FIRST = 1;
 
   private static final int CHILDREN = 2;
-  private static final long CHILD_MILLIS_MAX = 60_000;
 
   private final long seed;
   private final Path folder;
@@ -40,7 +39,7 @@ final class DescriptorTrial {
       String left = Integer.toString(i == 0 ? LEFT_FOR_THE_FIRST : random.nextInt(LEFT_MAX));
       try (Child child =
           Child.start(limited, QuickJvm.plain(), StarvedWriter.class, node, seed, left)) {
-        long acknowledged = child.awaitEnd(CHILD_MILLIS_MAX);
+        long acknowledged = child.awaitEndWithin(Long.MAX_VALUE);
         if (child.killedHere() || child.exit() != 0) {
           throw new InvariantViolation(
               "with %s descriptors left it failed: %s".formatted(left, child.lastWords()), node);

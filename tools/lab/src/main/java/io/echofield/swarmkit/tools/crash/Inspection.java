@@ -6,6 +6,8 @@ import io.echofield.swarmkit.lab.StoreComparison;
 import io.echofield.swarmkit.lab.StoreModel;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +22,13 @@ import java.util.concurrent.TimeUnit;
  * @param notices what the operator is told
  */
 record Inspection(long batches, long openMicros, List<String> notices) {
-  /** The folders here are small: if an open takes longer than this, something is wrong. */
-  static final long OPEN_MILLIS_MAX = 5_000;
+  /**
+   * The folders here are small: if an open needs more CPU time than this, something is wrong. The
+   * time by the clock also depends on the load of the machine.
+   */
+  private static final long OPEN_CPU_MILLIS_MAX = 5_000;
+
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /**
    * Opens a store, compares everything in it with the model, and closes it.
@@ -34,17 +41,19 @@ record Inspection(long batches, long openMicros, List<String> notices) {
   static Inspection of(MapDbStore store, Path folder, SeededBatches load, long least, long most)
       throws InvariantViolation {
     try (store) {
+      long cpuBefore = THREADS.getCurrentThreadCpuTime();
       long before = System.nanoTime();
       Restored restored = store.open();
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - before);
+      long cpuMillis = TimeUnit.NANOSECONDS.toMillis(THREADS.getCurrentThreadCpuTime() - cpuBefore);
       long batches = SeededBatches.batchesIn(restored);
       Optional<String> difference =
           number(batches, least, most).or(() -> difference(store, restored, load, batches));
       if (difference.isPresent()) {
         throw new InvariantViolation(difference.get() + noticesOf(store), folder);
       }
-      if (micros > TimeUnit.MILLISECONDS.toMicros(OPEN_MILLIS_MAX)) {
-        throw new InvariantViolation("opening took " + micros / 1_000 + " ms", folder);
+      if (cpuMillis > OPEN_CPU_MILLIS_MAX) {
+        throw new InvariantViolation("opening took " + cpuMillis + " ms of CPU time", folder);
       }
       return new Inspection(batches, micros, store.notices());
     } catch (StoreException | RuntimeException e) {

@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
  * is written through a mapping, without system calls.
  */
 final class SyscallExperiment implements Experiment {
-  /** A process that does not reach its call within this time is killed anyway. */
-  private static final long CALL_MILLIS_MAX = 8_000;
+  /** A process that does not reach its call within this many batches is killed anyway. */
+  private static final long BATCHES_MAX = 500;
 
   /**
    * A system call.
@@ -71,7 +71,7 @@ final class SyscallExperiment implements Experiment {
       try (Child child =
           Child.start(strace(call.name(), number), jvm, CrashWriter.class, node, seed)) {
         boolean unused = child.awaitOpen();
-        last = child.awaitEnd(CALL_MILLIS_MAX);
+        last = child.awaitEndWithin(BATCHES_MAX);
         trials
             .findings()
             .count(child.killedHere() ? "killed without its call" : "killed in " + call.name());

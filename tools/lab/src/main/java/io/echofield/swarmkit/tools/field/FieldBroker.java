@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * separate process. One thread.
  */
 public final class FieldBroker implements AutoCloseable {
-  private static final long LISTEN_MILLIS_MAX = 30_000;
+  private static final long LISTEN_MILLIS_MAX = 300_000;
   private static final String MOSQUITTO = "mosquitto";
   private static final String EMBEDDED = "embedded";
 

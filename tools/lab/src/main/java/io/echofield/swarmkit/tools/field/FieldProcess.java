@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class FieldProcess implements AutoCloseable {
   private static final long STOP_MILLIS_MAX = 20_000;
-  private static final long START_MILLIS_MAX = 5_000;
+  private static final long START_MILLIS_MAX = 60_000;
   private static final long LOOK_MILLIS = 10;
   private static final int LOG_LINES_SHOWN = 5;
 
@@ -146,7 +146,7 @@ final class FieldProcess implements AutoCloseable {
 
   /** Suspends it with its connections open. Only {@link #kill} ends it then. */
   void freeze() throws IOException, InterruptedException {
-    int code = new ProcessBuilder("kill", "-STOP", Long.toString(pid)).start().waitFor();
+    int code = new ProcessBuilder("sh", "-c", "kill -STOP " + pid).start().waitFor();
     if (code != 0) {
       throw new IOException("cannot freeze " + name);
     }

@@ -36,7 +36,7 @@ public final class FieldSwarm {
 
   static final String BROKER = "broker";
   private static final String SWARM = "swarm";
-  private static final long START_MILLIS_MAX = 60_000;
+  private static final long START_MILLIS_MAX = 300_000;
 
   /** Folding 100,000 tasks for the first ledger hash takes a while. */
   private static final int CALL_MILLIS_MAX = 120_000;

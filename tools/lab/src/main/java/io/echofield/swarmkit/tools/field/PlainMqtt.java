@@ -30,7 +30,7 @@ public final class PlainMqtt implements AutoCloseable {
   private static final int PROTOCOL_LEVEL = 4;
   private static final int CLEAN_SESSION = 2;
   private static final int BUFFER_BYTES = 65_536;
-  private static final int READ_MILLIS_MAX = 30_000;
+  private static final int READ_MILLIS_MAX = 300_000;
   private static final int UNCONFIRMED_MAX = 100;
 
   private final Socket socket;

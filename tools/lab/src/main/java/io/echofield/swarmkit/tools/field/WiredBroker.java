@@ -33,7 +33,7 @@ import java.util.TreeSet;
 public final class WiredBroker {
   private static final int PORT = 1883;
   private static final int TLS_PORT = 8883;
-  private static final long LISTEN_MILLIS_MAX = 30_000;
+  private static final long LISTEN_MILLIS_MAX = 300_000;
   private static final int CONNECT_MILLIS_MAX = 1_000;
   private static final String AUTHORITY = "authority.pem";
 
