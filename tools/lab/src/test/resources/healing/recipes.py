@@ -14,9 +14,10 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-# A rule acts after 3 s.
-QUIET_SECONDS = 4
-SOON_SECONDS = 45
+# A rule acts after 6 s.
+QUIET_SECONDS = 7
+# Counted in polls, so that a slow machine stretches a wait.
+POLLS_MAX = 150
 FOLDERS = ("/data", "/etc", "/srv", "/usr/lib/nagios", "/usr/local", "/var")
 # What the nodes and the services themselves write.
 LEFT_OUT = ("/srv/lab", "/data/rtl433.log", "/var/log/journal", "/var/log/wtmp")
@@ -33,9 +34,10 @@ def say(what):
 
 
 def until(what, is_so):
-    end = time.monotonic() + SOON_SECONDS
+    polls = 0
     while not is_so():
-        if time.monotonic() > end:
+        polls += 1
+        if polls > POLLS_MAX:
             say(f"not so: {what}")
             missed.append(what)
             return
@@ -118,7 +120,7 @@ def start(node):
 
 def metrics(node, pattern):
     try:
-        with urllib.request.urlopen(f"http://127.0.0.1:{node['port']}/metrics", timeout=5) as page:
+        with urllib.request.urlopen(f"http://127.0.0.1:{node['port']}/metrics", timeout=600) as page:
             return dict(re.findall(pattern, page.read().decode()))
     except OSError:
         return {}

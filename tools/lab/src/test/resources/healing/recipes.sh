@@ -9,6 +9,8 @@ mkdir -p /srv/lab
 # It seems to run for a day, so that rules may restart it.
 awk '{ $22 = 0; print }' /proc/1/stat >/run/first-process
 mount --bind /run/first-process /proc/1/stat
+# One false alarm needs the real number of running programs. The nodes have high limits for the load.
+! mountpoint -q /proc/loadavg || umount /proc/loadavg
 
 # A restart of the machine brings the network back, and somebody charges the battery while it is off.
 mv /usr/bin/systemctl /usr/bin/systemctl.real

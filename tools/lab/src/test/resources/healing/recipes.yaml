@@ -12,7 +12,12 @@ a web server hangs:
   false alarms:
     it is slow, but so is the machine: |
       touch /run/web-is-slow
-      for _ in $(seq $((5 * $(nproc)))); do chrt --idle 0 timeout 20 sh -c 'while [ -e /run/web-is-slow ]; do :; done' & done
+      # On each CPU, also if the test may use only some of them.
+      for cpu in $(lscpu --online --parse=CPU | grep -v '^#'); do
+        for _ in 1 2 3 4 5; do
+          taskset -c "$cpu" chrt --idle 0 timeout 600 sh -c 'while [ -e /run/web-is-slow ]; do :; done' &
+        done
+      done
     somebody stopped it: {do: rm /run/web-is-slow; systemctl stop web, seen: web_stopped}
   over: systemctl start web
   fault: systemctl kill -s STOP web

@@ -22,12 +22,13 @@ mount --bind "$folder/resolv.conf" "$(readlink -f /etc/resolv.conf)"
 
 step 'start the agent'
 "$program/bin/echofield" agent run --node-id base --data-dir "$folder/data" --http-page 0.0.0.0:8443 >"$folder/log" 2>&1 &
-for _ in {1..300}; do
-  ! curl -sk -o "$folder/page" https://127.0.0.1:8443/ || break
-  sleep 0.2
-done
+await curl -sk -o "$folder/page" https://127.0.0.1:8443/
 
 step 'open the page from an address without a name'
-curl -sk --max-time 3 -o "$folder/page" -w 'after %{time_total} s\n' https://10.78.0.1:8443/
+# Only queries are sent by UDP on this network, and each would delay the page by 5 s.
+queries() { awk '$1 == "Udp:" { sent = $5 } END { print sent }' /proc/net/snmp; }
+before=$(queries)
+curl -sk -o "$folder/page" https://10.78.0.1:8443/
+[[ $(queries) == "$before" ]] || fail "the name server got $before queries before, and now $(queries)"
 grep -q '<title>' "$folder/page"
 step 'all done'

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the agent has acknowledged survives its death. */
+@Needs.Nothing
 class AckedTasksIT {
   private static final int LIVES = 4;
   private static final int TASKS_MAX = 2_000;

@@ -2,6 +2,9 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -9,11 +12,14 @@ import org.junit.jupiter.api.Test;
  * People are told once of each silence and each return: by mail and on the phone, from agents that
  * are real processes.
  *
- * <p>Two incidents among four agents; {@code -Dechofield.alarm.incidents=12} makes all of them
- * happen among ten, which takes 20 minutes.
+ * <p>Usually two incidents among four agents. At full size all twelve happen among ten agents,
+ * which takes 20 minutes.
  */
+@Needs.Mosquitto
+@Needs.Python
+@Campaign
 class AlarmIT extends InLab {
-  private static final int INCIDENTS = Integer.getInteger("echofield.alarm.incidents", 2);
+  private static final int INCIDENTS = Sizes.of("alarm.incidents", 2, 12);
 
   @Test
   void eachIncidentIsReportedOnce() throws Exception {

@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** Makes incidents happen, always in the same order. */
 final class AlarmIncidents {
@@ -274,7 +274,7 @@ final class AlarmIncidents {
   private static void until(Callable<Boolean> condition) {
     try {
       await(TOLD_MAX).pollInterval(Duration.ofMillis(200)).until(condition);
-    } catch (ConditionTimeoutException e) {
+    } catch (TerminalFailureException e) {
       System.out.println("alarm: waited in vain");
     }
   }

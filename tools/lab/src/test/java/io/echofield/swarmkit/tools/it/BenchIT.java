@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.LongOnly;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Small benchmarks in the distribution: every row is there, and no number is looked at. */
+@Needs.Nothing
 class BenchIT extends InLab {
   private static final long TRAFFIC_SECONDS_MAX = 180;
 
@@ -46,6 +49,7 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
   void ledgerOpenFindsEveryEntryAfterAKillAndAfterAStop() throws Exception {
     Lab.Result result =
         lab.run("bench", "ledger-open", "--entries", "1000", "--rounds", "1", "-q", "-o", "json");
@@ -73,6 +77,7 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
   void nodesWithManyTasksAreMeasuredIdleAndSearching() throws Exception {
     Lab.Result result =
         lab.run(
@@ -94,6 +99,7 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
   void aNewAgentKnowsAllOthersAndSerfIsMeasuredIfInstalled() throws Exception {
     Lab.Result result = lab.run("bench", "join", "--agents=2", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
@@ -107,6 +113,7 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
   void aLinkThatReturnsReplaysPendingEntries() throws Exception {
     Lab.Result result =
         lab.run("bench", "outbox-replay", "--entries=50", "--rounds=1", "-q", "-o", "json");
@@ -120,6 +127,10 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
+  @Needs.Root
+  @Needs.Mosquitto
+  @Needs.Tools
   void trafficIsCountedOnTheWireOfEachClient() throws Exception {
     Lab.Result result = lab.runProgram(trafficOfTwo("--seconds=3"), TRAFFIC_SECONDS_MAX);
     assertThat(result.exit()).as(result.err()).isZero();
@@ -138,6 +149,10 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
+  @Needs.Root
+  @Needs.Mosquitto
+  @Needs.Tools
   void aStoppedTrafficRunLeavesNothing() throws Exception {
     Path log = folder.resolve("log");
     Process run = lab.start(trafficOfTwo("--seconds=600"), log, log);
@@ -172,6 +187,8 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
+  @Needs.NodeJs
   void mergeRateMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
     Doc benchmark = withPeers("merge-rate", "--tasks", "60", "--rounds", "1");
     assertThat(workloads(benchmark)).containsExactly("merge", "with signatures");
@@ -179,6 +196,8 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
+  @Needs.NodeJs
   void stateSizeMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
     Doc benchmark = withPeers("state-size", "--tasks", "60", "--rounds", "2");
     assertThat(workloads(benchmark)).containsExactly("state", "state without signatures");
@@ -188,6 +207,7 @@ class BenchIT extends InLab {
   }
 
   @Test
+  @LongOnly
   void correctnessCountsNoLossForEchoField() throws Exception {
     Lab.Result result =
         lab.run(

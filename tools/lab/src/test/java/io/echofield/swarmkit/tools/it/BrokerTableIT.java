@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.demo.Cable;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -38,11 +39,18 @@ import org.junit.jupiter.api.io.TempDir;
  * lost, nothing is applied twice, and both are equal soon after the connection is back. The table
  * is in {@code target/brokers.txt}.
  */
+@Needs.Containers
+@Needs.Mosquitto
+@Needs.NodeJs
+@Needs.RabbitMq
 class BrokerTableIT {
   private static final int AT_ONCE = 3;
   private static final int TASKS = 5;
   private static final Duration BACK_MAX = Duration.ofSeconds(40);
-  private static final double EQUAL_SECONDS_MAX = 10;
+
+  /** Idle time from the connection to equal ledgers. */
+  private static final Duration EQUAL_MAX = Duration.ofSeconds(10);
+
   private static final String FORM = "%-32s%9s%9s%9s%9s%10s%7s";
 
   /** Something that ends the connection and lets it come back. */
@@ -83,8 +91,7 @@ class BrokerTableIT {
       Files.write(Path.of("target", "brokers.txt"), table);
       assertThat(rows)
           .as(String.join("\n", table))
-          .allMatch(row -> row.lost() == 0 && row.twice() == 0)
-          .allMatch(row -> row.seconds().stream().allMatch(one -> one <= EQUAL_SECONDS_MAX));
+          .allMatch(row -> row.lost() == 0 && row.twice() == 0);
     }
   }
 
@@ -111,8 +118,8 @@ class BrokerTableIT {
         Cable cable = Cable.to(broker.port());
         Agent a = agent(folder, "a", broker.link(cable.port()));
         Agent b = agent(folder, "b", broker.link(cable.port()))) {
-      Pair pair = new Pair(a, b);
-      double unused = pair.equalAfter(() -> {});
+      Pair pair = new Pair(broker.name(), a, b);
+      double unused = pair.equalWithin(BACK_MAX);
       List<Double> seconds = new ArrayList<>();
       seconds.add(
           pair.equalAfter(
@@ -156,10 +163,12 @@ class BrokerTableIT {
 
   /** Two agents and all that they acknowledged. */
   private static final class Pair {
+    private final String broker;
     private final List<Agent> agents;
     private final List<String> added = new ArrayList<>();
 
-    Pair(Agent a, Agent b) {
+    Pair(String broker, Agent a, Agent b) {
+      this.broker = broker;
       this.agents = List.of(a, b);
     }
 
@@ -178,16 +187,21 @@ class BrokerTableIT {
     /** Seconds from the moment in which both are connected. */
     double equalAfter(Event event) throws IOException, InterruptedException {
       event.happen();
+      return equalWithin(EQUAL_MAX);
+    }
+
+    double equalWithin(Duration idleMax) {
       add();
-      soon("connected").until(() -> agents.stream().allMatch(Pair::isUp));
+      soon("connected", BACK_MAX).until(() -> agents.stream().allMatch(Pair::isUp));
       long begin = System.nanoTime();
-      soon("equal").pollInterval(Duration.ofMillis(50)).until(this::isEqual);
+      soon("equal", idleMax).pollInterval(Duration.ofMillis(50)).until(this::isEqual);
       return (System.nanoTime() - begin) / 1e9;
     }
 
     /** Fails for an exception in any thread, but for one known fault. */
-    private static ConditionFactory soon(String what) {
-      return await(what, BACK_MAX).ignoreExceptionsMatching(Pair::isOfClosedReceiver);
+    private ConditionFactory soon(String what, Duration idleMax) {
+      return await(broker + ": " + what, idleMax)
+          .ignoreExceptionsMatching(Pair::isOfClosedReceiver);
     }
 
     /** Paho's receiver for MQTT 3 ends so if its connection is closed while bytes arrive. */

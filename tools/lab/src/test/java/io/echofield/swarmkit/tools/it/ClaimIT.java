@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents of a closed swarm on one broker share tasks that are for any of them. */
+@Needs.Nothing
 class ClaimIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

@@ -2,12 +2,15 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Lets a node clean the wrong folders, as root, in a copy of this machine. */
+@Needs.Root
+@Needs.Tools
 class CleaningIT extends InLab {
-  private static final long SECONDS_MAX = 120;
+  private static final long IDLE_SECONDS_MAX = 120;
 
   private static final String COPY =
       "tools/lab/src/test/resources/package/in-a-copy-of-this-machine.sh";
@@ -16,7 +19,7 @@ class CleaningIT extends InLab {
   private static final String SCRIPT =
       """
       set -euo pipefail
-      export LC_ALL=C.UTF-8
+      export LC_ALL=C.UTF-8 ECHOFIELD_JAVA_OPTS=-Dechofield.fixed-load=0
       needed() { find /var/lib/dpkg /var/cache/debconf -type f | sort; }
       echofield() { "$1/bin/echofield" "${@:2}" -c /srv/node.yaml; }
       cat >/srv/node.yaml <<'YAML'
@@ -53,7 +56,7 @@ class CleaningIT extends InLab {
     String copy = lab.home().resolve("../../..").resolve(COPY).normalize().toString();
     Lab.Result result =
         lab.runProgram(
-            Lab.asRoot(List.of("bash", copy, home, "-c", SCRIPT, "cleaning", home)), SECONDS_MAX);
+            Lab.asRoot(List.of("bash", copy, home, "-c", SCRIPT, "cleaning", home)), IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out())
         .containsPattern("[1-9][0-9]{2,} files stayed\n")

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What a user sees who got something wrong: one clear line, the right code, never a stack trace.
  */
+@Needs.Nothing
 class CliIT extends InLab {
   @Test
   void anUnknownKeyIsNamedWithItsPlace() throws Exception {

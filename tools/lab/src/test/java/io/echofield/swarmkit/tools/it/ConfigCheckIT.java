@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What {@code config check} says of the rules of a file at this moment, with real agents. */
+@Needs.Nothing
 class ConfigCheckIT extends InLab {
   private static final String NOBODY = "65534";
 
@@ -52,7 +54,7 @@ class ConfigCheckIT extends InLab {
     List<String> command = new ArrayList<>();
     command.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
     command.addAll(List.of("env", "HOME=" + home, "XDG_RUNTIME_DIR="));
-    command.add("ECHOFIELD_JAVA_OPTS=-Duser.home=" + home + " " + Lab.SHORT_LIFE);
+    command.add("ECHOFIELD_JAVA_OPTS=-Duser.home=" + home + " " + Lab.JAVA_FLAGS);
     command.add(lab.home().resolve("bin/echofield").toString());
     return command;
   }
@@ -152,6 +154,7 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
+  @Needs.Root
   void rootGetsTheReadingsOfAnotherUsersAgent() throws Exception {
     Path data = Files.createDirectories(lab.data("van"));
     Path file = write("- {when: mem > 1%, do: {notify: it has memory}}", "");
@@ -167,6 +170,7 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
+  @Needs.Root
   void anotherUserSeesNeitherReadingsNorFilesOfOthers() throws Exception {
     Path video = Files.createDirectory(folder.resolve("video"));
     Files.writeString(video.resolve("a.mp4"), "x");

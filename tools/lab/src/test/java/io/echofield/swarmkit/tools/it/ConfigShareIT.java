@@ -4,6 +4,8 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Shared settings as an operator types them, on a real agent that is killed while it tries some.
  */
+@Needs.Nothing
 class ConfigShareIT extends InLab {
   private Path own;
 
@@ -38,7 +41,7 @@ class ConfigShareIT extends InLab {
 
     // A check that gets no answer holds the trial open.
     try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      mute.setSoTimeout((int) Lab.START_MAX.toMillis());
+      mute.setSoTimeout((int) Waits.ample().toMillis());
       String check = "{any: 'http://127.0.0.1:" + mute.getLocalPort() + "/', timeout: 15s}";
       node.ask("config.share", Map.of("text", "health: {checks: {reach: {cam: " + check + "}}}"));
       for (int trial = 0; trial < 2; trial++) {

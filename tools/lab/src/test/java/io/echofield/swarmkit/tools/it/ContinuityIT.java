@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** An operator puts an old copy of a data folder back, or takes one to a second machine. */
+@Needs.Nothing
 class ContinuityIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String NAME = "node-a";
@@ -45,7 +47,7 @@ class ContinuityIT extends InLab {
     assertThat(offline.out()).contains(before).doesNotContain(one);
     Lab.Node restored = agent(data, NAME);
     Lab.Result status = lab.run("status", "-n", NAME, "-o", "json");
-    // Not its exit code: the machine may be busy, and then the node is degraded.
+    // Not its exit code, which also depends on the disk and RAM of this machine.
     Doc continuity = status.json().doc("continuity");
     assertThat(continuity.text("state")).isEqualTo("restored");
     assertThat(continuity.text("since")).isNotEmpty();

@@ -2,43 +2,63 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The crash laboratory at its small size, as its command. */
+/** Runs {@code crash-test}. The full sizes are the defaults of that command. */
+@Needs.Nothing
+@Campaign
 class CrashTestIT extends InLab {
+  private static final int KILLS = Sizes.of("crash.kills", 10, 40);
+  private static final int SYSCALLS = Sizes.of("crash.syscalls", 14, 14);
+  private static final int POWER_LOSSES = Sizes.of("crash.power", 12, 60);
+  private static final int FLIPS = Sizes.of("crash.flips", 24, 100);
+  private static final int DAMAGES = Sizes.of("crash.damages", 24, 50);
+
   @Test
   void killedProcessesLoseNothing() throws Exception {
-    Map<String, Doc> found = run(14, "kill", "syscall");
-    Doc kill = found.get("kill");
-    assertThat(kill.number("count")).isEqualTo(14);
+    Doc kill = run("kill", KILLS);
+
+    assertThat(kill.number("count")).isEqualTo(KILLS);
     assertThat(kill.doc("found").number("killed after opening began")).isPositive();
     assertThat(kill.doc("found").number("killed after writing began")).isPositive();
     assertThat(kill.doc("found").number("batches acknowledged")).isPositive();
     assertThat(kill.number("open_ms_max")).isPositive();
-    Doc syscall = found.get("syscall");
-    assertThat(syscall.number("opens")).isEqualTo(14);
+  }
+
+  @Test
+  @Needs.Tools
+  void processesKilledInSystemCallsLoseNothing() throws Exception {
+    Doc syscall = run("syscall", SYSCALLS);
+
+    assertThat(syscall.number("opens")).isEqualTo(SYSCALLS);
     for (String call : List.of("fdatasync", "fsync", "rename", "unlink", "write", "ftruncate")) {
       assertThat(syscall.doc("found").number("killed in " + call)).as(call).isPositive();
     }
   }
 
   @Test
-  void powerLossAndFullDisksLoseNothing() throws Exception {
-    Doc power = run(12, "power").get("power");
-    assertThat(power.number("count")).isEqualTo(12);
-    assertThat(power.doc("found").number("folders opened")).isEqualTo(36);
+  void powerLossLosesNothing() throws Exception {
+    Doc power = run("power", POWER_LOSSES);
+
+    assertThat(power.number("count")).isEqualTo(POWER_LOSSES);
+    assertThat(power.doc("found").number("folders opened")).isEqualTo(3L * POWER_LOSSES);
     assertThat(power.doc("found").number("before rename")).isPositive();
-    Doc full = run(1, "full").get("full").doc("found");
+  }
+
+  @Test
+  @Needs.Root
+  @Needs.Tools
+  void fullDisksLoseNothing() throws Exception {
+    Doc full = passed("full", Lab.asRoot(command("full", 1))).doc("found");
+
     for (String scene :
         List.of(
             "full, then space again",
@@ -52,8 +72,8 @@ class CrashTestIT extends InLab {
 
   @Test
   void everyOperationOfTheDiskMayFail() throws Exception {
-    Map<String, Doc> found = run(1, "io");
-    Doc io = found.get("io").doc("found");
+    Doc io = run("io", 1).doc("found");
+
     assertThat(io.number("operations")).isGreaterThan(100);
     assertThat(io.number("eio once")).isEqualTo(io.number("operations"));
     assertThat(io.number("eio for good")).isEqualTo(io.number("operations"));
@@ -63,34 +83,42 @@ class CrashTestIT extends InLab {
 
   @Test
   void bitRotIsRepairedOrReported() throws Exception {
-    Map<String, Doc> found = run(24, "flip", "rot");
-    Doc flip = found.get("flip").doc("found");
-    assertThat(flip.number("mended") + flip.number("no effect")).isEqualTo(24);
-    assertThat(flip.number("mended")).isGreaterThan(12);
-    Doc rot = found.get("rot").doc("found");
+    Doc flip = run("flip", FLIPS).doc("found");
+    assertThat(flip.number("mended") + flip.number("no effect")).isEqualTo(FLIPS);
+    assertThat(flip.number("mended")).isGreaterThan(FLIPS / 2);
+
+    Doc rot = run("rot", DAMAGES).doc("found");
     assertThat(rot.number("put aside, the rest salvaged and the loss told")).isPositive();
     assertThat(rot.number("made again from other files")).isPositive();
   }
 
-  /** Runs experiments; all pass, and nothing is left. */
-  private Map<String, Doc> run(int count, String... experiments) throws Exception {
-    List<String> arguments =
-        new ArrayList<>(List.of("crash-test", "--seed", "1", "-o", "json", "--count", "" + count));
-    arguments.addAll(List.of(experiments));
-    Lab.Result result = lab.run(arguments.toArray(String[]::new));
+  private Doc run(String experiment, int count) throws Exception {
+    return passed(experiment, command(experiment, count));
+  }
+
+  private List<String> command(String experiment, int count) {
+    String program = lab.home().resolve("bin/echofield").toString();
+    String seed = "--seed=" + Sizes.firstSeed();
+    return List.of(program, "crash-test", experiment, seed, "--count=" + count, "-o", "json");
+  }
+
+  /** Runs an experiment and returns its report. It must pass and leave nothing behind. */
+  private Doc passed(String experiment, List<String> command) throws Exception {
+    System.out.println(String.join(" ", command)); // the seed, for a failure
+
+    Lab.Result result = lab.runProgram(command);
+
     assertThat(result.exit()).as(result.err() + result.out()).isZero();
     Doc report = result.json();
     assertThat(report.text("schema")).isEqualTo("echofield.crash-test/1");
     assertThat(report.flag("passed")).isTrue();
     assertThat(report.docs("experiments"))
-        .extracting(experiment -> experiment.text("name") + " " + experiment.text("state"))
-        .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(experiments).map(name -> name + " ok").toList());
-    assertThat(result.err()).contains(experiments[0] + ": 0 of ");
+        .extracting(one -> one.text("name") + " " + one.text("state"))
+        .containsExactly(experiment + " ok");
+    assertThat(result.err()).contains(experiment + ": 0 of ");
     try (Stream<Path> files = Files.list(folder.resolve("tmp"))) {
       assertThat(files.map(Path::toString)).noneMatch(file -> file.contains("echofield-crash"));
     }
-    return report.docs("experiments").stream()
-        .collect(Collectors.toMap(experiment -> experiment.text("name"), Function.identity()));
+    return report.docs("experiments").get(0);
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with a node, before it ever ran, while it runs, and after it stopped. */
+@Needs.Nothing
 class DoctorIT extends InLab {
   private static final Pattern SECRET = Pattern.compile("(?m)^[a-z-]+: ([0-9a-f]{64})$");
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents and one folder, no broker: the oldest way to start. */
+@Needs.Nothing
 class DropQuickstartIT {
   private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
 

@@ -3,12 +3,14 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Going back to the first release, as docs/install.md says. */
+@Needs.Releases
 class EarlierReleaseIT extends InLab {
   @Test
   void anEarlierReleaseReadsTheLedgerFromASnapshot() throws Exception {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A card that becomes read-only: the node stays, and all nodes hear of it. On a real ext4. */
+@Needs.Root
+@Needs.Tools
 class FailingDiskIT {
   private static final Duration SECONDS = Duration.ofSeconds(20);
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same agents with a broker that is not ours: Debian's mosquitto. */
+@Needs.Mosquitto
 class ForeignBrokerIT {
   @Test
   void twoAgentsMeetThroughMosquitto(@TempDir Path folder) throws Exception {
@@ -34,8 +36,7 @@ class ForeignBrokerIT {
       assertThat(b.taskIds()).containsExactlyInAnyOrder(early, late);
       Lab.Result health =
           lab.runProgram(
-              List.of(
-                  "mosquitto_sub", "-p", "" + port, "-t", "ours/health/a", "-C", "1", "-W", "9"));
+              List.of("mosquitto_sub", "-p", "" + port, "-t", "ours/health/a", "-C", "1"));
       assertThat(health.json().text("node")).isEqualTo("a");
       b.stop();
       await("a clean stop is a goodbye", Duration.ofSeconds(5))

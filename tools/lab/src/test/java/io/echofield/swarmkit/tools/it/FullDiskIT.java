@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * one that makes space. The disk is a real small one, mounted for the test, and the machine's
  * messages are in German.
  */
+@Needs.Root
+@Needs.Tools
 class FullDiskIT {
   private static final Duration SECONDS = Duration.ofSeconds(20);
   private static final int ADDS_MAX = 5_000;
@@ -91,7 +94,7 @@ class FullDiskIT {
         .until(() -> small.taskIds().contains(meanwhile));
     await("equal ledgers", SECONDS).until(() -> small.ledger().equals(large.ledger()));
     assertThat(large.taskIds()).containsAll(acknowledged);
-    // Not that it is ok: this machine may be busy.
+    // Not that it is ok: this machine may be short of RAM.
     await("its fault is over", SECONDS).until(() -> !large.sees("small").equals("critical"));
     assertThat(healthFile()).doesNotContain("store_full");
     assertThat(small.process().isAlive()).isTrue();

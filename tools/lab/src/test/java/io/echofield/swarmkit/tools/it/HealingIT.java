@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +17,11 @@ import org.junit.jupiter.api.TestFactory;
  * <p>All stories run side by side in a second JVM, on a machine of its own: see {@link
  * HealingStories}.
  */
+@Needs.Root
+@Needs.Python
+@Needs.Tools
 class HealingIT extends InLab {
-  private static final long SECONDS_MAX = 240;
+  private static final long IDLE_SECONDS_MAX = 240;
 
   @TestFactory
   Stream<DynamicTest> aMachineIsHealed() throws Exception {
@@ -50,7 +54,7 @@ class HealingIT extends InLab {
                 System.getProperty("java.class.path"),
                 HealingStories.class.getName(),
                 machine.toString()));
-    Lab.Result result = lab.runProgram(command, SECONDS_MAX);
+    Lab.Result result = lab.runProgram(command, IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     return HealingStories.names().stream()
         .map(

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What Home Assistant and other programs get from the embedded broker, with an account of it. */
+@Needs.Mosquitto
+@Needs.Python
 class HomeToolsIT extends InLab {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final String DEVICE = "homeassistant/device/echofield_swarm_%s/config";
@@ -116,7 +119,7 @@ class HomeToolsIT extends InLab {
     Lab.Result result =
         await("the account is known", SOON)
             .until(
-                () -> lab.runProgram(subscriber(topic, "-C", "1", "-W", "30")),
+                () -> lab.runProgram(subscriber(topic, "-C", "1")),
                 ended -> ended.exit() != BAD_PASSWORD);
     assertThat(result.exit()).as(topic + ": " + result.err()).isZero();
     return result.out();

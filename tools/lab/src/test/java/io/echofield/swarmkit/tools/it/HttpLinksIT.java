@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents, of which one answers the two others over HTTP, one of them through a proxy. */
+@Needs.Nothing
 class HttpLinksIT {
   private static final Duration EQUAL_MAX = Duration.ofSeconds(10);
   private static final int TASKS = 10;

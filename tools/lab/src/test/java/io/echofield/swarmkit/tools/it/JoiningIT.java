@@ -1,13 +1,16 @@
 package io.echofield.swarmkit.tools.it;
 
+import io.echofield.swarmkit.testing.Needs;
 import org.junit.jupiter.api.Test;
 
 /** Machines that join over a network made for them, to a base with a broker of its own. */
+@Needs.Root
+@Needs.Tools
 class JoiningIT extends InLab {
-  private static final long SECONDS_MAX = 200;
+  private static final long IDLE_SECONDS_MAX = 200;
 
   @Test
   void anInvitationAdmitsMachinesUntilItIsWithdrawn() throws Exception {
-    runApart("joining/steps.sh", SECONDS_MAX);
+    runApart("joining/steps.sh", IDLE_SECONDS_MAX);
   }
 }

@@ -4,6 +4,9 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.field.PlainMqtt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,25 +22,21 @@ import org.junit.jupiter.api.Test;
 /**
  * Thousands of junk messages a second through a broker that lets everybody in. The agents have the
  * memory flags of the launcher, which end a process that runs out of memory.
- *
- * <p>{@code -Dechofield.junk.seconds=60} makes it last longer than the usual 5 s.
  */
+@Needs.Mosquitto
+@Campaign
 class JunkIT extends InLab {
-  private static final int SECONDS = Integer.getInteger("echofield.junk.seconds", 5);
+  /** The flood has the messages of so many seconds; a slow machine takes longer to send them. */
+  private static final int SECONDS = Sizes.of("junk.seconds", 5, 60);
+
   private static final int A_SECOND = 5_000;
-
-  /**
-   * The least that must arrive for a flood. Half of the goal, since a slow machine with two cores
-   * runs the broker and both agents too.
-   */
-  private static final long SENT_MIN = (long) SECONDS * A_SECOND / 2;
-
+  private static final long MESSAGES = (long) SECONDS * A_SECOND;
   private static final int TURN = 500;
   private static final int STATUS_MILLIS = 500;
   private static final int PAYLOAD_BYTES_MAX = 2_000;
   private static final long RESIDENT_KB_MAX = 400_000;
 
-  private final SplittableRandom random = new SplittableRandom(1);
+  private final SplittableRandom random = new SplittableRandom(Sizes.firstSeed());
   private long slowestMillis;
 
   @Test
@@ -48,6 +47,7 @@ class JunkIT extends InLab {
     Lab.Node b = lab.agent("b", flags);
     String before = a.addNotify("before the junk");
     await("b has it", Lab.START_MAX).until(() -> b.taskIds().contains(before));
+    System.out.println("junk: seed " + Sizes.firstSeed());
     long sent = floodWhileAsking(port, a);
     String after = b.addNotify("after the junk");
     long ended = System.nanoTime();
@@ -56,9 +56,9 @@ class JunkIT extends InLab {
     long syncedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ended);
     long kilobytes = residentKilobytes(a);
     System.out.printf(
-        "junk: %d messages in %d s; slowest status %d ms, synced after %d ms, %d MB resident%n",
-        sent, SECONDS, slowestMillis, syncedMillis, kilobytes / 1_000);
-    assertThat(sent).isGreaterThanOrEqualTo(SENT_MIN);
+        "junk: %d messages; slowest status %d ms, synced after %d ms, %d MB resident%n",
+        sent, slowestMillis, syncedMillis, kilobytes / 1_000);
+    assertThat(sent).isEqualTo(MESSAGES);
     assertThat(a.ask("status", Map.of()).docs("problems").toString())
         .contains("code=frames-refused");
     assertThat(a.process().isAlive()).isTrue();
@@ -84,7 +84,7 @@ class JunkIT extends InLab {
     long sent = 0;
     long start = System.nanoTime();
     try (PlainMqtt client = PlainMqtt.connect(port, "junk")) {
-      while (System.nanoTime() - start < TimeUnit.SECONDS.toNanos(SECONDS)) {
+      while (sent < MESSAGES) {
         for (int i = 0; i < TURN; i++) {
           client.publish(topic(), payload());
           sent++;

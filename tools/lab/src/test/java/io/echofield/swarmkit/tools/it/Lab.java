@@ -103,7 +103,7 @@ final class Lab implements AutoCloseable {
   static List<String> asRoot(List<String> command) {
     List<String> words = new ArrayList<>();
     if (!System.getProperty("user.name").equals("root")) {
-      words.addAll(List.of("sudo", "-n"));
+      words.addAll(List.of("sudo", "-n", "env", "ECHOFIELD_JAVA_OPTS=" + JAVA_FLAGS));
     }
     words.addAll(command);
     return words;

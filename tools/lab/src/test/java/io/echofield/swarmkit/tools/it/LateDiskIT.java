@@ -2,14 +2,17 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Agents whose disks are mounted late, with real mounts that only the test sees. */
+@Needs.Root
+@Needs.Tools
 class LateDiskIT extends InLab {
-  private static final long SECONDS_MAX = 240;
+  private static final long IDLE_SECONDS_MAX = 240;
 
   @Test
   void nothingIsWrittenBelowAMountPoint() throws Exception {
@@ -28,7 +31,7 @@ class LateDiskIT extends InLab {
                 folder.resolve("disks/steps.sh").toString(),
                 lab.home().toString(),
                 machine.toString()));
-    Lab.Result result = lab.runProgram(command, SECONDS_MAX);
+    Lab.Result result = lab.runProgram(command, IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out()).endsWith("step: all done\n");
   }

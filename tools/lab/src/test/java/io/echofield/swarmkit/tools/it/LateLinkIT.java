@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that starts alone loses nothing and sends nothing twice when a link comes up. */
+@Needs.Nothing
 class LateLinkIT {
   @Test
   void aTaskAddedWhileIsolatedReachesThePeerOnce(@TempDir Path folder) throws Exception {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** An operator looks after a ledger: checks it, copies it, breaks it and makes it good again. */
+@Needs.Nothing
 class LedgerCareIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String NAME = "node-a";

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the program writes about itself, read by the programs that it is for. */
+@Needs.Nothing
 class ManualIT extends InLab {
   /** Does what bash does at a tab: the script, then the words so far. */
   private static final String TAB =
@@ -52,6 +54,7 @@ class ManualIT extends InLab {
   }
 
   @Test
+  @Needs.Tools
   void theManualPageFitsATerminal() throws Exception {
     Lab.Result written = lab.run("man-page");
     assertThat(lab.run("man-page")).isEqualTo(written);

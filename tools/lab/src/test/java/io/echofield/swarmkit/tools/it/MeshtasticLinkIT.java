@@ -16,6 +16,7 @@ import io.echofield.swarmkit.link.RadioAddress;
 import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The link alone, on simulated radios whose minute takes two seconds. */
+@Needs.Python
 class MeshtasticLinkIT {
   private static final int SPEED = 30;
   private static final Bytes KEY = Bytes.ofHex("11".repeat(32));

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -16,11 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded broker before standard tools: mosquitto_sub and protoc. */
+@Needs.Mosquitto
+@Needs.Python
 class MosquittoWatchIT {
   private static final NodeId PEER = new NodeId("peer");
 
@@ -62,8 +65,7 @@ class MosquittoWatchIT {
   private static void healthIsOneLineOfFlatJson(Lab lab, int port) throws Exception {
     Lab.Result one =
         lab.runProgram(
-            List.of(
-                "mosquitto_sub", "-p", "" + port, "-t", "swarm/health/#", "-C", "1", "-W", "9"));
+            List.of("mosquitto_sub", "-p", "" + port, "-t", "swarm/health/#", "-C", "1"));
     assertThat(one.exit()).as(one.err()).isZero();
     assertThat(one.out().strip().lines()).hasSize(1);
     assertThat(one.json().number("v")).isEqualTo(1);
@@ -83,9 +85,9 @@ class MosquittoWatchIT {
         new ArrayList<>(List.of("mosquitto_sub", "-p", "" + port, "-V", "mqttv5", "-N"));
     command.addAll(List.of("-u", "peer", "-i", "peer~watch", "-P"));
     command.add(BrokerAccounts.password(SwarmCredentials.open("swarm").accountKey(), PEER));
-    command.addAll(List.of("-t", "swarm/beacon/host", "-C", "1", "-W", "9"));
+    command.addAll(List.of("-t", "swarm/beacon/host", "-C", "1"));
     Process sub = lab.start(command, beacon, err);
-    assertThat(sub.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.ends(sub, Duration.ofSeconds(9))).isTrue();
     assertThat(sub.exitValue()).as(Files.readString(err)).isZero();
     assertThat(beacon).isNotEmptyFile();
 
@@ -114,6 +116,10 @@ class MosquittoWatchIT {
     List<String> command =
         new ArrayList<>(List.of("stdbuf", "-oL", "mosquitto_sub", "-d", "-p", "" + port));
     command.addAll(List.of("-t", "alarms/#", "-u", "phone", "-P", password));
+    // The broker may learn of its new account a moment after the command has ended.
+    List<String> once = new ArrayList<>(command);
+    once.add("-E");
+    await("the account is known").until(() -> lab.runProgram(once).exit() == 0);
     Process watch = lab.start(command, out, lab.folder().resolve("alarms.err"));
     await("it listens", Duration.ofSeconds(9)).until(() -> said(out, "Subscribed"));
     peer.ask("task.add", Map.of("action", "tell"));

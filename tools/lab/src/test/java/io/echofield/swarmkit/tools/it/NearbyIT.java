@@ -1,15 +1,18 @@
 package io.echofield.swarmkit.tools.it;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.Shows;
 import org.junit.jupiter.api.Test;
 
 /** Machines that share a network and nothing else. It is made for them, and gone afterwards. */
+@Needs.Root
+@Needs.Tools
 class NearbyIT extends InLab {
-  private static final long SECONDS_MAX = 150;
+  private static final long IDLE_SECONDS_MAX = 150;
 
   @Test
   @Shows("N-1")
   void threeMachinesFindEachOtherByMulticastAlone() throws Exception {
-    runApart("nearby/steps.sh", SECONDS_MAX);
+    runApart("nearby/steps.sh", IDLE_SECONDS_MAX);
   }
 }

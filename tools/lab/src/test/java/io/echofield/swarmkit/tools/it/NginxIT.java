@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +23,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The page and an HTTP link behind an nginx that buffers, compresses and limits as usual. */
-@Timeout(180)
+@Needs.Servers
 class NginxIT extends InLab {
   private static final Duration SOON = Duration.ofSeconds(5);
   private static final int TASKS = 300;
@@ -96,12 +99,12 @@ class NginxIT extends InLab {
     HttpResponse<InputStream> news =
         HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofInputStream());
     assertThat(news.statusCode()).isEqualTo(200);
-    try (BufferedReader lines = new BufferedReader(new InputStreamReader(news.body(), UTF_8))) {
-      assertThat(lines.readLine()).isEqualTo("retry: 3000");
+    try (InputStream body = news.body()) {
+      BufferedReader lines = new BufferedReader(new InputStreamReader(body, UTF_8));
+      assertThat(next(lines, "")).contains("retry: 3000");
       long begun = System.nanoTime();
       Lab.Node near = lab.agent("near", "--link", "http://127.0.0.1:" + port + "/echofield");
-      assertThat(lines.lines().filter(line -> line.contains("near is new here")).findFirst())
-          .isPresent();
+      assertThat(next(lines, "near is new here")).isPresent();
       System.out.printf("nginx: the event came after %d ms%n", millisSince(begun));
 
       for (Lab.Node from : List.of(near, hub)) {
@@ -116,6 +119,14 @@ class NginxIT extends InLab {
       }
       await("many tasks", Lab.START_MAX).until(() -> hub.ledger().equals(near.ledger()));
     }
+  }
+
+  /** Returns the next line with this text; empty if the stream ends before. */
+  private static Optional<String> next(BufferedReader lines, String text) throws Exception {
+    return Waits.resultOf(
+        CompletableFuture.supplyAsync(
+            () -> lines.lines().filter(line -> line.contains(text)).findFirst()),
+        Lab.START_MAX);
   }
 
   private static long millisSince(long nanos) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,13 +19,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A real Node-RED, which npm fetches, runs the flow of docs/examples. */
+@Needs.NodeJs
 class NodeRedIT extends InLab {
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final long INSTALL_SECONDS_MAX = 120;
+  private static final Duration INSTALL_MAX = Duration.ofMinutes(2);
   private static final Path FLOW = Path.of("../../docs/examples/node-red-flow.json");
 
   @Test
@@ -41,7 +43,7 @@ class NodeRedIT extends InLab {
             log);
     Lab.Node base = critical(); // meanwhile
     base.brokerPort();
-    assertThat(npm.waitFor(INSTALL_SECONDS_MAX, TimeUnit.SECONDS)).as("npm ends").isTrue();
+    assertThat(Waits.ends(npm, INSTALL_MAX)).as("npm ends").isTrue();
     assertThat(npm.exitValue()).as(Files.readString(log)).isZero();
     int port = FreePort.find();
     lab.start(

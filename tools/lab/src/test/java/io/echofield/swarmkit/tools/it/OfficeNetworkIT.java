@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A node in an office: only the proxy there, a tinyproxy that wants a password, knows the names of
  * the machines outside. All of them are on loopback.
  */
+@Needs.Mosquitto
+@Needs.Servers
 class OfficeNetworkIT {
   private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Ledgers that the first release wrote in a language with digits of its own: it named the files
  * with them, did not find them at the next start, and replaced what the start before had written.
  */
+@Needs.Releases
 class OtherDigitsIT extends InLab {
   /** What each row of starts leaves on the disk: two tasks of each start that is named. */
   private static final Map<List<String>, List<Integer>> LEFT =

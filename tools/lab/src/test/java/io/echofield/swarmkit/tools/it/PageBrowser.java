@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Debian's Chromium without a window. It reaches this machine alone. */
 final class PageBrowser implements AutoCloseable {
@@ -62,8 +64,12 @@ final class PageBrowser implements AutoCloseable {
         new ChromeDriverService.Builder()
             .usingDriverExecutable(program("chromedriver").toFile())
             .withLogFile(folder.resolve("chromedriver.log").toFile())
+            .withTimeout(Waits.ample())
             .build();
-    driver = new ChromeDriver(service, options);
+    options.setScriptTimeout(Waits.ample());
+    options.setPageLoadTimeout(Waits.ample());
+    driver =
+        new ChromeDriver(service, options, ClientConfig.defaultConfig().readTimeout(Waits.ample()));
     try (InputStream in = PageBrowser.class.getResourceAsStream("/axe.min.js")) {
       axe = new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -75,7 +81,7 @@ final class PageBrowser implements AutoCloseable {
         .map(folder -> Path.of(folder, name))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(() -> new AssertionError(name + " is not installed; tools/check does it"));
+        .orElseThrow(() -> new AssertionError(name + " is not installed; tools/check --system does it"));
   }
 
   /** Shows the page by the link of {@code echofield open}. */

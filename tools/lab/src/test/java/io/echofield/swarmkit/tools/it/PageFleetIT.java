@@ -3,6 +3,9 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,9 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs.Browser
+@Needs.Mosquitto
+@Campaign
 class PageFleetIT {
-  private static final int SIZE =
-      Integer.getInteger("echofield.page.machines", PageFleet.RUNNING_MIN);
+  private static final int SIZE = Sizes.of("page.machines", PageFleet.RUNNING_MIN, 40);
   private static final Optional<Path> PICTURES =
       Optional.ofNullable(System.getProperty("echofield.pictures")).map(Path::of);
 

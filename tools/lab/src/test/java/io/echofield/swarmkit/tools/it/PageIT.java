@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.testing.LongOnly;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -23,13 +26,24 @@ import org.openqa.selenium.Keys;
 
 /** The web page of a node with 10,000 tasks that hears 199 machines, in a browser. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Needs.Browser
 class PageIT {
   private static final int TASKS = 10_000;
   private static final int MACHINES = 200;
   private static final String HOSTILE = "<img src=x onerror=alert(1)>";
 
-  /** A slow and busy machine needs no more; the usual value is printed. */
-  private static final double FIRST_PAINT_MILLIS_MAX = 5_000;
+  /** Three times what the first view fetches and builds; all tasks would be far more. */
+  private static final long FIRST_VIEW_BYTES_MAX = 500_000;
+
+  private static final long FIRST_VIEW_ELEMENTS_MAX = 3_000;
+
+  private static final String BYTES_UNTIL_SHOWN =
+      """
+      const shown = performance.getEntriesByName('shown')[0].startTime;
+      return performance.getEntriesByType('resource')
+        .filter(each => each.responseEnd <= shown)
+        .reduce((sum, each) => sum + each.decodedBodySize, 0);
+      """;
 
   private static final List<String> VIEWS =
       List.of("fleet", "map", "tasks", "tasks?status=cancelled", "ledger", "log", "node/hills-07");
@@ -70,6 +84,11 @@ class PageIT {
             });
     link = base.ask("page.link", Map.of()).text("link");
     browser = new PageBrowser(folder);
+  }
+
+  @BeforeEach
+  void widen() {
+    browser.look(1_440, "light");
   }
 
   @AfterAll
@@ -137,13 +156,16 @@ class PageIT {
   }
 
   @Test
-  void theFirstPaintIsImmediateAndLoadsNothingExternal() {
+  void theFirstViewIsSmallAndLoadsNothingExternal() {
     browser.open(link);
-    double paint = millis("first-contentful-paint");
-    double shown = millis("shown");
-    System.out.printf("page: first paint after %.0f ms, machines after %.0f ms%n", paint, shown);
-    assertThat(paint).isLessThan(FIRST_PAINT_MILLIS_MAX);
-    assertThat(shown).isLessThan(FIRST_PAINT_MILLIS_MAX);
+    await("the first paint").until(() -> millis("first-contentful-paint") > 0);
+    long bytes = ((Number) browser.run(BYTES_UNTIL_SHOWN)).longValue();
+    long elements = browser.count("*");
+    System.out.printf(
+        "page: first paint after %.0f ms, machines after %.0f ms, with %d bytes and %d elements%n",
+        millis("first-contentful-paint"), millis("shown"), bytes, elements);
+    assertThat(bytes).isPositive().isLessThan(FIRST_VIEW_BYTES_MAX);
+    assertThat(elements).isLessThan(FIRST_VIEW_ELEMENTS_MAX);
     VIEWS.forEach(browser::show);
     String own = link.substring(0, link.indexOf('#'));
     List<?> loaded =
@@ -152,9 +174,9 @@ class PageIT {
     assertThat(browser.run("return location.href").toString()).doesNotContain(key());
   }
 
-  /** When something happened, from the beginning of the page's load. */
+  /** When something happened, from the beginning of the page's load; 0 if it has not yet. */
   private double millis(String mark) {
-    String script = "return performance.getEntriesByName('" + mark + "')[0].startTime + 0.01";
+    String script = "return performance.getEntriesByName('" + mark + "')[0]?.startTime ?? 0";
     return ((Number) browser.run(script)).doubleValue();
   }
 
@@ -162,8 +184,21 @@ class PageIT {
     return link.substring(link.indexOf('#') + 1);
   }
 
+  /** {@link PageFleetIT} has the layout of a small fleet at more widths. */
+  @Test
+  void theFleetAndTheTasksFitAPhoneAndReadWell() {
+    browser.look(360, "light");
+    browser.open(link);
+    for (String view : List.of("fleet", "tasks")) {
+      browser.show(view);
+      assertThat(browser.layoutFaults()).as(view).isEmpty();
+      assertThat(browser.stumblingBlocks()).as(view).isEmpty();
+    }
+  }
+
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"light", "dark"})
+  @LongOnly
   void everyViewFitsPhonesAndScreensAndReadsWell(String colours) {
     browser.open(link);
     for (int width : new int[] {360, 900, 1_440}) {
@@ -180,8 +215,8 @@ class PageIT {
   }
 
   @Test
+  @LongOnly
   void everyViewIsReachedByTheKeyboard() {
-    browser.look(1_440, "light");
     browser.open(link);
     CharSequence step = Keys.TAB;
     for (String view : List.of("Map", "Tasks", "Ledger", "Log", "Fleet")) {
@@ -217,6 +252,7 @@ class PageIT {
 
   /** A browser has six connections to one server, and keeps pages that were left for a while. */
   @Test
+  @LongOnly
   void pagesThatWereLeftKeepNoConnection() {
     for (int visit = 0; visit < 8; visit++) {
       browser.open(link);

@@ -2,12 +2,14 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents work on both sides of a cut, and become equal when it heals. */
+@Needs.Nothing
 class PartitionHealIT {
   private static final int TASKS = 300;
 

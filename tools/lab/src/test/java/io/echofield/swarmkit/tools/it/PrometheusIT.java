@@ -7,6 +7,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.net.URI;
@@ -24,6 +25,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A real Prometheus reads a node: on its machine, and from elsewhere by TLS and the page's key. */
+@Needs.Servers
 class PrometheusIT extends InLab {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Path EXAMPLES = Path.of("../../docs/examples").toAbsolutePath().normalize();

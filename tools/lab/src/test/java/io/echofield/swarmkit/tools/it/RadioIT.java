@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.Shows;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
  * Three nodes, each with a broker of its own, between which modems carry payloads over one slow and
  * bad channel.
  */
+@Needs.Mosquitto
+@Needs.Python
 class RadioIT extends InLab {
   /**
    * How many times faster than 1,200 bit/s with a delay of 1 s the radio is. With {@code
@@ -87,16 +90,8 @@ class RadioIT extends InLab {
       String topic = "swarm/health/" + name;
       Lab.Result health =
           lab.runProgram(
-              List.of(
-                  "mosquitto_sub",
-                  "-p",
-                  "" + gate.brokerPort(),
-                  "-t",
-                  topic,
-                  "-C",
-                  "1",
-                  "-W",
-                  "" + SHOWN_SECONDS_MAX));
+              List.of("mosquitto_sub", "-p", "" + gate.brokerPort(), "-t", topic, "-C", "1"),
+              SHOWN_SECONDS_MAX);
       assertThat(health.exit()).as("a document on %s", topic).isZero();
       assertThat(health.json().text("node")).isEqualTo(name);
       assertThat(health.json().text("via")).isEqualTo("gate");

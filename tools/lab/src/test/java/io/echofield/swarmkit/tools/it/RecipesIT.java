@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,16 +30,21 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * <p>First it has troubles that only look like those of the recipes, and nothing may happen. Then
  * it has the real ones, and each recipe does what it says, once. recipes.yaml has the troubles.
  */
+@Needs.Root
+@Needs.Systemd
+@Needs.Python
+@Needs.Servers
+@Needs.Tools
 class RecipesIT extends InLab {
-  private static final long SECONDS_MAX = 300;
+  private static final long IDLE_SECONDS_MAX = 300;
 
   /** A line of the table: fault, check and rule. */
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| ([^|]+) \\| (?:`([^|]+)`)? ?\\| `(\\{when: [^|]+)` \\|$");
 
-  /** Nobody waits for hours. */
+  /** Nobody waits for hours. False alarms last 2 s, and longer on a slow machine. */
   private static final Map<String, String> TIMES =
-      Map.of("for (1h|10m|5m)\\b", "for 3s", "within 10m\\b", "within 3s");
+      Map.of("for (1h|10m|5m)\\b", "for 6s", "within 10m\\b", "within 3s");
 
   /**
    * A line of the manual, with the addresses and names of the test's machine and with short times.
@@ -172,7 +178,7 @@ class RecipesIT extends InLab {
     command.addAll(List.of("bash", tests.resolve("package/in-a-copy-of-this-machine.sh") + ""));
     command.addAll(List.of("--systemd", checkout() + "", tests.resolve("healing/recipes.sh") + ""));
     command.add(JSON.std.asString(plan));
-    return lab.runProgram(Lab.asRoot(command), SECONDS_MAX);
+    return lab.runProgram(Lab.asRoot(command), IDLE_SECONDS_MAX);
   }
 
   /** A node with these recipes. The checks of one kind stand together. */

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -19,8 +21,14 @@ public final class ReleasedAgent {
 
   /** Arguments: the node's name, its data folder, the folder that it shares. */
   public static void main(String[] arguments) throws Exception {
+    // That release cannot be told to ignore the load of the host.
+    Path config =
+        Files.writeString(
+            Path.of(arguments[0] + "-released.yaml"),
+            "health: {checks: {load: {degraded: 900, critical: 1000}}}\n");
     AgentFlags flags =
         AgentFlags.none()
+            .with(Flag.CONFIG, config.toAbsolutePath().toString())
             .with(Flag.NODE_ID, arguments[0])
             .with(Flag.DATA_DIR, arguments[1])
             .with(Flag.SYNC_PATH, arguments[2])

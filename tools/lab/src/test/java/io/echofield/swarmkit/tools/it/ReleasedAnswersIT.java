@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.cli.CommandLineRun;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.show.Paragraph;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dechofield.released=FILE}; add new commands from there when they are released, without
  * fields that depend on how busy the machine was.
  */
+@Needs.Nothing
 class ReleasedAnswersIT extends InLab {
   private static final String RELEASED = "released-answers.txt";
 

@@ -3,12 +3,14 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A node of the first release and one of today in one swarm. */
+@Needs.Releases
 class ReleasedNodeIT extends InLab {
   @Test
   void bothVersionsKeepOneLedger() throws Exception {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A van returns and leaves again, beside a node of the first release. */
+@Needs.Browser
+@Needs.Releases
 class ReturnIT extends InLab {
   private static final String HOSTILE = "<img src=x onerror=alert(1)> is gone";
 

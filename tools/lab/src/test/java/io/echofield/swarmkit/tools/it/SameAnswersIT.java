@@ -10,6 +10,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.demo.Cable;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
  * {@code check} and Home Assistant list the same problems in the same order, also after {@code ack}
  * and after {@code kill -9}.
  */
+@Needs.Browser
+@Needs.Mosquitto
 class SameAnswersIT extends InLab {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Pattern SERIES =

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a closed swarm must never tell: its lasting keys, wherever somebody else may look. */
+@Needs.Nothing
 class SecretsIT extends InLab {
   private static final Pattern SECRET =
       Pattern.compile("(?m)^(?:seed|authority-seed|swarm-key): ([0-9a-f]{64})$");

@@ -4,13 +4,14 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * <p>Only root can start a process as another user. Whoever else runs these tests has a service
  * under his own name, for which all the same holds.
  */
+@Needs.Root
 class ServiceIT extends InLab {
   private static final int NOBODY = 65_534;
   private static final String NAME = "svc";
@@ -56,7 +58,7 @@ class ServiceIT extends InLab {
     assertThat(lab.run("ledger", "snapshot", snapshot.toString()).exit()).isZero();
     assertThat(lab.run("health", "run").exit()).isZero();
     assertThat(lab.run("agent", "stop").out()).isEqualTo(NAME + " has stopped\n");
-    assertThat(service.waitFor(Lab.START_MAX.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.ends(service, Lab.START_MAX)).isTrue();
     assertThat(lab.service()).isEmptyDirectory();
 
     String[] node = {"-n", NAME, "--data-dir", data};
@@ -83,7 +85,7 @@ class ServiceIT extends InLab {
         .until(() -> lab.run("status").out().startsWith(NAME + " is "));
     assertThat(ownersBelow(home)).containsOnly(user);
     agent.destroy();
-    assertThat(agent.waitFor(Lab.START_MAX.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.ends(agent, Lab.START_MAX)).isTrue();
     assertThat(agent.exitValue()).as(Files.readString(log)).isZero();
     assertThat(lab.leftovers()).isEmpty();
     assertThat(lab.registered()).isEmpty();

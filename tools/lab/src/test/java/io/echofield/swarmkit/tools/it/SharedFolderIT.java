@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * <p>Only root can start processes as other users. Where somebody else runs these tests, both nodes
  * are his.
  */
+@Needs.Root
 class SharedFolderIT extends InLab {
   private static final int GROUP = 65_510;
   private static final int FIRST_USER = 65_501;
@@ -75,7 +77,7 @@ class SharedFolderIT extends InLab {
             + " -Djava.io.tmpdir="
             + home
             + " "
-            + Lab.SHORT_LIFE);
+            + Lab.JAVA_FLAGS);
     command.addAll(List.of("sh", "-c", "umask 077; exec \"$@\"", "sh", program.toString()));
     command.addAll(List.of("agent", "once", "-n", node, "--data-dir", home + "/data"));
     shared.forEach(one -> command.addAll(List.of("--link", "file:" + one)));

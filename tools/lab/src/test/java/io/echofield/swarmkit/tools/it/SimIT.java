@@ -2,35 +2,50 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulator as a user runs it. */
+@Needs.Nothing
 class SimIT extends InLab {
-  private static final int SCHEDULES = 6;
+  private static final int SCHEDULES = Sizes.of("sim.schedules", 6, 200);
+  private static final int STORIES = Sizes.of("sim.stories", 2, 200);
   private static final long CAMPAIGN_SECONDS_MAX = 600;
 
-  /** As many bad days as a build has time for. */
   @Test
+  @Campaign
   void everyInvariantHoldsInEveryScenario() throws Exception {
+    Doc campaign = campaign("--random", SCHEDULES);
+
+    assertThat(campaign.number("statements")).isGreaterThan(SCHEDULES * 600L);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"healing", "alarms"})
+  @Campaign
+  void everyInvariantHoldsInEveryFleet(String story) throws Exception {
+    campaign(story, STORIES);
+  }
+
+  /** Runs schedules that must all pass. The output names the seed of each that fails. */
+  private Doc campaign(String what, int schedules) throws Exception {
+    String seeds = Sizes.firstSeed() + ".." + (Sizes.firstSeed() + schedules - 1);
     Lab.Result result =
-        lab.runLong(
-            CAMPAIGN_SECONDS_MAX,
-            "sim",
-            "run",
-            "--random",
-            "--seeds",
-            "1.." + SCHEDULES,
-            "-o",
-            "json");
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        lab.runLong(CAMPAIGN_SECONDS_MAX, "sim", "run", what, "--seeds", seeds, "-o", "json");
+
+    assertThat(result.exit()).as("seeds %s: %s%s", seeds, result.out(), result.err()).isZero();
     Doc campaign = result.json();
-    assertThat(campaign.number("schedules")).isEqualTo(SCHEDULES);
+    assertThat(campaign.number("schedules")).isEqualTo(schedules);
     assertThat(campaign.number("failed")).isZero();
     assertThat(campaign.docs("failures")).isEmpty();
-    assertThat(campaign.number("statements")).isGreaterThan(SCHEDULES * 600L);
+    return campaign;
   }
 
   @Test

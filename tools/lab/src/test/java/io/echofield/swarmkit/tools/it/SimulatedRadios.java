@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.show.JsonText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,11 +10,11 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs simulated Meshtastic radios on one channel, each with a TCP port and a pseudo terminal.
@@ -26,7 +27,7 @@ final class SimulatedRadios implements AutoCloseable {
   static final Path PROGRAM =
       Path.of("src/test/resources/radio/meshtastic/radios.py").toAbsolutePath();
 
-  private static final long STOP_SECONDS_MAX = 10;
+  private static final Duration STOP_MAX = Duration.ofSeconds(10);
 
   private final Process process;
   private final Path log;
@@ -112,7 +113,12 @@ final class SimulatedRadios implements AutoCloseable {
   public void close() {
     // SIGTERM lets the simulator remove its devices.
     process.destroy();
-    process.onExit().completeOnTimeout(process, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
-    process.destroyForcibly();
+    try {
+      boolean unused = Waits.ends(process, STOP_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 }

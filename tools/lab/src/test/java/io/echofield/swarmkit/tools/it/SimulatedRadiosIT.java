@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the simulator of Meshtastic radios, on which the tests of that link rely. */
+@Needs.Python
 class SimulatedRadiosIT extends InLab {
   private static final int PRIVATE_PORT = 300;
   private static final int TOO_LARGE = 7;
@@ -44,6 +46,7 @@ class SimulatedRadiosIT extends InLab {
   }
 
   @Test
+  @Needs.NodeJs
   void theMakersClientSetsAChannelAndSendsAPacketThatAnotherReceives() throws Exception {
     Path clients = installClients();
     Doc a = add("a", Map.of("preset", "MEDIUM_FAST"));

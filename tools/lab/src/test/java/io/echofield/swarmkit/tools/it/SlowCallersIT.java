@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -13,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Callers that send half of something and then nothing, on every port of a node. */
+@Needs.Nothing
 class SlowCallersIT extends InLab {
   /** Of each kind, at each port. */
   private static final int CALLERS = 40;
@@ -29,8 +32,11 @@ class SlowCallersIT extends InLab {
   /** More than a port serves at once. */
   private static final int CROWD = 500;
 
-  /** Half calls last 30 s or more; others need a moment on a busy machine. */
+  /** Idle time. A call that waited for a slow caller would be idle for 5 s or more. */
   private static final Duration SOON = Duration.ofSeconds(4);
+
+  /** Idle time for steps that must first end slow calls, which last 60 s by themselves. */
+  private static final Duration CROWDED_MAX = Duration.ofSeconds(15);
 
   private static final long NAMES_SECONDS_MAX = 120;
 
@@ -69,24 +75,20 @@ class SlowCallersIT extends InLab {
     String page = hub.ask("page.link", Map.of()).text("link");
     int port = Integer.parseInt(page.replaceAll(".*:(\\d+)/.*", "$1"));
     for (int i = 0; i < 3; i++) {
-      Duration unused = timed(() -> sync(near, hub)); // with all classes loaded
+      sync(near, hub); // with all classes loaded
     }
     for (String call : HALF_CALLS) {
       callSlowly(port, CALLERS, call);
       callSlowly(links, CALLERS, call);
     }
     for (int i = 0; i < 3; i++) {
-      assertThat(timed(() -> hub.ask("status", Map.of()))).isLessThan(SOON);
-      assertThat(timed(() -> get(new Socket(InetAddress.getLoopbackAddress(), port), 200)))
-          .isLessThan(SOON);
-      assertThat(timed(() -> sync(near, hub))).isLessThan(SOON);
+      ends(SOON, () -> hub.ask("status", Map.of()));
+      ends(SOON, () -> get(new Socket(InetAddress.getLoopbackAddress(), port), 200));
+      ends(SOON, () -> sync(near, hub));
     }
     callSlowly(port, CROWD, HALF_CALLS.get(0));
-    assertThat(timed(() -> hub.ask("status", Map.of())))
-        .as("with more slow callers than it serves")
-        .isLessThan(Duration.ofSeconds(15));
-    Duration stopped = timed(hub::stop);
-    assertThat(stopped).as("stopping").isLessThan(Duration.ofSeconds(15));
+    ends(CROWDED_MAX, () -> hub.ask("status", Map.of()));
+    ends(CROWDED_MAX, hub::stop);
   }
 
   @Test
@@ -107,13 +109,15 @@ class SlowCallersIT extends InLab {
       callSlowly(port, CALLERS, HALF_GREETING);
       callSlowly(port, CALLERS, "");
     }
-    assertThat(timed(() -> get(overTls(page), 200))).isLessThan(SOON);
-    assertThat(timed(() -> get(overTls(links), 404))).isLessThan(SOON);
-    assertThat(timed(() -> overTls(broker).close())).isLessThan(SOON);
-    assertThat(timed(() -> base.ask("status", Map.of()))).isLessThan(SOON);
+    ends(SOON, () -> get(overTls(page), 200));
+    ends(SOON, () -> get(overTls(links), 404));
+    ends(SOON, () -> overTls(broker).close());
+    ends(SOON, () -> base.ask("status", Map.of()));
   }
 
   @Test
+  @Needs.Root
+  @Needs.Tools
   void aSilentNameServerDelaysNothing() throws Exception {
     runApart("names/steps.sh", NAMES_SECONDS_MAX);
   }
@@ -129,17 +133,23 @@ class SlowCallersIT extends InLab {
     void run() throws Exception;
   }
 
-  private static Duration timed(Step step) throws Exception {
-    long begun = System.nanoTime();
-    step.run();
-    Duration time = Duration.ofNanos(System.nanoTime() - begun);
-    System.out.printf("slow callers: answered after %d ms%n", time.toMillis());
-    return time;
+  /** Runs a step, and fails if the test is idle for longer than this meanwhile. */
+  private static void ends(Duration idleMax, Step step) throws Exception {
+    FutureTask<Void> task =
+        new FutureTask<>(
+            () -> {
+              step.run();
+              return null;
+            });
+    Thread thread = new Thread(task, "step");
+    thread.setDaemon(true);
+    thread.start();
+    Waits.resultOf(task, idleMax);
   }
 
   private static void get(Socket socket, int status) throws IOException {
     try (socket) {
-      socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(60));
+      socket.setSoTimeout((int) Waits.ample().toMillis());
       socket
           .getOutputStream()
           .write(

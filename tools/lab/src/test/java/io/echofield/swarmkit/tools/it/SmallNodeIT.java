@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.training.NodeTraining;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What keeps the process of a node small: its classes, and the flags of the start script. */
+@Needs.Nothing
 class SmallNodeIT extends InLab {
   @Test
   void aNodeWithALinkAndATaskLoadsNoLargeLibraryInVain() throws Exception {

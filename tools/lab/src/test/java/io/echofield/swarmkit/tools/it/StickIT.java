@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Machines without any link, and a stick with a file system of its own that travels. */
+@Needs.Nothing
 class StickIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -30,6 +32,8 @@ class StickIT extends InLab {
 
   /** From a to b and back; each of them loses the stick once while it writes. */
   @Test
+  @Needs.Root
+  @Needs.Tools
   void nodesConvergeThoughTheStickIsPulledOutInMidWrite() throws Exception {
     Lab.Node a = lab.agent("a");
     Lab.Node b = lab.agent("b");

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 /**
  * An agent under a service manager: a real socket that is told by the real {@code systemd-notify}.
  */
+@Needs.Systemd
+@Needs.Python
 class SystemdIT extends InLab {
   private static final String LISTENER =
       """

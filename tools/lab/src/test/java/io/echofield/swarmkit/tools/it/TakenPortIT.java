@@ -2,12 +2,14 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A base on whose port mosquitto listens. */
+@Needs.Mosquitto
 class TakenPortIT extends InLab {
   @Test
   void theFirstProblemNamesTheProgramOnTheBrokersPort() throws Exception {

@@ -2,10 +2,12 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Commands to an agent that is suspended while they wait for its answer. */
+@Needs.Nothing
 class UnansweredIT extends InLab {
   private static final String[] ADD = {"task", "add", "notify", "--param", "text=check the pump"};
   private static final String[] ADD_HASTILY = {
@@ -35,7 +37,7 @@ class UnansweredIT extends InLab {
   }
 
   private static void signal(Lab.Node node, String name) throws IOException, InterruptedException {
-    String pid = Long.toString(node.process().pid());
-    assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
+    String kill = "kill -" + name + " " + node.process().pid();
+    assertThat(new ProcessBuilder("bash", "-c", kill).start().waitFor()).isZero();
   }
 }

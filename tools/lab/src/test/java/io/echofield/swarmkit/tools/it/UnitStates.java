@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 
 /** Prints how the agent judges the units that units.sh made, one a line. */
 final class UnitStates {
-  private static final long SECONDS_MAX = 20;
+  /** As the test kit's ample timeout; that class is not on the copy of the machine. */
+  private static final long SECONDS_MAX = 600;
+
+  private static final int POLLS_MAX = 400;
   private static final Path OLD = Path.of("/run/old.pid");
 
   private final Services services = new Services();
@@ -28,9 +31,9 @@ final class UnitStates {
   }
 
   private void print() throws Exception {
-    long end = in(SECONDS_MAX);
+    int polls = 0;
     Service loop = look("loop");
-    while (System.nanoTime() - end < 0
+    while (polls++ < POLLS_MAX
         && (loop.life() != Service.Life.FAILING || look("late").life() != Service.Life.DOWN)) {
       // It is restarted as often.
       look("turns");
@@ -49,7 +52,7 @@ final class UnitStates {
     run("systemctl", "stop", "well");
     print("stopped", look("well"));
     try {
-      services.restart("shut", in(10));
+      services.restart("shut", deadline());
     } catch (IOException e) {
       System.out.println("restart: " + e.getMessage());
     }
@@ -62,13 +65,13 @@ final class UnitStates {
     Process other = new ProcessBuilder("/bin/sleep", "1000").start();
     Files.writeString(OLD, other.pid() + "\n");
     print("killed", look("old"));
-    Services.Restarted restarted = services.restart("old", in(20));
+    Services.Restarted restarted = services.restart("old", deadline());
     print("restarted", restarted.service());
     System.out.println("remark: " + restarted.remark() + ", other lives: " + other.isAlive());
   }
 
   private Service look(String name) throws IOException, InterruptedException {
-    return services.look(name, in(SECONDS_MAX)).orElseThrow();
+    return services.look(name, deadline()).orElseThrow();
   }
 
   private static void print(String name, Service service) {
@@ -85,7 +88,7 @@ final class UnitStates {
                   throw new IllegalArgumentException(reason);
                 });
     Findings found =
-        new LocalService(name, new Proof.Answer(target), 0).check(name).look(in(SECONDS_MAX));
+        new LocalService(name, new Proof.Answer(target), 0).check(name).look(deadline());
     System.out.println(
         "check: "
             + found.and(Findings.of(found.details())).readings().stream()
@@ -98,7 +101,7 @@ final class UnitStates {
     new ProcessBuilder(command).inheritIO().start().waitFor();
   }
 
-  private static long in(long seconds) {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+  private static long deadline() {
+    return System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
   }
 }

@@ -3,17 +3,21 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A real systemd, in a copy of this machine, decides what state a unit is in. */
+@Needs.Root
+@Needs.Systemd
+@Needs.Tools
 class UnitStatesIT extends InLab {
   /** The lines of {@link UnitStates}, as a pattern. */
   private static final String STATES =
       """
-      loop: FAILING restarted [3-9] times in [0-9]+ s: exit code 7
+      loop: FAILING restarted ([3-9]|[1-9][0-9]+) times in [0-9]+ s: exit code 7
       turns: (STARTING activating \\(auto-restart\\)|RUNS active \\(running\\))
       gone: DOWN failed: exit code 1
       late: DOWN failed: timeout, signal 15

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A data folder on a file system without Unix rights: a real NTFS, mounted for the test. */
+@Needs.Root
+@Needs.Tools
 class UnprotectedDataIT extends InLab {
   private static final long IMAGE_BYTES = 32 << 20;
 

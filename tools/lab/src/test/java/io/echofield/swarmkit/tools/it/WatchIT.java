@@ -3,12 +3,14 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The live screen on a real terminal, and what a pipe gets instead. */
+@Needs.Nothing
 class WatchIT extends InLab {
   /** The terminal's settings, the screen until somebody types q, the settings again. */
   private static final String SESSION =
