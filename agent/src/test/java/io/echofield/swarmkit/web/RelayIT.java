@@ -58,13 +58,17 @@ class RelayIT {
       sluggish.add(call());
       Socket accepted = server.accept();
       sluggish.add(accepted);
-      CompletableFuture<Void> unused = CompletableFuture.runAsync(() -> write(accepted, bytes), OWN_THREAD);
+      CompletableFuture<Void> unused =
+          CompletableFuture.runAsync(() -> write(accepted, bytes), OWN_THREAD);
     }
     try (Socket caller = call();
         Socket called = server.accept()) {
-      CompletableFuture<Void> there = CompletableFuture.runAsync(() -> write(caller, bytes), OWN_THREAD);
-      CompletableFuture<Void> back = CompletableFuture.runAsync(() -> write(called, bytes), OWN_THREAD);
-      CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> read(called, BYTES), OWN_THREAD);
+      CompletableFuture<Void> there =
+          CompletableFuture.runAsync(() -> write(caller, bytes), OWN_THREAD);
+      CompletableFuture<Void> back =
+          CompletableFuture.runAsync(() -> write(called, bytes), OWN_THREAD);
+      CompletableFuture<byte[]> read =
+          CompletableFuture.supplyAsync(() -> read(called, BYTES), OWN_THREAD);
       assertThat(read(caller, BYTES)).isEqualTo(bytes);
       assertThat(read.get()).isEqualTo(bytes);
       there.get();

@@ -234,7 +234,8 @@ class DropLinkIT {
   }
 
   /** Blocks the link's thread, as a dead network share does. */
-  private record HangingEvents(LinkRecorder events, CompletableFuture<Thread> hangs, CountDownLatch answer)
+  private record HangingEvents(
+      LinkRecorder events, CompletableFuture<Thread> hangs, CountDownLatch answer)
       implements LinkEvents {
     @Override
     public void up() {

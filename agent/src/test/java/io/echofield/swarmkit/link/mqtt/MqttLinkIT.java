@@ -45,7 +45,7 @@ class MqttLinkIT {
   private static final NodeId NODE_A = new NodeId("node-a");
   private static final NodeId NODE_B = new NodeId("node-b");
   private static final Duration SOON = Duration.ofSeconds(10);
-  
+
   /** Idle time for what must not wait for a timer of the link; the shortest one is 2.5 s. */
   private static final Duration IMMEDIATELY = Duration.ofMillis(1_500);
 
@@ -257,16 +257,14 @@ class MqttLinkIT {
   void theBrokerPublishesTheWillOfAVanishedNode() throws Exception {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
-      Process watcher =
-          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
+      Process watcher = broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
       try (BrokerDoor door = new BrokerDoor(broker.port(), Version5.PASSED)) {
         new End(NODE_A, settings(door.port())).awaitUp();
       } // closed without a DISCONNECT, as if the node's machine had vanished
 
       await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(b.events.vanished().get(0)).isEqualTo(new LinkRecorder.Vanished(NODE_A, 17));
-      assertThat(output(watcher))
-          .isEqualTo("offline node-a 17\n");
+      assertThat(output(watcher)).isEqualTo("offline node-a 17\n");
       assertThat(b.events.received()).isEmpty();
     }
   }
@@ -309,10 +307,8 @@ class MqttLinkIT {
       assertThat(a.link.status().state()).isEqualTo(State.DOWN);
       assertThat(a.link.status().reason()).isEqualTo("stopped");
       await(SOON).until(() -> b.texts(Channel.DELTA).size() == 200);
-      Process reader =
-          broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
-      assertThat(output(reader))
-          .isEqualTo("goodbye of node-a\n");
+      Process reader = broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
+      assertThat(output(reader)).isEqualTo("goodbye of node-a\n");
       assertThat(b.events.vanished()).isEmpty();
       assertThat(a.events.states()).as("a stop is no fault").containsExactly("up");
     }
@@ -336,9 +332,7 @@ class MqttLinkIT {
               "1",
               "-F",
               "%r %q %C %F %E %p");
-      assertThat(output(reader))
-          .startsWith("1 0 application/json 1 86")
-          .endsWith(" {\"v\":1}\n");
+      assertThat(output(reader)).startsWith("1 0 application/json 1 86").endsWith(" {\"v\":1}\n");
     }
   }
 
@@ -402,13 +396,11 @@ class MqttLinkIT {
       End now = new End(NODE_A, settings(broker.port())).awaitUp();
       End old = new End(NODE_B, settings(door.port())).awaitUp();
       Process listener =
-          broker.client(
-              "mosquitto_sub", "-q", "1", "-t", "alarms/#", "-C", "2", "-F", "%q%r %p");
+          broker.client("mosquitto_sub", "-q", "1", "-t", "alarms/#", "-C", "2", "-F", "%q%r %p");
       await(SOON).until(() -> broker.log().contains("alarms/# (QoS 1)"));
       assertThat(answer(now, "alarms/a")).isEmpty();
       assertThat(answer(old, "alarms/b")).isEmpty();
-      assertThat(output(listener))
-          .isEqualTo("10 alarms/a\n10 alarms/b\n");
+      assertThat(output(listener)).isEqualTo("10 alarms/a\n10 alarms/b\n");
       assertThat(answer(now, "private/a"))
           .hasValueSatisfying(
               why ->

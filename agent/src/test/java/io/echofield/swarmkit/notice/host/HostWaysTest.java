@@ -244,7 +244,9 @@ class HostWaysTest {
           assertThat(trusting.send(NOTICE, ampleDeadlineNanos())).isEqualTo("answered 200");
           assertThat(secure.only().line()).isEqualTo("POST /");
         } else {
-          assertThat(catchThrowableOfType(WayException.class, () -> trusting.send(NOTICE, ampleDeadlineNanos())))
+          assertThat(
+                  catchThrowableOfType(
+                      WayException.class, () -> trusting.send(NOTICE, ampleDeadlineNanos())))
               .hasMessageStartingWith("no secure connection to ntfy at 127.0.0.1: ");
         }
         assertThat(catchThrowableOfType(WayException.class, () -> send(to)))
@@ -318,7 +320,8 @@ class HostWaysTest {
     alive.call(url, ampleDeadlineNanos());
     assertThat(server.only().line()).isEqualTo("GET /api/push/K3Y?status=up&msg=OK&ping=");
     server.answer(404, "{\"ok\":false,\"msg\":\"Monitor not found or not active.\"}");
-    assertThat(catchThrowableOfType(WayException.class, () -> alive.call(url, ampleDeadlineNanos())))
+    assertThat(
+            catchThrowableOfType(WayException.class, () -> alive.call(url, ampleDeadlineNanos())))
         .hasMessage("webhook at 127.0.0.1 answered 404");
   }
 }

@@ -201,12 +201,9 @@ class AccessIT {
               "-m",
               "{\"v\":" + version + "}");
       assertThat(published).isEqualTo(new Tool(0, ""));
-      Tool read =
-          Tool.run(
-              "mosquitto_sub", port, "-V", version, "-t", "swarm/health/#", "-C", "1");
+      Tool read = Tool.run("mosquitto_sub", port, "-V", version, "-t", "swarm/health/#", "-C", "1");
       assertThat(read).isEqualTo(new Tool(0, "{\"v\":" + version + "}"));
-      Tool denied =
-          Tool.run("mosquitto_sub", port, "-V", version, "-t", "swarm/#", "-C", "1");
+      Tool denied = Tool.run("mosquitto_sub", port, "-V", version, "-t", "swarm/#", "-C", "1");
       assertThat(denied.output()).contains("All subscription requests were denied");
     }
   }

@@ -35,7 +35,8 @@ class ChildProcessTest {
     log.setLevel(Level.INFO);
     log.addAppender(lines);
     ChildProcess child =
-        ChildProcess.launch(List.of("/bin/sh", "-c", slow, logged.toString()), Swarm.settings(Path.of("/x"), 0));
+        ChildProcess.launch(
+            List.of("/bin/sh", "-c", slow, logged.toString()), Swarm.settings(Path.of("/x"), 0));
     try {
       assertThat(child.awaitReady(Waits.ample().toMillis(), 200).port()).isEqualTo(1);
     } finally {

@@ -139,8 +139,7 @@ class NodeLinkIT {
     await(SOON).until(() -> heard.states.size() == 2);
     van.resume();
     await(SOON).until(() -> heard.states.size() == 3);
-    await(SOON)
-        .until(() -> heard.numbers(Channel.BEACON).equals(List.of(number(1), number(1))));
+    await(SOON).until(() -> heard.numbers(Channel.BEACON).equals(List.of(number(1), number(1))));
 
     assertThat(van.offer(new Outgoing(Channel.BEACON, 0, number(2)))).isTrue();
     assertThat(a.offer(new Outgoing(Channel.DELTA, 0, number(3)))).isTrue();

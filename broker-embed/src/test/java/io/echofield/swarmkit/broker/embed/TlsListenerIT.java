@@ -65,8 +65,7 @@ class TlsListenerIT {
 
       String exported = fleet.certificate().authorityPem();
       assertThat(fleet.certificate().renew(new TreeSet<>(List.of("base.example")))).isTrue();
-      await(RENEWAL_MAX)
-          .until(() -> namesServed(tlsPort, exported).contains("base.example"));
+      await(RENEWAL_MAX).until(() -> namesServed(tlsPort, exported).contains("base.example"));
       readWithMosquitto(endpoints.port(), tlsPort, exported);
     } finally {
       broker.stop();

@@ -177,8 +177,8 @@ final class DemoVerb extends Subcommand {
   }
 
   /**
-   * Returns the length of the partition. Nothing progresses during it, so the default is well
-   * below the limit.
+   * Returns the length of the partition. Nothing progresses during it, so the default is well below
+   * the limit.
    */
   private long cutMillis(long limitMillis) {
     if (cut != null) {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.demo;
 
-
 /** Ends a demo. The message is one line for people. */
 public final class DemoException extends Exception {
   private static final long serialVersionUID = 1L;

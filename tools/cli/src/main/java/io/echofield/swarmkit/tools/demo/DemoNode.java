@@ -103,7 +103,8 @@ final class DemoNode {
 
   /**
    * Returns the seconds of CPU time that the node has used while it starts, and then those of its
-   * broker while that starts, as facts for {@link Progress}. A starting JVM shows no other progress.
+   * broker while that starts, as facts for {@link Progress}. A starting JVM shows no other
+   * progress.
    */
   List<String> startFacts(Photo photo) {
     if (process == null) {
@@ -113,7 +114,10 @@ final class DemoNode {
       return List.of(name + " starts: " + cpuSeconds(process.toHandle()));
     }
     if (photo.status().text("broker").equals("starting")) {
-      return process.children().map(child -> name + " starts broker: " + cpuSeconds(child)).toList();
+      return process
+          .children()
+          .map(child -> name + " starts broker: " + cpuSeconds(child))
+          .toList();
     }
     return List.of();
   }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.demo;
 
-
 /**
  * Options of a demo.
  *

@@ -40,8 +40,8 @@ final class DemoSwarm implements AutoCloseable {
   static final String NAMES = "demo-";
 
   /**
-   * The start of each node's configuration, ending inside {@code health.checks}. The nodes share one
-   * machine and cause much of its load themselves, so they do not judge it.
+   * The start of each node's configuration, ending inside {@code health.checks}. The nodes share
+   * one machine and cause much of its load themselves, so they do not judge it.
    */
   static final String CONFIGURATION =
       """

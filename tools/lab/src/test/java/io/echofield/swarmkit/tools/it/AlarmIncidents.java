@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-
 import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.tools.demo.Cable;
 import io.echofield.swarmkit.tools.it.AlarmPost.Message;
 import io.echofield.swarmkit.tools.it.AlarmPost.Way;

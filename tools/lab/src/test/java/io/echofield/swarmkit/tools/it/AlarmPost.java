@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-
 import static io.echofield.swarmkit.testing.Waits.await;
+
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

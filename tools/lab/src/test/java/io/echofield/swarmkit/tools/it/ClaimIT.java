@@ -67,8 +67,7 @@ class ClaimIT {
       assertThat(risky.err()).contains("--yes").contains("--on NODE");
       Lab.Result reopened = lab.run("task", "reopen", tasks.get(0), "-n", "a");
       assertThat(reopened.exit()).as(reopened.err()).isZero();
-      await("it is done again", Lab.START_MAX)
-          .until(() -> again(show(nodes.get(1), tasks.get(0))));
+      await("it is done again", Lab.START_MAX).until(() -> again(show(nodes.get(1), tasks.get(0))));
     }
   }
 

@@ -90,8 +90,7 @@ class FullDiskIT {
     await("it takes tasks again", SECONDS)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> add().exit() == 0);
-    await("what was deferred came", SECONDS)
-        .until(() -> small.taskIds().contains(meanwhile));
+    await("what was deferred came", SECONDS).until(() -> small.taskIds().contains(meanwhile));
     await("equal ledgers", SECONDS).until(() -> small.ledger().equals(large.ledger()));
     assertThat(large.taskIds()).containsAll(acknowledged);
     // Not that it is ok: this machine may be short of RAM.

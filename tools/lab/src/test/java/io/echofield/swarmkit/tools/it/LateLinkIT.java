@@ -39,8 +39,7 @@ class LateLinkIT {
       Lab.Node late = lab.agent("late", "--broker", "127.0.0.1:" + port, "--sync-interval", "1");
       await("the task is on the peer", Lab.START_MAX)
           .until(() -> late.taskIds().contains(id) && done(late, id));
-      await("equal ledgers", Lab.START_MAX)
-          .until(() -> lonely.ledger().equals(late.ledger()));
+      await("equal ledgers", Lab.START_MAX).until(() -> lonely.ledger().equals(late.ledger()));
       assertThat(late.taskIds()).containsExactly(id);
       assertThat(history(late, id)).isEqualTo(history(lonely, id)).doesNotHaveDuplicates();
       assertThat(history(late, id)).hasSize(4);

@@ -56,8 +56,7 @@ class NodeRedIT extends InLab {
             red.resolve("settings.js").toString()),
         log,
         log);
-    await("Node-RED", SOON)
-        .until(() -> Files.readString(log).contains("Server now running"));
+    await("Node-RED", SOON).until(() -> Files.readString(log).contains("Server now running"));
     load(port, flow(base));
     await("a critical machine", SOON)
         .until(() -> Files.readString(log).contains("base is critical."));

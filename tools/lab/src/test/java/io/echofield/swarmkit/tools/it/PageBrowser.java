@@ -81,7 +81,8 @@ final class PageBrowser implements AutoCloseable {
         .map(folder -> Path.of(folder, name))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(() -> new AssertionError(name + " is not installed; tools/check --system does it"));
+        .orElseThrow(
+            () -> new AssertionError(name + " is not installed; tools/check --system does it"));
   }
 
   /** Shows the page by the link of {@code echofield open}. */

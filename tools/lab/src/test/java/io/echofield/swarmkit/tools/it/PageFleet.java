@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-
 import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -76,8 +76,7 @@ final class PageFleet implements AutoCloseable {
     await("the base knows of the repair", patience).until(this::hasTriedRepair);
     agents.get(STOPPED).close();
     ridge.kill();
-    await(STOPPED + " is offline", patience)
-        .until(() -> base.sees(STOPPED).equals("offline"));
+    await(STOPPED + " is offline", patience).until(() -> base.sees(STOPPED).equals("offline"));
     return base;
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
-
 import static io.echofield.swarmkit.testing.Waits.await;
+
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FreePort;

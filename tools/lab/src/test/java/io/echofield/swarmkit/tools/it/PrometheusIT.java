@@ -58,8 +58,7 @@ class PrometheusIT extends InLab {
     Lab.Node base = lab.agent("base", "-c", config.toString(), "--sync-path", folder + "/drop");
     base.addNotify("look at the pump");
     start(base, here, elsewhere);
-    await("both ways", SOON)
-        .until(() -> values("up").equals(List.of("here 1", "elsewhere 1")));
+    await("both ways", SOON).until(() -> values("up").equals(List.of("here 1", "elsewhere 1")));
     for (String query :
         List.of("echofield_link_up{link=\"drop\"}", "echofield_health_state{state=\"critical\"}")) {
       assertThat(values(query)).as(query).containsExactly("here 1", "elsewhere 1");

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.it;
 
-import static io.echofield.swarmkit.testing.Waits.await;
 import static io.echofield.swarmkit.core.health.HealthState.CRITICAL;
 import static io.echofield.swarmkit.core.health.HealthState.DEGRADED;
 import static io.echofield.swarmkit.core.health.HealthState.OK;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;

@@ -72,8 +72,7 @@ class StickIT extends InLab {
     List<String> before = stick.names(place);
     stick.freeze();
     node.addNotify("while " + node.name() + " writes");
-    await("it writes", PATIENCE)
-        .until(() -> inbox(node).text("reason").startsWith("writing"));
+    await("it writes", PATIENCE).until(() -> inbox(node).text("reason").startsWith("writing"));
     assertThat(node.taskIds()).as("the node keeps working").isNotEmpty();
     stick.pull();
     await("it knows", PATIENCE).until(() -> !inbox(node).text("state").equals("connecting"));
