@@ -455,7 +455,8 @@
           <configuration>
             <failIfNoTests>${it.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <forkCount>1C</forkCount>
+            <!-- They wait for links, timers and other programs more than half of the time. -->
+            <forkCount>2C</forkCount>
             <argLine>${test.jvm.flags}</argLine>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>

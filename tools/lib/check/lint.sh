@@ -15,8 +15,8 @@ lint() {
   mkdir -p "$LINTERS"
 
   say 'compiling with Error Prone and -Werror'
-  # It takes minutes and one core: with the optimising compiler, and beside the other linters.
-  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" maven -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
+  # It takes minutes and one core, so it runs beside the other linters.
+  maven -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
   compiler=$!
   say 'checking the format; "mvn spotless:apply" corrects it'
   maven spotless:check || failed+=(format)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In a closed swarm each node says which actions it takes from the other members. */
-@Needs.Nothing
+@Needs.Time
 class ActionsOfOthersIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines become a closed swarm over a shared folder, and work for each other. */
-@Needs.Nothing
+@Needs.Time
 class ClosedSwarmIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents of a closed swarm whose key changes while one of them is off. */
-@Needs.Nothing
+@Needs.Time
 class KeyChangeIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final HybridTime NOW = HybridTime.ofWall(System.currentTimeMillis());

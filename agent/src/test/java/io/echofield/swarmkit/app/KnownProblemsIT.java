@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is said to be known on one node is known on the other, until the problem is over. */
-@Needs.Nothing
+@Needs.Time
 class KnownProblemsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 

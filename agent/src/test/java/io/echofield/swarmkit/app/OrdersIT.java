@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operators order scripts and restarts. {@code MachinesIT} has those that need root. */
-@Needs.Nothing
+@Needs.Time
 class OrdersIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

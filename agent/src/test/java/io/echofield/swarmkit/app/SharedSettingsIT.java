@@ -62,7 +62,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents of a closed swarm that share settings. Names with "base" are operators. */
-@Needs.Nothing
+@Needs.Time
 class SharedSettingsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String ACTS = "accept: {shared_programs: true}\nremediation: {mode: auto}\n";

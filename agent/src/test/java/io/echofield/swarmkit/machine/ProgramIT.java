@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that misbehaving programs end in bounded time with a clear result and leave no process
  * behind.
  */
-@Needs.Nothing
+@Needs.Time
 class ProgramIT {
   /** Less than the programs sleep. */
   private static final long LATE_SECONDS_MAX = 32;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests links with real calls on loopback. */
-@Needs.Nothing
+@Needs.Time
 class HttpLinkIT extends HttpEnds {
   @Test
   @Shows({"L-4", "L-5"})

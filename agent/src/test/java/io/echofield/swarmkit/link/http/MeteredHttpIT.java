@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests callers that pay for each byte, with real calls on loopback. */
-@Needs.Nothing
+@Needs.Time
 class MeteredHttpIT extends HttpEnds {
   /** A proxy's limit for silent calls, which is 30 or 60 s elsewhere. */
   private static final int SILENT_MILLIS_MAX = 5_000;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the access policy with real clients, over MQTT 5 and 3.1.1. */
-@Needs.Nothing
+@Needs.Time
 class AccessIT {
   private static final int NOT_AUTHORIZED = 0x87;
   private static final int BAD_CLIENT_ID = 0x85;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Removed is a node that was a member.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Needs.Nothing
+@Needs.Time
 class AccessTableIT {
   /**
    * Credentials: {@code signed} and {@code derived} are a member's passwords for TLS and plain;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding and removing accounts while the broker runs. */
-@Needs.Nothing
+@Needs.Time
 class AccountChangeIT {
   private static final List<String> TOPICS_OF_VAN_1 =
       List.of(

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Needs.Nothing
+@Needs.Time
 class ChildBrokerIT {
   private static final int RETAINED_MESSAGES = 500;
 

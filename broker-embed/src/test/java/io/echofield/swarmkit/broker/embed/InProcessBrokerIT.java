@@ -34,7 +34,7 @@ import org.eclipse.paho.mqttv5.common.MqttException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Needs.Nothing
+@Needs.Time
 class InProcessBrokerIT {
   @TempDir Path folder;
 

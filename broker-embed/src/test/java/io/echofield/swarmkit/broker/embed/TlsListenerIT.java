@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the listener for other machines in a child process, as a node runs it. */
-@Needs.Nothing
+@Needs.Time
 class TlsListenerIT {
   private static final Duration RENEWAL_MAX = Duration.ofSeconds(25);
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Small benchmarks in the distribution: every row is there, and no number is looked at. */
-@Needs.Nothing
+@Needs.Time
 class BenchIT extends InLab {
   private static final long TRAFFIC_SECONDS_MAX = 180;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents of a closed swarm on one broker share tasks that are for any of them. */
-@Needs.Nothing
+@Needs.Time
 class ClaimIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

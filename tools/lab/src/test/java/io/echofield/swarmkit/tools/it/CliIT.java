@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What a user sees who got something wrong: one clear line, the right code, never a stack trace.
  */
-@Needs.Nothing
+@Needs.Time
 class CliIT extends InLab {
   @Test
   void anUnknownKeyIsNamedWithItsPlace() throws Exception {

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What {@code config check} says of the rules of a file at this moment, with real agents. */
-@Needs.Nothing
+@Needs.Time
 class ConfigCheckIT extends InLab {
   private static final String NOBODY = "65534";
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Shared settings as an operator types them, on a real agent that is killed while it tries some.
  */
-@Needs.Nothing
+@Needs.Time
 class ConfigShareIT extends InLab {
   private Path own;
 

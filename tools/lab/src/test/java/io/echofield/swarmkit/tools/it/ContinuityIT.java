@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** An operator puts an old copy of a data folder back, or takes one to a second machine. */
-@Needs.Nothing
+@Needs.Time
 class ContinuityIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String NAME = "node-a";

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code crash-test}. The full sizes are the defaults of that command. */
-@Needs.Nothing
+@Needs.Time
 @Campaign
 class CrashTestIT extends InLab {
   private static final int KILLS = Sizes.of("crash.kills", 10, 40);

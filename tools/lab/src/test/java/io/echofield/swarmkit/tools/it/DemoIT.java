@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The demo as programs and impatient people use it. */
-@Needs.Nothing
+@Needs.Time
 class DemoIT extends InLab {
   @Test
   void threeNodesConvergeAfterARealPartition() throws Exception {
@@ -63,7 +63,6 @@ class DemoIT extends InLab {
 
   /** The cut stays within the limit, but the steps before it take longer than the rest of it. */
   @Test
-  @Needs.Time
   void aDemoThatProgressesMayTakeLongerThanItsSeconds() throws Exception {
     Lab.Result result =
         lab.runLong(180, "demo", "--nodes", "2", "--seconds", "60", "--cut", "59s", "-o", "json");
@@ -82,7 +81,6 @@ class DemoIT extends InLab {
   }
 
   @Test
-  @Needs.Time
   void aFrozenNodeEndsTheDemoWithCode2() throws Exception {
     Path out = folder.resolve("out");
     Process demo = lab.startCommand(out, out, "demo", "--headless", "--seconds", "10");

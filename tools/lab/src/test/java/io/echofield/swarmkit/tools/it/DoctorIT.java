@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is wrong with a node, before it ever ran, while it runs, and after it stopped. */
-@Needs.Nothing
+@Needs.Time
 class DoctorIT extends InLab {
   private static final Pattern SECRET = Pattern.compile("(?m)^[a-z-]+: ([0-9a-f]{64})$");
 

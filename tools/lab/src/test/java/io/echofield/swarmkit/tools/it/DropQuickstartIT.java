@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents and one folder, no broker: the oldest way to start. */
-@Needs.Nothing
+@Needs.Time
 class DropQuickstartIT {
   private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
 

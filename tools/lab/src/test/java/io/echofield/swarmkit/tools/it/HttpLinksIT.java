@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents, of which one answers the two others over HTTP, one of them through a proxy. */
-@Needs.Nothing
+@Needs.Time
 class HttpLinksIT {
   private static final Duration EQUAL_MAX = Duration.ofSeconds(10);
   private static final int TASKS = 10;

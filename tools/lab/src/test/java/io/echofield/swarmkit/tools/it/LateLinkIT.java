@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that starts alone loses nothing and sends nothing twice when a link comes up. */
-@Needs.Nothing
+@Needs.Time
 class LateLinkIT {
   @Test
   void aTaskAddedWhileIsolatedReachesThePeerOnce(@TempDir Path folder) throws Exception {

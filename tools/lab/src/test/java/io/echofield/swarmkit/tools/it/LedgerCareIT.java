@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** An operator looks after a ledger: checks it, copies it, breaks it and makes it good again. */
-@Needs.Nothing
+@Needs.Time
 class LedgerCareIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String NAME = "node-a";

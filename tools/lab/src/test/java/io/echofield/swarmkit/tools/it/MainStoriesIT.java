@@ -81,10 +81,10 @@ class MainStoriesIT extends InLab {
               """
               broker: {enabled: true}
               sync: {interval: 1s}
-              notices: {to: "http://127.0.0.1:%d/", silent_after: 10s}
+              notices: {to: "http://127.0.0.1:%s/", silent_after: 10s}
               """
                   .formatted(webhook.getAddress().getPort()));
-      String link = "links: [{name: base, mqtt: \"mqtt://127.0.0.1:%d\"}]\nsync: {interval: 1s}\n";
+      String link = "links: [{name: base, mqtt: \"mqtt://127.0.0.1:%s\"}]\nsync: {interval: 1s}\n";
       Lab.Node mast = agent("mast", link.formatted(base.brokerPort()));
       await("the base hears the mast", Lab.START_MAX).until(() -> !base.sees("mast").isEmpty());
 

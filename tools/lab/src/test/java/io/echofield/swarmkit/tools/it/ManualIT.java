@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the program writes about itself, read by the programs that it is for. */
-@Needs.Nothing
+@Needs.Time
 class ManualIT extends InLab {
   /** Does what bash does at a tab: the script, then the words so far. */
   private static final String TAB =

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dechofield.released=FILE}; add new commands from there when they are released, without
  * fields that depend on how busy the machine was.
  */
-@Needs.Nothing
+@Needs.Time
 class ReleasedAnswersIT extends InLab {
   private static final String RELEASED = "released-answers.txt";
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a closed swarm must never tell: its lasting keys, wherever somebody else may look. */
-@Needs.Nothing
+@Needs.Time
 class SecretsIT extends InLab {
   private static final Pattern SECRET =
       Pattern.compile("(?m)^(?:seed|authority-seed|swarm-key): ([0-9a-f]{64})$");

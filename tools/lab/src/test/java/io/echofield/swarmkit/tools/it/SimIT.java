@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulator as a user runs it. */
-@Needs.Nothing
+@Needs.Time
 class SimIT extends InLab {
   private static final int SCHEDULES = Sizes.of("sim.schedules", 6, 200);
   private static final int STORIES = Sizes.of("sim.stories", 2, 200);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Callers that send half of something and then nothing, on every port of a node. */
-@Needs.Nothing
+@Needs.Time
 class SlowCallersIT extends InLab {
   /** Of each kind, at each port. */
   private static final int CALLERS = 40;

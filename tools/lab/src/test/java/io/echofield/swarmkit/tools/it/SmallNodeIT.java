@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What keeps the process of a node small: its classes, and the flags of the start script. */
-@Needs.Nothing
+@Needs.Time
 class SmallNodeIT extends InLab {
   @Test
   void aNodeWithALinkAndATaskLoadsNoLargeLibraryInVain() throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Machines without any link, and a stick with a file system of its own that travels. */
-@Needs.Nothing
+@Needs.Time
 class StickIT extends InLab {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Commands to an agent that is suspended while they wait for its answer. */
-@Needs.Nothing
+@Needs.Time
 class UnansweredIT extends InLab {
   private static final String[] ADD = {"task", "add", "notify", "--param", "text=check the pump"};
   private static final String[] ADD_HASTILY = {

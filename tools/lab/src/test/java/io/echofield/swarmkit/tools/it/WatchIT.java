@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The live screen on a real terminal, and what a pipe gets instead. */
-@Needs.Nothing
+@Needs.Time
 class WatchIT extends InLab {
   /** The terminal's settings, the screen until somebody types q, the settings again. */
   private static final String SESSION =
