@@ -457,6 +457,7 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- They wait for links, timers and other programs more than half of the time. -->
             <forkCount>2C</forkCount>
+            <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm.flags}</argLine>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>

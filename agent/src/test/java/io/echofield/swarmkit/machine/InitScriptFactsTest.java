@@ -3,10 +3,13 @@ package io.echofield.swarmkit.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.PidFile.Holder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,12 +61,13 @@ class InitScriptFactsTest {
   }
 
   @Test
-  void anInterpretersOtherScriptMayBeAnotherProgram() {
+  void anInterpretersOtherScriptMayBeAnotherProgram(@TempDir Path folder) throws IOException {
+    // Any binary with this name will do.
+    String python = Files.copy(Path.of("/bin/sh"), folder.resolve("python3")).toString();
     InitScriptFacts facts =
         InitScriptFacts.read(
             "web",
-            "start-stop-daemon -b -m -p /run/w.pid -x /usr/bin/python3 -- -m http.server 8080\n");
-    String python = "/usr/bin/python3";
+            "start-stop-daemon -b -m -p /run/w.pid -x " + python + " -- -m http.server 8080\n");
     assertThat(holder(facts, python, "python3", "-m", "http.server")).isEqualTo(Holder.SERVICE);
     assertThat(holder(facts, python, "python3", "other.py")).isEqualTo(Holder.UNKNOWN);
     assertThat(holder(facts, "/bin/sleep", "sleep", "9")).isEqualTo(Holder.OTHER);

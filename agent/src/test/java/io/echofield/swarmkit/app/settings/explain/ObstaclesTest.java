@@ -7,7 +7,9 @@ import io.echofield.swarmkit.app.SettingsFixture;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.machine.Interfaces;
 import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.ThisUser;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,10 +78,7 @@ class ObstaclesTest {
             - {when: ef-wbe down, do: [{restart: ef-wbe}, {restart: lo}]}
             - {when: db down, do: {restart: other}}
         """);
-    assertThat(
-            lines(
-                new Obstacles(path -> false, services(), folder),
-                machine.loaded(AgentFlags.none())))
+    assertThat(ofServices(services(), machine))
         .containsExactly(
             "echo_config.yaml:5:15: there is no service ef-wbe on this machine, so the check ef_wbe"
                 + " cannot look and restart-ef-wbe will fail; the nearest is ef-web",
@@ -107,9 +106,7 @@ class ObstaclesTest {
             - {when: ef-web down for 1h, do: {restart: ef-web}}
             - {when: ef-postgresql down, do: {restart: ef-postgresql}}
         """);
-    assertThat(
-            lines(
-                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
+    assertThat(ofServices(services, machine))
         .containsExactly(
             "echo_config.yaml:4:31: if you stop ef-web, this node starts it again, because its"
                 + " script leaves the pid file as a crash does; let its stop remove it"
@@ -128,10 +125,7 @@ class ObstaclesTest {
         health: {checks: {service: {ef-web: running}}}
         remediation: {rules: [{when: ef-web down, do: {restart: ef-web}}]}
         """);
-    assertThat(
-            lines(
-                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
-        .isEmpty();
+    assertThat(ofServices(services, machine)).isEmpty();
     assertThat(scripts.resolve("ef-web.runs")).doesNotExist();
   }
 
@@ -150,9 +144,7 @@ class ObstaclesTest {
           rules:
             - {when: ef-web down, do: [{restart: ef-web}, {restart: ef-postgresql}]}
         """);
-    assertThat(
-            lines(
-                new Obstacles(path -> false, services, folder), machine.loaded(AgentFlags.none())))
+    assertThat(ofServices(services, machine))
         .containsExactly(
             "echo_config.yaml:1:37: /etc/init.d/ef-web has neither a status nor a pid file, so this"
                 + " node cannot tell a stop from a crash and starts ef-web after neither; let its"
@@ -193,6 +185,15 @@ class ObstaclesTest {
                 + "/none: there is no such folder",
             "echo_config.yaml:5:29: clean-etc will fail on this machine: refused to clean /etc:"
                 + " it belongs to the system; name a folder with files of your own");
+  }
+
+  /** Returns the obstacles without that of every restart by an ordinary user: it needs root. */
+  private List<String> ofServices(ServiceObstacles services, SettingsFixture machine) {
+    Obstacles obstacles = new Obstacles(path -> false, services, folder);
+    List<String> lines = new ArrayList<>(lines(obstacles, machine.loaded(AgentFlags.none())));
+    assertThat(lines.removeIf(line -> line.contains("will fail: it needs root's rights")))
+        .isNotEqualTo(ThisUser.isRoot());
+    return lines;
   }
 
   private static List<String> lines(Obstacles obstacles, SettingsResult.Loaded loaded) {

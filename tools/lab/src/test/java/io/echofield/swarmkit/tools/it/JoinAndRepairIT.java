@@ -1,29 +1,23 @@
 package io.echofield.swarmkit.tools.it;
 
 import static io.echofield.swarmkit.testing.Waits.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.machine.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /**
- * Joining, a repair and an alert, with real agents and without root. {@link MachinesIT}, {@link
- * HealingIT} and {@link AlarmIT} have the long forms, on machines of their own.
+ * Joining and a repair, with real agents and without root. {@link MachinesIT} and {@link HealingIT}
+ * have the long forms, on machines of their own.
  */
 @Needs.Nothing
-class MainStoriesIT extends InLab {
+class JoinAndRepairIT extends InLab {
   @Test
   void aNodeJoinsByOneLineAndRunsATaskForTheBase() throws Exception {
     String port = Integer.toString(FreePort.find());
@@ -68,56 +62,6 @@ class MainStoriesIT extends InLab {
                     .extracting((Doc task) -> task.text("status"))
                     .containsExactly("done"));
     assertThat(pump).exists();
-  }
-
-  @Test
-  void aKilledNodeRaisesOneAlertAndItsReturnAnother() throws Exception {
-    List<String> alerts = new CopyOnWriteArrayList<>();
-    HttpServer webhook = webhook(alerts);
-    try {
-      Lab.Node base =
-          agent(
-              "base",
-              """
-              broker: {enabled: true}
-              sync: {interval: 1s}
-              notices: {to: "http://127.0.0.1:%s/", silent_after: 10s}
-              """
-                  .formatted(webhook.getAddress().getPort()));
-      String link = "links: [{name: base, mqtt: \"mqtt://127.0.0.1:%s\"}]\nsync: {interval: 1s}\n";
-      Lab.Node mast = agent("mast", link.formatted(base.brokerPort()));
-      await("the base hears the mast", Lab.START_MAX).until(() -> !base.sees("mast").isEmpty());
-
-      mast.kill9();
-      await("an alert", Lab.START_MAX).until(() -> !about("mast", alerts).isEmpty());
-      agent("mast", link.formatted(base.brokerPort()));
-      await("a second alert", Lab.START_MAX).until(() -> about("mast", alerts).size() > 1);
-      assertThat(about("mast", alerts))
-          .satisfiesExactly(
-              alert -> assertThat(alert).contains("mast has been silent since"),
-              alert -> assertThat(alert).contains("mast is back after"));
-    } finally {
-      webhook.stop(0);
-    }
-  }
-
-  private static List<String> about(String node, List<String> alerts) {
-    return alerts.stream().filter(alert -> alert.contains(node)).toList();
-  }
-
-  private static HttpServer webhook(List<String> bodies) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            exchange.sendResponseHeaders(204, -1);
-          }
-        });
-    server.start();
-    return server;
   }
 
   private Lab.Node agent(String name, String configuration) throws IOException {

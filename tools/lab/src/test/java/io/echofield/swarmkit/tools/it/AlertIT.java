@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.tools.it;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import io.echofield.swarmkit.testing.Needs;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** One alert from real agents, to a webhook. {@link AlarmIT} has the long form. */
+@Needs.Nothing
+class AlertIT extends InLab {
+  /** A node sends no alert in the first minute after its link came up. */
+  private static final Duration ALERT_MAX = Duration.ofMinutes(2);
+
+  @Test
+  void aKilledNodeRaisesAnAlert() throws Exception {
+    List<String> alerts = new CopyOnWriteArrayList<>();
+    HttpServer webhook = webhook(alerts);
+    try {
+      String configuration =
+          """
+          broker: {enabled: true}
+          sync: {interval: 1s}
+          notices: {to: "http://127.0.0.1:%s/", silent_after: 10s}
+          """
+              .formatted(webhook.getAddress().getPort());
+      Path file = Files.writeString(folder.resolve("base.yaml"), configuration);
+      Lab.Node base = lab.agent("base", "-c", file.toString());
+      String link = "mqtt://127.0.0.1:" + base.brokerPort() + "?swarm=true";
+      Lab.Node mast = lab.agent("mast", "--link", link, "--sync-interval", "1s");
+      await("the base hears the mast", Lab.START_MAX).until(() -> !base.sees("mast").isEmpty());
+
+      mast.kill9();
+      await("an alert", ALERT_MAX)
+          .until(() -> alerts.stream().anyMatch(text -> text.contains("mast has been silent")));
+    } finally {
+      webhook.stop(0);
+    }
+  }
+
+  private static HttpServer webhook(List<String> bodies) throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            exchange.sendResponseHeaders(204, -1);
+          }
+        });
+    server.start();
+    return server;
+  }
+}
