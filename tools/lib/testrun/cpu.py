@@ -1,13 +1,15 @@
-"""Measures whether the CPUs that this process may use have time for one more test."""
+"""Measures how many processes the running tests keep busy."""
 
 import os
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
-# A test is worth starting if half a core was idle.
+PROC = Path("/proc")
+SAMPLES = 4
+# A further test is worth starting if half a core is left.
 SPARE_CORES_MIN = 0.5
-# The columns of /proc/stat, after the CPU's name: user, nice, system, idle, iowait, irq, softirq, steal.
-COLUMNS = 8
-IDLE = 3
 
 
 def cores() -> int:
@@ -15,23 +17,43 @@ def cores() -> int:
     return len(os.sched_getaffinity(0))
 
 
-class CpuMeter:
-    """Compares each reading of the kernel's counters with the one before."""
+class CpuDemand:
+    """Samples the processes below this one. The load of other programs does not count: tests that wait add nothing."""
 
     def __init__(self) -> None:
-        self._idle, self._total = _ticks()
+        self._samples: deque[int] = deque(maxlen=SAMPLES)
 
-    def has_spare_time(self) -> bool:
-        """Returns whether the CPUs had time to spare since the last call."""
-        idle, total = _ticks()
-        spare_cores = cores() * (idle - self._idle) / max(1, total - self._total)
-        self._idle, self._total = idle, total
-        return spare_cores >= SPARE_CORES_MIN
+    def sample(self) -> None:
+        """Counts the processes that run or wait for a CPU."""
+        self._samples.append(sum(map(_is_runnable, _descendants())))
+
+    def leaves_room(self) -> bool:
+        """Returns whether enough samples since the last reset found fewer busy processes than cores."""
+        return len(self._samples) == SAMPLES and sum(self._samples) / SAMPLES <= cores() - SPARE_CORES_MIN
+
+    def reset(self) -> None:
+        """Forgets the samples, which say nothing about a test that starts now."""
+        self._samples.clear()
 
 
-def _ticks() -> tuple[int, int]:
-    """Returns the idle and the total time of the usable CPUs."""
-    usable = {f"cpu{number}" for number in os.sched_getaffinity(0)}
-    lines = (line.split() for line in Path("/proc/stat").read_text("ascii").splitlines())
-    rows = [[int(value) for value in line[1 : 1 + COLUMNS]] for line in lines if line[0] in usable]
-    return sum(row[IDLE] for row in rows), sum(sum(row) for row in rows)
+def _descendants() -> list[str]:
+    children: dict[str, list[str]] = defaultdict(list)
+    for pid, _, parent in _states(PROC):
+        children[parent].append(pid)
+    found = children[str(os.getpid())]
+    for pid in found:  # grows while it is read
+        found.extend(children[pid])
+    return found
+
+
+def _is_runnable(pid: str) -> bool:
+    return any(state == "R" for _, state, _ in _states(PROC / pid / "task"))
+
+
+def _states(folder: Path) -> Iterator[tuple[str, str, str]]:
+    """Yields ID, state and parent of each process or thread in a folder; see proc_pid_stat(5). Any may end."""
+    with suppress(OSError):
+        for name in filter(str.isdigit, os.listdir(folder)):
+            with suppress(OSError, ValueError):
+                state, parent, *_ = (folder / name / "stat").read_text("latin-1").rpartition(")")[2].split()
+                yield name, state, parent

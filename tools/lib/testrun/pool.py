@@ -15,15 +15,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from build import Build, java_program
-from cpu import CpuMeter, cores
+from cpu import CpuDemand, cores
 from project import POM, Module, Project, Test
 
 LOG_LINES_SHOWN_MAX = 300
 # How long a JVM may take to end after its last test.
 GOODBYE_SECONDS_MAX = 20
 # Tests that mostly wait leave room for others, but may all begin to compute at the same moment.
-TESTS_PER_CORE_MAX = 2
-CPU_SAMPLE_SECONDS = 2
+TESTS_PER_CORE_MAX = 3
+CPU_SAMPLE_SECONDS = 0.5
 # The JDK that the pom's profile newer-access begins with.
 NEWER_FLAGS_FROM = 24
 
@@ -118,7 +118,7 @@ class Worker:
 class Pool:
     """Workers that take the next test from one list, as soon as its module is built.
 
-    One test runs for each core, and a further one starts only while the CPUs have time to spare.
+    One test runs for each core, and a further one starts only while fewer processes are busy than there are cores.
     """
 
     def __init__(self, build: Build, tests: Sequence[Test], properties: Sequence[str]) -> None:
@@ -132,7 +132,7 @@ class Pool:
         self.changed = threading.Condition()
         self.waiting = deque(tests)
         self.running = 0
-        self.cpu = CpuMeter()
+        self.cpu = CpuDemand()
         self.sampled = time.monotonic()
         self.class_folders: dict[Module, Path] = {}
         self.outcomes: list[Outcome] = []
@@ -186,15 +186,18 @@ class Pool:
                 if test and self._has_room():
                     self.waiting.remove(test)
                     self.running += 1
+                    self.cpu.reset()
                     return test
-                self.changed.wait(CPU_SAMPLE_SECONDS / 4)
+                self.changed.wait(CPU_SAMPLE_SECONDS)
             return None
 
     def _has_room(self) -> bool:
-        is_sample_due = time.monotonic() - self.sampled >= CPU_SAMPLE_SECONDS
-        if is_sample_due:
+        if self.running < cores():
+            return True
+        if time.monotonic() - self.sampled >= CPU_SAMPLE_SECONDS:
             self.sampled = time.monotonic()
-        return (is_sample_due and self.cpu.has_spare_time()) or self.running < cores()
+            self.cpu.sample()
+        return self.cpu.leaves_room()
 
     def _start(self, module: Module) -> Worker:
         jars = self.build.class_path(module)
