@@ -43,6 +43,10 @@ build() {
   elif [[ -e $dist/bin/echofield ]]; then say 'sources changed, building'; else
     say 'first start: downloading libraries and building, about a minute'
   fi
+  if [[ $1 == product ]]; then
+    # Maven recompiles what depends on a changed module only in the same run.
+    rm -rf "$root"/{,tools/}*/target/test-classes "$root"/{tools/lab/target/classes,agent/target/classes/io/echofield/swarmkit/lab}
+  fi
   if ! (cd "$root" && mvn -B package "-Dechofield.build=$1" -pl "$module" -am </dev/null 2>&1 9<&-) | tee "$log" | show_progress; then
     grep -E '^\[(ERROR|WARNING)\] .' "$log" | head -n 20 >&2 || true
     say "the build failed; all of its output is in $log"
