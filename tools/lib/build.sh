@@ -15,11 +15,11 @@ fail() {
 
 # Maven's output in, a few lines for a person out.
 show_progress() {
-  awk '
-    /^(\[INFO\] )?Downloaded from/ { if (++files % 50 == 0) print "echofield:   " files " files fetched"; fflush() }
-    /^\[INFO\] Building .*\[[0-9]+\/[0-9]+\]$/ {
-      sub(/^\[INFO\] Building /, ""); gsub(/ +/, " "); print "echofield:   " $0; fflush()
-    }' >&2
+  local line files=0
+  while IFS= read -r line; do
+    if [[ $line =~ ^(\[INFO\]\ )?Downloaded\ from ]] && ((++files % 50 == 0)); then say "  $files files fetched"; fi
+    if [[ $line =~ ^\[INFO\]\ Building\ (.*[^ ])\ +(\[[0-9]+/[0-9]+\])$ ]]; then say "  ${BASH_REMATCH[1]} ${BASH_REMATCH[2]}"; fi
+  done
 }
 
 build() {
@@ -43,10 +43,14 @@ build() {
   elif [[ -e $dist/bin/echofield ]]; then say 'sources changed, building'; else
     say 'first start: downloading libraries and building, about a minute'
   fi
-  if [[ $1 == product ]]; then
+  if [[ -e $log ]] && ! grep -q 'BUILD SUCCESS' "$log"; then
+    # Maven takes a half-written jar or class for up to date.
+    rm -rf "$root"/{proto,agent,broker-embed,tools/cli,tools/lab}/target
+  elif [[ $1 == product ]]; then
     # Maven recompiles what depends on a changed module only in the same run.
     rm -rf "$root"/{,tools/}*/target/test-classes "$root"/{tools/lab/target/classes,agent/target/classes/io/echofield/swarmkit/lab}
   fi
+  trap 'exit 130' INT
   if ! (cd "$root" && mvn -B package "-Dechofield.build=$1" -pl "$module" -am </dev/null 2>&1 9<&-) | tee "$log" | show_progress; then
     grep -E '^\[(ERROR|WARNING)\] .' "$log" | head -n 20 >&2 || true
     say "the build failed; all of its output is in $log"
