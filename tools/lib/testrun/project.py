@@ -80,7 +80,7 @@ class Test:
 
     def has_tag(self, *annotations: str) -> bool:
         """Whether the class or one of its methods has one of these annotations."""
-        return bool(re.search(rf"^ *@({'|'.join(annotations)})\b", self.source.read_text("utf-8"), re.M))
+        return bool(re.search(rf"^ *@[\w.]*\b({'|'.join(annotations)})\b", self.source.read_text("utf-8"), re.M))
 
     @property
     def checks_all(self) -> bool:
