@@ -19,18 +19,21 @@ lint() {
   maven -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
   compiler=$!
   say 'checking the format; "mvn spotless:apply" corrects it'
-  maven spotless:check || failed+=(format)
+  maven -q spotless:check || failed+=(format)
   lint_with shellcheck 'sh|bash' '(ba)?sh' || failed+=(shellcheck)
   lint_with ruff py 'python3?' || failed+=(ruff)
   lint_with mypy py 'python3?' || failed+=(mypy)
   lint_with eslint '[cm]?js' node || failed+=(ESLint)
-  wait "$compiler" || failed+=('javac or Error Prone')
-  cat "$LINTERS/javac.log"
+  if ! wait "$compiler"; then
+    failed+=('javac or Error Prone')
+    # Not by "mvn -q", which hides the warnings.
+    grep -v '^\[INFO\]' "$LINTERS/javac.log" || true
+  fi
   ((${#failed[@]} == 0)) || fail "lint failed: $(printf '%s; ' "${failed[@]}")the findings are above"
   say 'lint passed'
 }
 
-maven() { mvn -B -ntp -q -Dstyle.color=never "$@" </dev/null 9<&-; }
+maven() { mvn -B -ntp -Dstyle.color=never "$@" </dev/null 9<&-; }
 
 # lint_with LINTER SUFFIXES INTERPRETERS: runs a linter on the scripts of its language that are not exempt.
 lint_with() {
