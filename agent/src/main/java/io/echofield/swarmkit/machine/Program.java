@@ -52,8 +52,14 @@ public final class Program {
    * @param late whether it did not end in time and was killed
    * @param livesOn whether it did not end in time but is a service and keeps running
    * @param strays number of processes that it left behind and that were killed
+   * @param errors standard error after {@link #runApart}, which keeps it out of {@code output}
    */
-  public record Ended(int exit, String output, boolean late, boolean livesOn, int strays) {
+  public record Ended(
+      int exit, String output, boolean late, boolean livesOn, int strays, String errors) {
+    public Ended(int exit, String output, boolean late, boolean livesOn, int strays) {
+      this(exit, output, late, livesOn, strays, "");
+    }
+
     /** Returns the last line of the output that is not empty. */
     public String lastLine() {
       String[] lines = output.strip().split("\\R");
@@ -72,8 +78,13 @@ public final class Program {
    *
    * @param launches whether the processes that it started keep running if it ends in time
    * @param reads whether its output is needed
+   * @param apart whether standard error is kept apart from the output
    */
-  private record Terms(boolean launches, boolean reads, Judge judge) {
+  private record Terms(boolean launches, boolean reads, Judge judge, boolean apart) {
+    Terms(boolean launches, boolean reads, Judge judge) {
+      this(launches, reads, judge, false);
+    }
+
     Terms(boolean launches, boolean reads) {
       this(launches, reads, pid -> false);
     }
@@ -99,6 +110,12 @@ public final class Program {
   public static Ended run(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
     return run(command, "", new Terms(false, true), deadlineNanos);
+  }
+
+  /** Like {@link #run}, but keeps standard error apart from the output. */
+  public static Ended runApart(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", new Terms(false, true, pid -> false, true), deadlineNanos);
   }
 
   /**
@@ -148,11 +165,12 @@ public final class Program {
     // A service would keep the limit for its whole life.
     List<String> words = launches ? command : limit.on(command);
     try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
-      Process process = start(words, folder.path(), marker(launches), mark, terms.reads());
+      Process process = start(words, folder.path(), marker(launches), mark, terms);
       Offspring offspring = new Offspring(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       try {
         OutputReader output = OutputReader.of(process.getInputStream());
+        OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
         boolean late = !offspring.await(deadlineNanos);
         int strays = 0;
@@ -165,7 +183,9 @@ public final class Program {
           strays = offspring.clear();
         }
         over = true;
-        return new Ended(exit(process), output.text(LAST_OUTPUT_MILLIS), late, false, strays);
+        int exit = exit(process);
+        String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
+        return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
       } finally {
         if (!over) {
           offspring.kill();
@@ -204,11 +224,11 @@ public final class Program {
   }
 
   private static Process start(
-      List<String> command, Path folder, String marker, String mark, boolean reads)
+      List<String> command, Path folder, String marker, String mark, Terms terms)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(ProgramFile.inOwnSession(command));
-    builder.directory(folder.toFile()).redirectErrorStream(true);
-    if (!reads) {
+    builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
+    if (!terms.reads()) {
       builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
     Map<String, String> environment = builder.environment();
