@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.api;
 
+import java.time.ZonedDateTime;
+import java.time.ZoneId;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -25,15 +27,15 @@ public final class Arguments {
         .orElseThrow(() -> new IllegalArgumentException("`" + name + "` is missing"));
   }
 
-  /** Returns a time such as {@code 2026-12-24T18:00:00Z}. */
+  /** Returns a time such as {@code 2026-12-24T18:00:00Z}, or another {@link PointInTime}. */
   public Instant time(String name) {
     String text = text(name);
-    try {
-      return Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw new IllegalArgumentException(
-          "`" + name + "` must be a time like 2026-12-24T18:00:00Z but was \"" + text + "\"", e);
-    }
+    return PointInTime.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "`%s` must be a time like 2026-12-24T18:00:00Z but was \"%s\""
+                        .formatted(name, text)));
   }
 
   public Optional<String> optionalText(String name) {

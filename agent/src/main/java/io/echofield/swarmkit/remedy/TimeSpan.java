@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy;
 
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -13,8 +14,10 @@ import java.util.regex.Pattern;
  *
  * <p>A number without a unit means seconds: {@code 90}, {@code 0.5}. Units go from the largest to
  * the smallest: {@code 500ms}, {@code 30 sec}, {@code 1h30m}, {@code 2 hours}, {@code 7d}, {@code
- * 1w}. ISO 8601 works too: {@code PT30S}. A capital {@code M} is refused, because other programs
- * use it for months.
+ * 1w}. ISO 8601 works too: {@code PT30S}. Other programs use a capital {@code M} for months, so it
+ * is refused unless its neighbours show that it means minutes: {@code 1H30M}.
+ *
+ * <p>Stored settings and tasks contain such texts, so a form that was once accepted stays.
  */
 public final class TimeSpan {
   private static final String BLANKS = "[\\s\\p{Zs}]*";
@@ -22,15 +25,20 @@ public final class TimeSpan {
   /** A number with an optional unit. */
   private static final Pattern PART =
       Pattern.compile(
-          "([0-9]{1,9}(?:\\.[0-9]{1,3})?)" + BLANKS + "((?!M\\b)[A-Za-z]*)" + BLANKS + "(?![.,:])");
+          "([0-9]{1,9}(?:\\.[0-9]{1,3})?)" + BLANKS + "([A-Za-z]*)" + BLANKS + "(?![.,:])");
 
   private static final Pattern ISO = Pattern.compile("(?i)P[0-9DTHMS.]+");
+
+  /** Minutes in the spelling for months; group 1 is the number. */
+  private static final Pattern MONTHS = Pattern.compile("P?([0-9]{1,9})" + BLANKS + "M");
+
+  private static final long HOUR_MILLIS = 3_600_000;
 
   private static final List<Unit> UNITS =
       List.of(
           new Unit("w|weeks?", 604_800_000),
           new Unit("d|days?", 86_400_000),
-          new Unit("h|hrs?|hours?", 3_600_000),
+          new Unit("h|hrs?|hours?", HOUR_MILLIS),
           new Unit("m|mins?|minutes?", 60_000),
           new Unit("s|secs?|seconds?", 1_000),
           new Unit("ms|msecs?|millis|milliseconds?", 1));
@@ -46,12 +54,23 @@ public final class TimeSpan {
   /** Returns the span in milliseconds; empty if the text is not a time span. */
   public static OptionalLong millis(String text) {
     try {
-      return ISO.matcher(text).matches()
-          ? OptionalLong.of(exactMillis(Duration.parse(text)))
-          : sum(text.strip());
+      String span = text.strip();
+      return ISO.matcher(span).matches()
+          ? OptionalLong.of(exactMillis(Duration.parse(span)))
+          : sum(span);
     } catch (DateTimeException | ArithmeticException e) {
       return OptionalLong.empty(); // too long, or with a fraction of a millisecond
     }
+  }
+
+  /** Returns what to write instead of a text that was refused because it has two meanings. */
+  public static Optional<String> advice(String text) {
+    Matcher months = MONTHS.matcher(text.strip());
+    return months.matches()
+        ? Optional.of(
+            "M could mean minutes or months, so write %sm or %sd"
+                .formatted(months.group(1), 30 * Long.parseLong(months.group(1))))
+        : Optional.empty();
   }
 
   private static long exactMillis(Duration span) {
@@ -64,12 +83,13 @@ public final class TimeSpan {
     long above = Long.MAX_VALUE;
     int end = 0;
     while (end < text.length()) {
-      if (!part.find(end) || part.start() != end) {
+      if (!part.region(end, text.length()).lookingAt()) {
         return OptionalLong.empty();
       }
-      boolean alone = end == 0 && part.end() == text.length();
-      long unit = unitMillis(part.group(2), alone);
-      if (unit == 0 || unit >= above) {
+      boolean isLast = part.end() == text.length();
+      boolean mayBeMonths = part.group(2).equals("M") && isLast && above != HOUR_MILLIS;
+      long unit = unitMillis(part.group(2), end == 0 && isLast);
+      if (unit == 0 || unit >= above || mayBeMonths) {
         return OptionalLong.empty();
       }
       BigDecimal span = new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit));

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.pause;
 
+import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -27,20 +28,12 @@ public record Pause(Optional<Instant> until, String reason) {
     String reason = "";
     for (String line : text.lines().toList()) {
       if (line.startsWith(UNTIL)) {
-        until = time(line.substring(UNTIL.length()));
+        until = PointInTime.exact(line.substring(UNTIL.length()));
       } else if (line.startsWith(REASON)) {
         reason = line.substring(REASON.length());
       }
     }
     return new Pause(until, reason);
-  }
-
-  private static Optional<Instant> time(String text) {
-    try {
-      return Optional.of(Instant.parse(text.strip()));
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 
   String text() {

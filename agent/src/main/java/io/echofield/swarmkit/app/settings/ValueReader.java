@@ -46,7 +46,7 @@ public final class ValueReader {
   public static Decoded<Long> duration(String text, long minMillis, long maxMillis) {
     OptionalLong millis = TimeSpan.millis(text);
     if (millis.isEmpty()) {
-      return refused("a duration, not " + Wording.shown(text), "write it like 30s, 5m or 2h");
+      return refused("a duration, not " + Wording.shown(text), TimeSpan.advice(text).orElse("write it like 30s, 5m or 2h"));
     }
     if (millis.getAsLong() < minMillis || millis.getAsLong() > maxMillis) {
       String range = Spans.text(minMillis) + " to " + Spans.text(maxMillis);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.NoticePages;
@@ -27,13 +28,13 @@ final class AbsenceVerbs {
       return now.plus(USUAL).toInstant();
     }
     Instant found =
-        UntilArgument.parse(text, now)
+        PointInTime.parse(text, now)
             .orElseThrow(
                 () ->
                     new Failure(
                         Exit.USAGE,
                         "--until: \"" + text + "\" is not a time",
-                        UntilArgument.FORMS));
+                        PointInTime.advice(text)));
     String exact = ComingTime.exact(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(

@@ -65,6 +65,7 @@ final class DemoVerb extends Subcommand {
 
   @Option(
       names = "--cut",
+      converter = DurationArgument.OrZero.class,
       paramLabel = "TIME",
       description =
           "how long one node is disconnected (default: 20s, at most a fifth of --seconds)")

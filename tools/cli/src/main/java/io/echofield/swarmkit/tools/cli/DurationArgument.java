@@ -1,19 +1,47 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations on the command line by the rules of the configuration file. */
 final class DurationArgument {
+  private static final String FORMS = "write 500ms, 30s, 5m, 2h or 1d";
+
   private DurationArgument() {}
 
+  /** For an option whose 0 has only one meaning. */
+  static final class OrZero implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return Duration.ofMillis(
+          TimeSpan.millis(text)
+              .orElseThrow(
+                  () ->
+                      new TypeConversionException(
+                          "\"" + text + "\" is not a time; " + TimeSpan.advice(text).orElse(FORMS))));
+    }
+  }
+
+  /** Refuses 0, which many programs take for "no limit". */
   static Duration parse(String text) {
-    return Duration.ofMillis(
-        TimeSpan.millis(text)
-            .orElseThrow(
-                () ->
-                    new TypeConversionException(
-                        "\"" + text + "\" is not a time; write 500ms, 30s, 5m, 2h or 1d")));
+    Duration span = new OrZero().convert(text);
+    if (span.isZero()) {
+      throw new TypeConversionException(
+          "\"" + text + "\" could mean no time or no limit; give more, or omit the option");
+    }
+    return span;
+  }
+
+  /** Returns whole seconds for a call, rounded up as the agent does: there, 0 means no limit. */
+  static long seconds(Duration span) {
+    return span.plusMillis(999).toSeconds();
+  }
+
+  /** Says how a duration was read, after {@link #seconds}: {@code 25 s}, {@code 90 min}. */
+  static String inSeconds(Duration span) {
+    return Spans.exact(seconds(span) * 1_000);
   }
 }

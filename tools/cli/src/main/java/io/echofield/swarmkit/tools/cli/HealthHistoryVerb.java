@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.Doc;
+import java.util.List;
 import io.echofield.swarmkit.tools.show.HistoryPage;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -35,7 +38,7 @@ final class HealthHistoryVerb extends Subcommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "start of the period: 6h, 7d, 365d ago (default: 1d; with --on 14d)")
+      description = "start of the period: so long ago, such as 6h or 7d (default: 1d; with --on 14d)")
   private Duration since;
 
   @Option(
@@ -54,12 +57,19 @@ final class HealthHistoryVerb extends Subcommand {
         .with("node", on)
         .withIf(fetch, "wait_s", FETCH_WAIT.toSeconds())
         .with("reading", reading)
-        .with("since_s", since == null ? null : Math.max(1, since.toSeconds()))
+        .with("since_s", since == null ? null : DurationArgument.seconds(since))
         .withIf(reading != null && globals.format() == Format.TABLE, "points", TERMINAL_POINTS)
         .effort(new Effort(wait.plus(Effort.USUAL.timeout()), false))
         .intent(fetch && on != null ? "fetch the health history of " + on : "")
         .print(
             reading == null ? "periods" : "points",
-            (doc, paint, now) -> HistoryPage.lines(doc, paint));
+            (doc, paint, now) -> lines(doc, paint));
+  }
+
+  private List<String> lines(Doc answer, Paint paint) {
+    if (since != null) {
+      Notes.print(globals, List.of("The last " + DurationArgument.inSeconds(since) + ":"));
+    }
+    return HistoryPage.lines(answer, paint);
   }
 }

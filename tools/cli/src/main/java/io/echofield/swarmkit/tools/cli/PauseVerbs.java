@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.time.Duration;
@@ -31,19 +32,26 @@ final class PauseVerbs {
 
     AgentRequest addTo(AgentRequest request) {
       if (span != null) {
-        request.with("until", Instant.now().plus(span).truncatedTo(ChronoUnit.SECONDS).toString());
+        // The ledger has whole seconds. Rounded down, a short pause would be over already.
+        Instant end = Instant.now().plus(span).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+        request.with("until", end.toString());
       }
       return request.with("reason", reason);
     }
-  }
 
-  /** Returns {@code until 18:00}; empty without an end. */
-  private static String until(Doc answer) {
-    if (!answer.has("until")) {
-      return "";
+    /** Says how the option was read: {@code for 2 h}; empty without an end. */
+    String length() {
+      return span == null ? "" : " for " + Spans.exact(span.toMillis());
     }
-    Instant end = Instant.parse(answer.text("until"));
-    return " until " + ComingTime.text(end, Instant.now(), ZoneId.systemDefault());
+
+    /** Returns {@code for 2 h, until 18:00}; empty without an end. */
+    String until(Doc answer) {
+      if (!answer.has("until")) {
+        return "";
+      }
+      Instant end = Instant.parse(answer.text("until"));
+      return length() + ", until " + ComingTime.text(end, Instant.now(), ZoneId.systemDefault());
+    }
   }
 
   @Command(
@@ -71,19 +79,19 @@ final class PauseVerbs {
     public Integer call() {
       return term.addTo(request("agent.pause"))
           .with("service", service)
-          .intent("keep this node from starting actions")
-          .print((doc, paint, now) -> List.of(done(doc)));
+          .intent("keep this node from starting actions" + term.length())
+          .print((doc, paint, now) -> done(doc));
     }
 
-    private static String done(Doc answer) {
+    private List<String> done(Doc answer) {
       String what =
           answer.has("service")
               ? answer.text("node") + " starts no repairs of " + answer.text("service")
               : answer.text("node") + " starts no more actions";
-      return what
-          + until(answer)
-          + "; to undo this: echofield agent resume"
-          + (answer.has("service") ? " --service " + answer.text("service") : "");
+      return List.of(
+          what + term.until(answer),
+          "to undo this: echofield agent resume"
+              + (answer.has("service") ? " --service " + answer.text("service") : ""));
     }
   }
 
@@ -135,12 +143,13 @@ final class PauseVerbs {
     @Override
     public Integer call() {
       return term.addTo(request("swarm.pause"))
-          .intent("keep all members from starting actions")
-          .print((doc, paint, now) -> List.of(done(doc)));
+          .intent("keep all members from starting actions" + term.length())
+          .print((doc, paint, now) -> done(doc));
     }
 
-    private static String done(Doc answer) {
-      return "the swarm is paused" + until(answer) + "; to undo this: echofield swarm resume";
+    private List<String> done(Doc answer) {
+      return List.of(
+          "the swarm is paused" + term.until(answer), "to undo this: echofield swarm resume");
     }
   }
 

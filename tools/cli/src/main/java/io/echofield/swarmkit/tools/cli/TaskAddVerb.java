@@ -67,7 +67,7 @@ final class TaskAddVerb extends Subcommand {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "do not start it after this time: 30s, 5m, 2h, 1d")
+      description = "do not start it later than this from now: 30s, 5m, 2h, 1d")
   private Duration expires;
 
   @Option(
@@ -131,7 +131,8 @@ final class TaskAddVerb extends Subcommand {
       notice(Answers.check(task("task.check").send(agent)));
     }
     String where = any || !labels.isEmpty() ? "any node" : on == null ? "this node" : on;
-    return DryRun.say(globals, "add a task \"" + action + "\" for " + where);
+    String end = expires == null ? "" : " that expires in " + DurationArgument.inSeconds(expires);
+    return DryRun.say(globals, "add a task \"" + action + "\" for " + where + end);
   }
 
   private AgentRequest task(String call) {
@@ -142,7 +143,7 @@ final class TaskAddVerb extends Subcommand {
         .withIf(!labels.isEmpty(), "labels", labels)
         .with("params", parameters)
         .with("priority", priority)
-        .with("expires_s", expires == null ? null : expires.toSeconds())
+        .with("expires_s", expires == null ? null : DurationArgument.seconds(expires))
         .with("after", after)
         .withIf(exclusive, "exclusive", true)
         .withIf(exclusive && globals.isYes(), "risked", true)
@@ -152,6 +153,10 @@ final class TaskAddVerb extends Subcommand {
   private List<String> lines(Doc answer, Instant now) {
     notice(answer);
     Notes.print(globals, TaskPages.addedBefore(answer, now));
+    if (expires != null && !answer.flag("added_before")) {
+      String span = DurationArgument.inSeconds(expires);
+      Notes.print(globals, List.of("It expires unless it starts within " + span + "."));
+    }
     return TaskPages.added(answer);
   }
 

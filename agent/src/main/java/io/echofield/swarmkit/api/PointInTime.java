@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.cli;
+package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.remedy.TimeSpan;
 import java.time.DateTimeException;
@@ -18,27 +18,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the time at which something ends, as people write it: {@code monday}, {@code fri 18:00},
+ * Reads the time at which something ends, as people write it in commands and calls: {@code monday}, {@code fri 18:00},
  * {@code 2026-12-24}, {@code 3d}.
  *
  * <p>A day without an hour lasts until 23:59. A weekday is the next one, but {@code fri 18:00} may
  * be today. An hour without a day is the next one too. A number needs a unit, because {@code 18}
- * could mean an hour of the day.
+ * could mean an hour of the day. {@link TimeSpan} reads the durations.
  */
-final class UntilArgument {
-  static final String FORMS = "write monday, 18:00, \"fri 18:00\", 2026-12-24, 3d or 12h";
+public final class PointInTime {
+  private static final String FORMS = "write monday, 18:00, \"fri 18:00\", 2026-12-24, 3d or 12h";
 
   private static final LocalTime END_OF_DAY = LocalTime.of(23, 59);
 
   private static final Pattern DATE =
       Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:[t ]([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?))?");
 
-  private static final Pattern EXACT = Pattern.compile("[0-9]{4}-.*t.*(?:z|[+-][0-9]{2}:[0-9]{2})");
   private static final Pattern CLOCK = Pattern.compile("[0-9]{1,2}:[0-9]{2}");
-  private static final Pattern UNIT = Pattern.compile("[a-z]");
+  private static final Pattern UNIT = Pattern.compile("[A-Za-z]");
+  private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Zs}]+");
   private static final int WEEKDAY_LETTERS_MIN = 3;
 
-  private UntilArgument() {}
+  private PointInTime() {}
 
   /**
    * Returns the time; it may have passed.
@@ -46,18 +46,48 @@ final class UntilArgument {
    * @param now with the zone in which people read their clocks here
    * @return empty if the text is not a time
    */
-  static Optional<Instant> parse(String text, ZonedDateTime now) {
-    String words = text.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+  public static Optional<Instant> parse(String text, ZonedDateTime now) {
+    String written = BLANKS.matcher(text).replaceAll(" ").strip();
+    return exact(written).or(() -> local(written, now)).or(() -> after(written, now));
+  }
+
+  /**
+   * Reads a date and time with its zone, which means the same on each machine and on each day:
+   * {@code 2026-12-24T18:00:00Z}, {@code 2026-12-24 19:00+01:00}.
+   */
+  public static Optional<Instant> exact(String text) {
+    String iso = text.strip().replace(' ', 'T');
     try {
-      if (EXACT.matcher(words).matches()) {
-        return Optional.of(OffsetDateTime.parse(words.toUpperCase(Locale.ROOT)).toInstant());
-      }
+      return Optional.of(OffsetDateTime.parse(iso).toInstant());
+    } catch (DateTimeException e) {
+      return withSeconds(iso);
+    }
+  }
+
+  /** This form also has {@code 24:00:00} and leap seconds. */
+  private static Optional<Instant> withSeconds(String iso) {
+    try {
+      return Optional.of(Instant.parse(iso));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns what to write instead of a text that is not a time. */
+  public static String advice(String text) {
+    return TimeSpan.advice(text).orElse(FORMS);
+  }
+
+  /** Reads a date, a day or an hour by the clock of this machine. */
+  private static Optional<Instant> local(String text, ZonedDateTime now) {
+    String words = text.toLowerCase(Locale.ROOT);
+    try {
       Matcher date = DATE.matcher(words);
       if (date.matches()) {
         LocalTime time = date.group(2) == null ? END_OF_DAY : clock(date.group(2));
         return Optional.of(at(LocalDate.parse(date.group(1)), time, now));
       }
-      return ofDay(words, now).or(() -> after(words, now));
+      return ofDay(words, now);
     } catch (DateTimeException | ArithmeticException e) {
       return Optional.empty(); // such as 25:00 or 30 February
     }

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.cli;
+package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class UntilArgumentTest {
+class PointInTimeTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
   /** A Monday. */
@@ -42,13 +42,19 @@ class UntilArgumentTest {
     "2026-12-24 18:00, 2026-12-24T18:00",
     "2026-12-24T18:00Z, 2026-12-24T19:00",
     "2026-12-24T18:00:00.5+02:00, 2026-12-24T17:00:00.5",
+    "2026-12-24 18:00:10Z, 2026-12-24T19:00:10",
+    "2026-12-24t18:00z, 2026-12-24T19:00",
+    "2026-12-24T24:00:00Z, 2026-12-25T01:00",
+    "fri\u00a018:00, 2026-12-25T18:00",
+    "1H30M, 2026-12-21T11:00",
+    "3D, 2026-12-24T09:30",
     "2020-01-01, 2020-01-01T23:59",
     "3d, 2026-12-24T09:30",
     "12h, 2026-12-21T21:30",
     "1 week, 2026-12-28T09:30",
   })
   void readsTimesAsPeopleWriteThem(String text, String local) {
-    assertThat(UntilArgument.parse(text, NOW).map(time -> time.atZone(BERLIN).toLocalDateTime()))
+    assertThat(PointInTime.parse(text, NOW).map(time -> time.atZone(BERLIN).toLocalDateTime()))
         .hasValueSatisfying(time -> assertThat(time).isEqualTo(local));
   }
 
@@ -70,11 +76,15 @@ class UntilArgumentTest {
         "8:00 9:00",
         "monday 3d",
         "-3d",
+        "3M",
+        "3 M",
+        "P3M",
+        "01/02/2027",
         "3 parsecs",
         "١٢:٠٠"
       })
   void refusesWhatMayMeanSomethingElse(String text) {
-    assertThat(UntilArgument.parse(text, NOW)).isEmpty();
+    assertThat(PointInTime.parse(text, NOW)).isEmpty();
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -119,7 +129,7 @@ class UntilArgumentTest {
   }
 
   private static ZonedDateTime parsed(String text, ZonedDateTime now) {
-    return UntilArgument.parse(text, now).orElseThrow().atZone(now.getZone());
+    return PointInTime.parse(text, now).orElseThrow().atZone(now.getZone());
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -156,7 +166,7 @@ class UntilArgumentTest {
       for (int n = random.nextInt(9); n > 0; n--) {
         text.append(pieces[random.nextInt(pieces.length)]);
       }
-      Optional<Instant> time = UntilArgument.parse(text.toString(), moment(random));
+      Optional<Instant> time = PointInTime.parse(text.toString(), moment(random));
       times += time.isPresent() ? 1 : 0;
     }
     assertThat(times).isPositive();
