@@ -12,13 +12,13 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.remedy.Action;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ public final class Plugins {
 
   private static List<String> names(URL providers) throws IOException {
     try (InputStream in = providers.openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+      return FileText.lenient(in.readAllBytes())
           .lines()
           .map(line -> line.replaceFirst("#.*", "").strip())
           .filter(line -> !line.isEmpty())

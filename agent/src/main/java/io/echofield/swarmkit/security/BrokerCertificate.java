@@ -2,6 +2,7 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -198,7 +199,7 @@ public final class BrokerCertificate {
   }
 
   private static String text(Bytes content) {
-    return new String(content.toArray(), StandardCharsets.US_ASCII).strip();
+    return FileText.lenient(content.toArray()).strip();
   }
 
   private static String newPassword() {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
+import io.echofield.swarmkit.app.PasswordFile;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
@@ -16,7 +17,6 @@ import io.echofield.swarmkit.app.membership.HttpPassport;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
-import io.echofield.swarmkit.app.settings.yaml.FileText;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -48,13 +48,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,9 +61,6 @@ public final class LinkModule extends AbstractModule {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinkModule.class);
   private static final int TAG_CHARACTERS = 8;
-
-  /** Removes the line end that editors add; blanks before it belong to the password. */
-  private static final Pattern LINE_END = Pattern.compile("\\R+\\z");
 
   private final Settings settings;
   private final Identity identity;
@@ -343,15 +338,9 @@ public final class LinkModule extends AbstractModule {
   /** Reads the password at each connection, so that a changed file takes effect. */
   private static char[] password(Optional<Path> file) {
     try {
-      return file.isEmpty()
-          ? new char[0]
-          : LINE_END
-              .matcher(FileText.decode(Files.readAllBytes(file.get())))
-              .replaceFirst("")
-              .toCharArray();
+      return file.isEmpty() ? new char[0] : PasswordFile.read(file.get()).toCharArray();
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "cannot read the password file " + file.get() + ": " + Reasons.of(e), e);
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 

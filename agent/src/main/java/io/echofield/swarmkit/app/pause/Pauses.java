@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.echofield.swarmkit.api.ProblemCode;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,9 @@ import java.util.TreeMap;
  * without an agent. Any thread and process.
  */
 public final class Pauses {
+  /** Room for any reason that a call may give. A longer file is a pause without end. */
+  private static final int FILE_BYTES_MAX = 4 << 20;
+
   private final Path node;
   private final Path swarm;
   private final InstantSource clock;
@@ -108,7 +112,7 @@ public final class Pauses {
 
   private static Optional<Pause> parsed(Path file) {
     try {
-      return Optional.of(Pause.parse(Files.readString(file)));
+      return Optional.of(Pause.parse(FileText.readLenient(file, FILE_BYTES_MAX)));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

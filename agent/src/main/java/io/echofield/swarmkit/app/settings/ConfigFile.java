@@ -4,10 +4,9 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.settings.yaml.FileText;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,16 +81,12 @@ public record ConfigFile(String label, Path path) {
   }
 
   private Optional<String> text(Faults faults) {
-    try (InputStream stream = Files.newInputStream(path)) {
-      byte[] bytes = stream.readNBytes(BYTES_MAX + 1);
-      if (bytes.length > BYTES_MAX) {
-        faults.add(
-            Origin.file(label), "more than " + BYTES_MAX + " bytes; is this a configuration file?");
-        return Optional.empty();
-      }
-      return Optional.of(FileText.decode(bytes));
+    try {
+      return Optional.of(FileText.read(path, BYTES_MAX));
+    } catch (FileText.TooLongException e) {
+      faults.add(Origin.file(label), e.getMessage() + "; is this a configuration file?");
     } catch (FileText.NoTextException e) {
-      faults.add(e.in(label), e.getMessage());
+      faults.add(Origin.file(label, e.line(), e.column()), e.getMessage());
     } catch (IOException e) {
       faults.add(
           Origin.file(label),

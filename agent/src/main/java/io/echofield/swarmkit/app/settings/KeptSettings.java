@@ -22,8 +22,10 @@ import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -94,7 +96,8 @@ public record KeptSettings(
     Faults faults = new Faults();
     Optional<Yaml.Mapping> mapping;
     try {
-      mapping = YamlReader.read(file.toString(), PrivateText.read(file, FILE_BYTES_MAX), faults);
+      String text = FileText.readLenient(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
+      mapping = YamlReader.read(file.toString(), text, faults);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE, "cannot read " + file + ": " + Reasons.of(e), "check its owner", e);

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.shared;
 
 import io.echofield.swarmkit.app.settings.shared.SharedText;
-import io.echofield.swarmkit.app.settings.yaml.FileText;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

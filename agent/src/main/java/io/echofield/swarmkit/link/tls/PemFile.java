@@ -2,11 +2,11 @@ package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** Reads the certificates or the private key of a PEM file. */
 public final class PemFile {
   /** Largest file; a machine's complete list of authorities has a quarter of this size. */
-  static final int BYTES_MAX = 1 << 20;
+  public static final int BYTES_MAX = 1 << 20;
 
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
@@ -93,11 +93,9 @@ public final class PemFile {
 
   private static Decoded<String> text(Path file, String content) {
     try {
-      if (Files.size(file) > BYTES_MAX) {
-        return rejected(file + " is larger than 1 MiB", "name a PEM file with " + content);
-      }
-      return new Decoded.Accepted<>(
-          new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
+      return new Decoded.Accepted<>(FileText.readLenient(file, BYTES_MAX));
+    } catch (FileText.TooLongException e) {
+      return rejected(file + " is larger than 1 MiB", "name a PEM file with " + content);
     } catch (NoSuchFileException e) {
       return rejected("there is no file " + file, "correct the name or copy the file there");
     } catch (AccessDeniedException e) {

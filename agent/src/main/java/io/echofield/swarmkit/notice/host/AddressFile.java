@@ -1,12 +1,13 @@
 package io.echofield.swarmkit.notice.host;
 
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.notice.Destination;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  * do not count.
  */
 public final class AddressFile {
-  private static final int BYTES_MAX = 65_536;
+  private static final int BYTES_MAX = 1 << 20;
   private static final Pattern FORM = Pattern.compile("file:(.*?)(?:#([0-9]{1,4}))?");
 
   private AddressFile() {}
@@ -25,26 +26,36 @@ public final class AddressFile {
    *
    * @param line from 1
    */
-  public record Line(int line, String text) {}
+  public record Line(int line, String text) {
+    /** Returns why it cannot be used, whatever it is for: it was saved in an older code page. */
+    public Optional<String> fault(Path file) {
+      return text.indexOf(FileText.UNREADABLE) < 0 && text.indexOf('\0') < 0
+          ? Optional.empty()
+          : Optional.of(file + ":" + line + ": not text; save the file in the encoding UTF-8");
+    }
+  }
+
+  /** Returns what to do about a file that {@link #read} refused for its size. */
+  public static String tooLong(Path file) {
+    return file + " is larger than 1 MiB; name a file with one address in each line";
+  }
 
   /**
    * Returns the addresses in order.
    *
-   * @throws IOException if the file cannot be read
+   * @throws IOException if the file cannot be read, or is too long
    */
   public static List<Line> read(Path file) throws IOException {
-    List<String> lines;
-    try (InputStream stream = Files.newInputStream(file)) {
-      lines =
-          new String(stream.readNBytes(BYTES_MAX), StandardCharsets.UTF_8)
-              .lines()
-              .map(String::strip)
-              .toList();
+    String text = FileText.readLenient(file, BYTES_MAX);
+    List<Line> found = new ArrayList<>();
+    Iterator<String> lines = text.lines().map(String::strip).iterator();
+    for (int number = 1; lines.hasNext(); number++) {
+      String line = lines.next();
+      if (!line.isEmpty() && !line.startsWith("#")) {
+        found.add(new Line(number, line));
+      }
     }
-    return java.util.stream.IntStream.range(0, lines.size())
-        .mapToObj(i -> new Line(i + 1, lines.get(i)))
-        .filter(line -> !line.text().isEmpty() && !line.text().startsWith("#"))
-        .toList();
+    return found;
   }
 
   /** Returns the file of an address like {@code file:PATH} or {@code file:PATH#2}. */
@@ -73,13 +84,20 @@ public final class AddressFile {
     List<Line> lines;
     try {
       lines = read(file);
+    } catch (FileText.TooLongException e) {
+      throw new IOException(tooLong(file), e);
     } catch (IOException e) {
       throw new IOException("cannot read " + file + "; its group must be that of the node", e);
     }
     if (lines.size() < number) {
       throw new IOException(file + " has no " + (number == 1 ? "address" : "address " + number));
     }
-    return lines.get(number - 1).text();
+    Line line = lines.get(number - 1);
+    Optional<String> fault = line.fault(file);
+    if (fault.isPresent()) {
+      throw new IOException(fault.get());
+    }
+    return line.text();
   }
 
   private static Matcher matched(String address) {

@@ -28,7 +28,7 @@ final class ServiceForms {
   /** Stands for an asterisk, as in an address. */
   private static final String ANY = "%2A";
 
-  private static final Pattern WITHIN = Pattern.compile("(.+?)\\s+within\\s+(.+)");
+  private static final Pattern WITHIN = Pattern.compile("(?s)(.+?)(?<!\\s)\\s++within\\s++(.+)");
 
   private final Function<String, Decoded<Path>> paths;
 

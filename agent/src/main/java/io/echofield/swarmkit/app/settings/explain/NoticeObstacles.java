@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.explain;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -84,6 +85,9 @@ final class NoticeObstacles {
     List<AddressFile.Line> all;
     try {
       all = AddressFile.read(file);
+    } catch (FileText.TooLongException e) {
+      lines.add(AddressFile.tooLong(file));
+      return;
     } catch (IOException e) {
       // Debian gives each user a group of the same name.
       String rights =
@@ -105,9 +109,11 @@ final class NoticeObstacles {
     if (all.isEmpty()) {
       lines.add(file + " is empty; write " + (hasAddresses ? "one address in each line" : "it"));
     }
-    for (AddressFile.Line line : hasAddresses ? all : List.<AddressFile.Line>of()) {
-      fault(line.text())
-          .ifPresent(why -> lines.add(file + ":" + line.line() + ": an address " + why));
+    for (AddressFile.Line line : all) {
+      String place = file + ":" + line.line() + ": an address ";
+      line.fault(file)
+          .or(() -> hasAddresses ? fault(line.text()).map(place::concat) : Optional.empty())
+          .ifPresent(lines::add);
     }
     if (isOpen(file)) {
       lines.add(

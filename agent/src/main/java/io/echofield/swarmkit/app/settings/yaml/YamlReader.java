@@ -26,7 +26,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Reads the YAML of a configuration: one document, no tags, no key twice, at most {@value
- * #ALIASES_MAX} aliases and {@value #DEPTH_MAX} levels.
+ * #ALIASES_MAX} aliases, {@value #DEPTH_MAX} levels and {@value #KEYS_MAX} keys in a section.
  *
  * <p>Works on the parser's events, so nothing is built before it passed these limits. The length of
  * the text is the caller's to limit.
@@ -35,6 +35,9 @@ public final class YamlReader {
   static final int ALIASES_MAX = 16;
   static final int DEPTH_MAX = 12;
 
+  /** Of one mapping. The advice for an unknown key looks at all others. */
+  static final int KEYS_MAX = 256;
+
   private static final Set<String> NULLS = Set.of("", "~", "null");
 
   /**
@@ -42,11 +45,12 @@ public final class YamlReader {
    * line, behind a sign, and before a colon or the end.
    */
   private static final Pattern BLANKS =
-      Pattern.compile("(?m)(?:^|(?<=[:,{\\[-]))[ \u00A0]+|[ \u00A0]+(?=:|$|#)");
+      Pattern.compile("(?m)(?:^|(?<=[:,{\\[-]))[ \u00A0]+|(?<![ \u00A0])[ \u00A0]++(?=:|$|#)");
 
-  /** Indentation with the sign of a list, and what stands behind it but for a comment. */
-  private static final Pattern LINE =
-      Pattern.compile("(\\s*(?:-\\s+)?)(.*?)(?:(?:^|\\s+)#.*|\\s*)");
+  /** Indentation with the sign of a list. */
+  private static final Pattern INDENT = Pattern.compile("\\s*+(?:-\\s++)?");
+
+  private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#");
 
   private static final Pattern QUOTED = Pattern.compile("[" + PathText.TYPOGRAPHIC_QUOTES + "]+");
 
@@ -93,11 +97,13 @@ public final class YamlReader {
   private static boolean tellParted(Origin trouble, List<String> lines, Faults faults) {
     boolean told = false;
     for (int line = Math.min(trouble.line(), lines.size()); line > 0; line--) {
-      Matcher matcher = LINE.matcher(lines.get(line - 1));
-      String content = matcher.matches() ? matcher.group(2) : "";
+      String text = lines.get(line - 1);
+      Matcher indent = INDENT.matcher(text);
+      int begin = indent.lookingAt() ? indent.end() : 0;
+      String content = COMMENT.split(text.substring(begin), 2)[0].stripTrailing();
       Optional<KeyAdvice.Parted> parted = KeyAdvice.parted(content);
       if (parted.isPresent()) {
-        Origin at = Origin.file(trouble.source(), line, matcher.end(1) + 1);
+        Origin at = Origin.file(trouble.source(), line, begin + 1);
         faults.add(at, Wording.shown(content) + " has no value; " + parted.get().advice());
         told = true;
       } else if (!content.isEmpty() && line != trouble.line()) {
@@ -200,6 +206,10 @@ public final class YamlReader {
     while (event instanceof NodeEvent keyEvent) {
       Yaml key = node(keyEvent, depth + 1);
       Origin at = at(keyEvent);
+      if (entries.size() == KEYS_MAX) {
+        throw new BeyondLimitException(
+            at, "more than " + KEYS_MAX + " keys in one section; none needs so many");
+      }
       Yaml value = node((NodeEvent) events.next(), depth + 1);
       Optional<KeyAdvice.Parted> parted = parted(keyEvent, value);
       if (parted.isPresent()) {

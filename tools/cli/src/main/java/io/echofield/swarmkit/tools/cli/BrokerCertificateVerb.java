@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.link.tls.PemFile;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.show.AccountPages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,10 +52,18 @@ final class BrokerCertificateVerb extends Subcommand {
     }
   }
 
+  private static boolean isCertificate(Path file) throws IOException {
+    try {
+      return FileText.readLenient(file, PemFile.BYTES_MAX).stripLeading().startsWith(BEGIN);
+    } catch (FileText.TooLongException e) {
+      return false;
+    }
+  }
+
   /** Writes the certificate. Replaces an older one, but no other file. */
   private void write(String pem) {
     try {
-      if (Files.exists(file) && !Files.readString(file).stripLeading().startsWith(BEGIN)) {
+      if (Files.exists(file) && !isCertificate(file)) {
         throw new Failure(
             Exit.CANNOT_CREATE,
             file + " exists but is not a certificate, so it was not changed",

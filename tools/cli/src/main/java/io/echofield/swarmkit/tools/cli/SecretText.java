@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
-import io.echofield.swarmkit.app.settings.yaml.FileText;
+import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -83,13 +83,14 @@ final class SecretText {
 
   /** Returns the bare code. Users paste the whole command, and mail programs break the line. */
   static String bare(String text) {
-    return text.replaceFirst("(?s)^.*\\bjoin\\s+", "").replaceAll("\\s+", "");
+    return text.replaceFirst("(?s)^.*\\bjoin[\\s\\p{Zs}]", "")
+        .replaceAll("[\\s\\p{Zs}\\uFEFF]+", "");
   }
 
   /** Codes contain neither dots nor slashes, so such a word names a file, even a missing one. */
   private static boolean isFile(String word) {
     try {
-      return Files.isRegularFile(Path.of(word)) || word.matches("\\S*[./]\\S*");
+      return Files.isRegularFile(Path.of(word)) || word.matches("[^\\s./]*+[./]\\S*");
     } catch (InvalidPathException e) {
       return false;
     }
@@ -97,12 +98,11 @@ final class SecretText {
 
   private static String read(InputStream in, String from, String what, int bytesMax) {
     try {
-      byte[] bytes = in.readNBytes(bytesMax + 1);
-      if (bytes.length > bytesMax) {
-        throw new Failure(
-            Exit.USAGE, from + " is too long to be a " + what, "check that it is the right one");
-      }
-      return FileText.decode(bytes);
+      // Text that was pasted into a file often begins with an empty line.
+      return FileText.read(in, bytesMax).stripLeading();
+    } catch (FileText.TooLongException e) {
+      throw new Failure(
+          Exit.USAGE, from + " is too long to be a " + what, "check that it is the right one", e);
     } catch (IOException e) {
       throw new Failure(Exit.USAGE, "cannot read " + from + ": " + e.getMessage(), "", e);
     }

@@ -1,17 +1,19 @@
 package io.echofield.swarmkit.tools.lab;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.sim.BuiltInScenarios;
 import io.echofield.swarmkit.tools.sim.Scenario;
 import io.echofield.swarmkit.tools.sim.ScenarioException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds a scenario by name: a built-in one, or else a file. */
 final class NamedScenario {
+  private static final int BYTES_MAX = 16 << 20;
+
   private static final String LISTED = "echofield sim list shows the built-in scenarios";
 
   private NamedScenario() {}
@@ -34,11 +36,11 @@ final class NamedScenario {
       throw new Failure(Exit.USAGE, name + " is a folder, not a scenario", LISTED);
     }
     try {
-      return Scenario.of(name, Files.readString(file));
+      return Scenario.of(name, FileText.read(file, BYTES_MAX));
     } catch (ScenarioException e) {
       throw meaningless(e);
-    } catch (CharacterCodingException e) {
-      throw new Failure(Exit.USAGE, name + " is not a UTF-8 text", LISTED, e);
+    } catch (FileText.NoTextException | FileText.TooLongException e) {
+      throw new Failure(Exit.USAGE, name + " is not a scenario: " + e.getMessage(), "", e);
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot read " + name + ": " + e.getMessage(), "", e);
     }

@@ -1,0 +1,151 @@
+package io.echofield.swarmkit.machine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the text files that people write, as editors save them: in UTF-8, or in UTF-16 as on
+ * Windows, with or without byte order marks, with any line ends. Takes linear time.
+ *
+ * <p>A file begins with an ASCII character, so a zero byte beside it shows UTF-16 (YAML 1.2,
+ * section 5.2). Text in an older code page is not guessed, since nothing in it shows which one it
+ * is.
+ */
+public final class FileText {
+  /** Stands for bytes that are not text, in the result of a lenient method. */
+  public static final char UNREADABLE = '\uFFFD';
+
+  /** Files that were joined with {@code cat} have a mark at the beginning of each part. */
+  private static final Pattern MARKS = Pattern.compile("(?m)^\uFEFF+");
+
+  private FileText() {}
+
+  /** The bytes are not text; the message has the reason and what to do. */
+  public static final class NoTextException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final int line;
+    private final int column;
+
+    /** What is wrong at the end of {@code before}. */
+    private NoTextException(String before, String message) {
+      super(message);
+      String text = plain(before);
+      line = 1 + (int) text.chars().filter(c -> c == '\n').count();
+      column = text.length() - text.lastIndexOf('\n');
+    }
+
+    /** Counts from 1. */
+    public int line() {
+      return line;
+    }
+
+    /** Counts from 1. */
+    public int column() {
+      return column;
+    }
+  }
+
+  /** A file is longer than its reader allows. Nothing of it is used. */
+  public static final class TooLongException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private TooLongException(int bytesMax) {
+      super("more than " + bytesMax + " bytes");
+    }
+  }
+
+  /**
+   * Returns the text of a file without byte order marks, with {@code \n} for each line end.
+   *
+   * @throws NoTextException if it is not text
+   * @throws TooLongException if it has more than {@code bytesMax} bytes
+   */
+  public static String read(Path file, int bytesMax) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return read(in, bytesMax);
+    }
+  }
+
+  /** Like {@link #read(Path, int)}; leaves the stream open. */
+  public static String read(InputStream in, int bytesMax) throws IOException {
+    return plain(decode(bytes(in, bytesMax)));
+  }
+
+  /**
+   * Like {@link #read(Path, int)}, for a file whose comments may be in any encoding: bytes that are
+   * not text become {@link #UNREADABLE}.
+   */
+  public static String readLenient(Path file, int bytesMax, OpenOption... options)
+      throws IOException {
+    try (InputStream in = Files.newInputStream(file, options)) {
+      return readLenient(in, bytesMax);
+    }
+  }
+
+  /** Like {@link #readLenient(Path, int, OpenOption...)}; leaves the stream open. */
+  public static String readLenient(InputStream in, int bytesMax) throws IOException {
+    return lenient(bytes(in, bytesMax));
+  }
+
+  /** Like {@link #readLenient(Path, int, OpenOption...)}, for the content of a file. */
+  public static String lenient(byte[] bytes) {
+    return plain(new String(bytes, charset(bytes)));
+  }
+
+  /**
+   * Returns a text with its own line ends, for one that is known by its hash. Removes only the
+   * first byte order mark.
+   *
+   * @throws NoTextException if the bytes are not text
+   */
+  public static String decode(byte[] bytes) throws NoTextException {
+    Charset charset = charset(bytes);
+    CharBuffer out = CharBuffer.allocate(bytes.length);
+    // A new decoder reports wrong bytes; it does not replace them.
+    boolean isBad = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
+    String text = out.flip().toString();
+    if (isBad) {
+      throw new NoTextException(
+          text, "not text in " + charset + "; save the file in the encoding UTF-8");
+    }
+    int zero = text.indexOf('\0');
+    if (zero >= 0) {
+      throw new NoTextException(
+          text.substring(0, zero),
+          "a zero byte, as a power cut leaves them; part of the file may be lost, write it again");
+    }
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  private static byte[] bytes(InputStream in, int bytesMax) throws IOException {
+    byte[] bytes = in.readNBytes(bytesMax + 1);
+    if (bytes.length > bytesMax) {
+      throw new TooLongException(bytesMax);
+    }
+    return bytes;
+  }
+
+  private static String plain(String text) {
+    return MARKS.matcher(text.replace("\r\n", "\n").replace('\r', '\n')).replaceAll("");
+  }
+
+  private static Charset charset(byte[] bytes) {
+    int first = bytes.length < 2 ? 1 : bytes[0] & 0xFF;
+    int second = bytes.length < 2 ? 1 : bytes[1] & 0xFF;
+    if ((first == 0xFF && second == 0xFE) || (first != 0 && second == 0)) {
+      return StandardCharsets.UTF_16LE;
+    }
+    return (first == 0xFE && second == 0xFF) || (first == 0 && second != 0)
+        ? StandardCharsets.UTF_16BE
+        : StandardCharsets.UTF_8;
+  }
+}
