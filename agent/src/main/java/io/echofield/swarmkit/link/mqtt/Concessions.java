@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
 /**
- * Remembers what the broker refused and the link does without, until the link ends. The link's
- * thread reads it; any thread may report.
+ * Remembers what the broker refused and the link does without, until the link ends; a limit that it
+ * only guessed, for a day. The link's thread reads it; any thread may report.
  */
 final class Concessions {
   /** An implementation specific error, with which Azure Event Grid refuses a last will. */
@@ -19,10 +19,17 @@ final class Concessions {
   /** Smaller packets are not suspected. */
   static final int SUSPECT_BYTES_MIN = 1_024;
 
+  /** A bad line also closes connections, so a guessed limit is tried again after this time. */
+  static final long GUESS_MILLIS = 86_400_000;
+
+  private static final long NOT_YET = Long.MAX_VALUE;
+
   private volatile boolean wills = true;
   private volatile boolean retains = true;
   private volatile int qosMax = 1;
   private volatile int packetBytesMax = Integer.MAX_VALUE;
+  private volatile int guessedBytesMax = Integer.MAX_VALUE;
+  private long guessEndMillis = NOT_YET;
   private int closes;
 
   /**
@@ -42,7 +49,17 @@ final class Concessions {
   }
 
   int packetBytesMax() {
-    return packetBytesMax;
+    return Math.min(packetBytesMax, guessedBytesMax);
+  }
+
+  /** Reports that the link makes a new connection, for which an old guess no longer holds. */
+  void reconnects(long monoMillis) {
+    if (monoMillis >= guessEndMillis) {
+      guessedBytesMax = Integer.MAX_VALUE;
+      guessEndMillis = NOT_YET;
+    } else if (guessedBytesMax < Integer.MAX_VALUE && guessEndMillis == NOT_YET) {
+      guessEndMillis = monoMillis + GUESS_MILLIS;
+    }
   }
 
   /**
@@ -67,7 +84,11 @@ final class Concessions {
 
   /** Reports that the broker refused a packet of about this size as too large. */
   void tooLarge(int bytes) {
-    packetBytesMax = Math.min(packetBytesMax, Math.max(bytes / 4, SUSPECT_BYTES_MIN));
+    packetBytesMax = Math.min(packetBytesMax, below(bytes));
+  }
+
+  private static int below(int refusedBytes) {
+    return Math.max(refusedBytes / 4, SUSPECT_BYTES_MIN);
   }
 
   /**
@@ -81,7 +102,7 @@ final class Concessions {
       return false;
     }
     closes = 0;
-    tooLarge(bytes);
+    guessedBytesMax = Math.min(guessedBytesMax, below(bytes));
     return true;
   }
 

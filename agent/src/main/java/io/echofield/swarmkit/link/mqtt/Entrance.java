@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Hello;
@@ -132,6 +133,7 @@ final class Entrance {
    */
   <L extends Listener> Admitted<L> enter(Function<BrokerConnection, L> listeners)
       throws RefusedException, InterruptedException {
+    concessions.reconnects(LinkThread.monoMillis());
     while (true) {
       BrokerConnection connection = protocol.next();
       L listener = listeners.apply(connection);
@@ -145,7 +147,11 @@ final class Entrance {
           throw new IOException("stopped");
         }
         connection.open(socket, guest.hello(concessions), listener, dialler.answerMillisMax());
-        protocol.connected();
+        if (!protocol.connected()) {
+          connection.leave(); // with DISCONNECT, so that the broker publishes no will
+          close(connection);
+          continue;
+        }
         dialler.welcomed();
         return new Admitted<>(connection, answer.get(), socket.pulse(), socket.line(), listener);
       } catch (IOException e) {
@@ -180,10 +186,7 @@ final class Entrance {
 
   private boolean mayTryAgain(int code) {
     if (protocol.failed(code)) {
-      log.info(
-          "link={} mqtt={} reason=\"the broker does not support MQTT 5\"",
-          name,
-          protocol.version().text);
+      log.info("link={} reason=\"refused; trying the other version of MQTT\"", name);
       return true;
     }
     return concessions.refused(code);

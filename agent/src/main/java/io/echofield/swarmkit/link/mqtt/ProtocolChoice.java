@@ -2,7 +2,11 @@ package io.echofield.swarmkit.link.mqtt;
 
 /**
  * Chooses the MQTT version for the next connection: 5 first, and 3.1.1 if the broker supports
- * nothing newer. Remembered until the link ends. One thread.
+ * nothing newer. One thread.
+ *
+ * <p>A closed connection is weak evidence: a port forwarder closes them too while its broker
+ * starts. And a broker may be updated, or refuse in 3.1.1 what it would negotiate in 5, such as a
+ * long keep-alive. So after a guess or a refusal, 3.1.1 counts only if 5 has failed just before.
  */
 final class ProtocolChoice {
   /** The supported versions. */
@@ -30,19 +34,41 @@ final class ProtocolChoice {
   static final int OLD_UNACCEPTABLE_VERSION = 1;
   static final int CONNECTION_LOST = 32_109;
 
+  /** The other refusals of MQTT 3.1.1 end here (section 3.2.2.3). */
+  private static final int OLD_REFUSAL_MAX = 5;
+
   private Version version = Version.V5;
   private int silentCloses;
+
+  /** Whether 3.1.1 was chosen without an answer to version 5. */
+  private boolean guessed;
+
+  /** Whether the broker's last answer was in 3.1.1, and version 5 gets one connection. */
+  private boolean doubted;
+
+  /** Whether version 5 failed immediately before this connection. */
+  private boolean compared;
 
   Version version() {
     return version;
   }
 
   BrokerConnection next() {
+    version = doubted ? Version.V5 : version;
     return version == Version.V5 ? new Mqtt5Connection() : new Mqtt3Connection();
   }
 
-  void connected() {
+  /**
+   * The broker accepted CONNECT.
+   *
+   * @return whether to use this connection; if not, version 5 should be tried at once
+   */
+  boolean connected() {
     silentCloses = 0;
+    doubted = version == Version.V3 && guessed;
+    boolean settled = !doubted || compared;
+    compared = false;
+    return settled;
   }
 
   /**
@@ -51,15 +77,33 @@ final class ProtocolChoice {
    * @return whether the other version should be tried at once
    */
   boolean failed(int code) {
-    boolean wrongVersion =
-        version == Version.V5
-            ? code == MALFORMED_PACKET || code == UNSUPPORTED_VERSION
-            : code == OLD_UNACCEPTABLE_VERSION;
     silentCloses = code == CONNECTION_LOST ? silentCloses + 1 : 0;
-    if (wrongVersion || silentCloses >= SILENT_CLOSES_MAX) {
-      version = version == Version.V5 ? Version.V3 : Version.V5;
-      silentCloses = 0;
+    return version == Version.V5 ? newFailed(code) : oldFailed(code);
+  }
+
+  private boolean newFailed(int code) {
+    boolean unsupported = code == MALFORMED_PACKET || code == UNSUPPORTED_VERSION;
+    compared = unsupported || (doubted && code == CONNECTION_LOST);
+    doubted = false;
+    if (compared || silentCloses >= SILENT_CLOSES_MAX) {
+      guessed = !unsupported;
+      turn(Version.V3);
     }
-    return wrongVersion && version == Version.V3;
+    return compared;
+  }
+
+  private boolean oldFailed(int code) {
+    doubted = code > OLD_UNACCEPTABLE_VERSION && code <= OLD_REFUSAL_MAX;
+    boolean atOnce = doubted && !compared;
+    compared = false;
+    if (code == OLD_UNACCEPTABLE_VERSION || silentCloses >= SILENT_CLOSES_MAX) {
+      turn(Version.V5);
+    }
+    return atOnce;
+  }
+
+  private void turn(Version other) {
+    version = other;
+    silentCloses = 0;
   }
 }

@@ -20,4 +20,17 @@ class ConcessionsTest {
     assertThat(made.refused(MqttFault.NOT_AUTHORIZED)).isFalse();
     assertThat(made.wills()).isTrue();
   }
+
+  @Test
+  void aGuessedPacketLimitEndsAfterADayAndAReportedOneStays() {
+    Concessions link = new Concessions();
+    link.tooLarge(40_000);
+    link.closed(8_000);
+    link.closed(8_000);
+    link.reconnects(5);
+    link.reconnects(Concessions.GUESS_MILLIS);
+    assertThat(link.packetBytesMax()).isEqualTo(2_000);
+    link.reconnects(5 + Concessions.GUESS_MILLIS);
+    assertThat(link.packetBytesMax()).isEqualTo(10_000);
+  }
 }

@@ -110,6 +110,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         BrokerDoor door = new BrokerDoor(broker.port(), Version5.CLOSED)) {
       exchangeAll(door.port());
+      assertThat(door.refused()).as("each link checks its guess once").isEqualTo(6);
     }
   }
 
