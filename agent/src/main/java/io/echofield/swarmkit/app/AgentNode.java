@@ -396,6 +396,8 @@ public final class AgentNode implements AutoCloseable {
               () -> broker.ifPresent(BrokerHost::accessMayHaveChanged));
       closers.add(made::close);
       dispatcher.handleJoins(made::requested);
+      dispatcher.awaitWhile(
+          () -> !admissions.invitations().atTheDoor(System.currentTimeMillis()).isEmpty());
     }
   }
 

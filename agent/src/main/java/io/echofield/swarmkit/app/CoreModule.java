@@ -218,6 +218,7 @@ public final class CoreModule extends AbstractModule {
     KeyCourier courier =
         new KeyCourier(requests, verifier.author(authority.get()), entries, new SecureRandom());
     enrolment.handleKeys(courier::received);
+    enrolment.awaitWhile(courier::awaitsAnswer);
     return Optional.of(new RosterWatch(identity.keys(), courier));
   }
 

@@ -12,4 +12,9 @@ import io.echofield.swarmkit.core.id.LinkName;
 public interface Enrolment {
   /** {@code message}: the whole payload, including its first 4 bytes. */
   void received(LinkName link, Bytes message);
+
+  /** Returns whether this node waits for such a message. */
+  default boolean isAwaited() {
+    return false;
+  }
 }

@@ -93,6 +93,11 @@ final class LinkInlet implements LinkEvents {
   }
 
   @Override
+  public boolean awaitsEnrolment() {
+    return enrolment.isAwaited();
+  }
+
+  @Override
   public void vanished(NodeId peer, long session) {
     // Anyone can publish this, so it is bounded like frames. A refused one was only a hint.
     boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);

@@ -31,6 +31,14 @@ public interface LinkEvents {
   boolean received(Incoming incoming);
 
   /**
+   * Returns whether the node waits for an enrolment message: a request to join, or an answer. A
+   * metered link receives them only then, and asks every second.
+   */
+  default boolean awaitsEnrolment() {
+    return false;
+  }
+
+  /**
    * Reports that a node left without a shutdown notice, for example because the broker published
    * its MQTT will. The node treats this as a hint.
    *

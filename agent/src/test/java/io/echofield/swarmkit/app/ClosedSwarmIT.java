@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Shows;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,6 +239,22 @@ class ClosedSwarmIT {
       ok(base, "task.add", Map.of("action", "collect-diagnostics", "on", "van-1"));
       ApiAnswer replaced = ok(base, "swarm.replace", Map.of("old", "van-1", "new", "van-2"));
       assertThat(replaced.document()).containsEntry("tasks_moved", 2);
+    }
+  }
+
+  @Test
+  @Shows("K-12")
+  @Needs.Mosquitto
+  void aMachineJoinsAlthoughBothSidesHaveOnlyAMeteredLink() throws Exception {
+    try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true")) {
+      String link = "mqtt://127.0.0.1:" + broker.port() + "?metered=50MB";
+      try (Agent base = TestAgents.start(folder, "base", link);
+          Agent van = TestAgents.start(folder, "van", link)) {
+        ok(base, "swarm.create", Map.of("title", "North Sea"));
+        ok(van, "join", Map.of("code", ok(base, "swarm.invite", Map.of()).text("code")));
+        assertThat(members(base)).isEqualTo(2);
+        assertThat(links(van)).hasSize(1);
+      }
     }
   }
 

@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Writes down what a link tells. */
 public final class LinkRecorder implements LinkEvents {
+  private volatile boolean awaiting;
+
   /** One {@link LinkEvents#vanished} call. */
   public record Vanished(NodeId node, long session) {}
 
@@ -74,5 +76,15 @@ public final class LinkRecorder implements LinkEvents {
   /** Forgets what was received. */
   public void clear() {
     received.clear();
+  }
+
+  /** From now on the node waits for enrolment messages. */
+  public void awaitEnrolment() {
+    awaiting = true;
+  }
+
+  @Override
+  public boolean awaitsEnrolment() {
+    return awaiting;
   }
 }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,11 +56,15 @@ final class JoinClient {
   /** Longest wait after the answer for links that are still connecting. */
   private static final long SETTLE_MILLIS_MAX = 3_000;
 
+  /** Longest wait after the answer for the same answer on a preferred link, which may be slow. */
+  private static final long PREFERRED_MILLIS_MAX = 8_000;
+
   private static final long SETTLE_LOOK_MILLIS = 50;
 
   private final Invitation invitation;
   private final Signer self;
   private final List<Link> links;
+  private final Set<LinkName> preferred;
   private final Supplier<List<Link>> more;
   private final Predicate<Map<LinkName, LinkStatus>> settled;
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
@@ -75,6 +80,7 @@ final class JoinClient {
   /**
    * Uses new links that were never started.
    *
+   * @param preferred links whose answer counts, even if another link receives it a little earlier
    * @param more returns further links; called while none is up
    * @param settled returns whether the states of the links suffice, once the answer is there
    */
@@ -82,11 +88,13 @@ final class JoinClient {
       Invitation invitation,
       Signer self,
       List<Link> links,
+      Set<LinkName> preferred,
       Supplier<List<Link>> more,
       Predicate<Map<LinkName, LinkStatus>> settled) {
     this.invitation = invitation;
     this.self = self;
     this.links = new CopyOnWriteArrayList<>(links);
+    this.preferred = Set.copyOf(preferred);
     this.more = more;
     this.settled = settled;
   }
@@ -133,7 +141,7 @@ final class JoinClient {
         }
         Answer answer = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
         if (answer != null) {
-          return settle(answer);
+          return settle(prefer(answer, message));
         }
         if (end(denials()).isPresent()) {
           break;
@@ -151,6 +159,30 @@ final class JoinClient {
     } finally {
       links.forEach(link -> link.stop(STOP_GRACE_MILLIS));
     }
+  }
+
+  /** Returns the answer on a preferred link if one comes soon, otherwise the first one. */
+  private Answer prefer(Answer first, Bytes request) throws InterruptedException {
+    long begin = System.nanoTime();
+    Answer last = first;
+    while (first.grant().error().isEmpty() && !preferred.contains(last.link())) {
+      List<Link> hopeful =
+          links.stream()
+              .filter(link -> preferred.contains(link.name()))
+              .filter(link -> link.status().state() != LinkStatus.State.DOWN)
+              .toList();
+      if (hopeful.isEmpty()
+          || System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(PREFERRED_MILLIS_MAX)) {
+        return first;
+      }
+      Answer next = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
+      if (next == null) {
+        hopeful.forEach(link -> link.offer(new Outgoing(Channel.SYNC, 0, request)));
+      } else if (next.grant().error().isEmpty()) {
+        last = next;
+      }
+    }
+    return last;
   }
 
   /** Waits a moment for links that are still connecting. */
@@ -255,6 +287,11 @@ final class JoinClient {
         Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
         grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of())));
       }
+      return true;
+    }
+
+    @Override
+    public boolean awaitsEnrolment() {
       return true;
     }
 

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
 import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.links.KeptLink;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -25,6 +26,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.nearby.Mdns;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +67,10 @@ final class JoinRoutes {
   /** Addresses of the links that the machine already has. */
   private final Set<String> alreadyConfigured = new HashSet<>();
 
+  /** Links to the inviting node's broker. */
+  private final Set<LinkName> inviters = new HashSet<>();
+
+  private final Set<LinkName> preferred = new HashSet<>();
   private final List<Runnable> tidying = new ArrayList<>();
 
   private Optional<Mdns> search = Optional.empty();
@@ -122,15 +128,12 @@ final class JoinRoutes {
                     LinkModule.proxies(settings.proxy())),
             typed,
             current.nodeId());
-    elsewhere(code.own())
-        .forEach(each -> routes.addInviter(new HostPort(each.address(), each.port())));
     List<String> others = new ArrayList<>(typed);
     others.addAll(code.others());
     for (String text : others) {
       Path base = settings.dataDir();
-      LinkDraft draft = KeptSettings.draft(text, Origin.flag("--link"), base);
-      LinkName name = routes.unusedName(draft.proposal());
-      LinkSetting link = draft.make().apply(name);
+      LinkDraft draft = KeptSettings.draft(routes.sparing(text), Origin.flag("--link"), base);
+      LinkSetting link = draft.make().apply(routes.unusedName(draft.proposal()));
       if (link instanceof MeshtasticLinkSetting) {
         throw new AgentException(
             Exit.USAGE,
@@ -139,22 +142,21 @@ final class JoinRoutes {
       }
       boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
       if (!there) {
-        routes.links.put(name, module.link(link));
+        routes.addNew(text, draft, link, module::link);
         routes.tidying.add(() -> module.tidy(link, guest));
-        routes.keep.put(name, text);
-        routes.addresses.put(name, link.address());
       }
     }
     for (LinkSetting link : settings.links()) {
       if (link instanceof MeshtasticLinkSetting) {
         continue; // its channel has a key of the swarm, which this machine lacks
       }
-      LinkName name = routes.unusedName(link.name().text());
-      routes.links.put(name, module.link(link));
-      routes.addresses.put(name, link.address());
-      routes.alreadyConfigured.add(link.address());
+      routes.addOwn(link, module.link(link), routes.unusedName(link.name().text()));
       routes.tidying.add(() -> module.tidy(link, guest));
     }
+    elsewhere(code.own()).stream()
+        .map(each -> new HostPort(each.address(), each.port()))
+        .filter(address -> !routes.inviterAddresses.contains(address))
+        .forEach(routes::addInviter);
     if (routes.links.isEmpty()) {
       throw new AgentException(
           Exit.USAGE,
@@ -175,22 +177,92 @@ final class JoinRoutes {
     return others.isEmpty() ? all : others;
   }
 
+  /**
+   * Returns a link of the code as metered if a typed one is. It may use the same line, and would
+   * otherwise receive all that its broker retains.
+   */
+  private String sparing(String text) {
+    return typed.contains(text)
+        ? text
+        : metered().map(same -> new KeptLink(text).withTariffOf(same).text()).orElse(text);
+  }
+
+  private Optional<KeptLink> metered() {
+    return typed.stream().map(KeptLink::new).filter(KeptLink::isMetered).findFirst();
+  }
+
+  /** Adds a link that the machine does not have yet. */
+  private void addNew(
+      String text, LinkDraft draft, LinkSetting link, Function<LinkSetting, Link> maker) {
+    List<LinkName> names = new ArrayList<>();
+    if (typed.contains(text)) {
+      tryAsInviter(link).ifPresent(names::add);
+    }
+    if (names.isEmpty() || !hasInvitersKey(link)) {
+      LinkName name = unusedName(draft.proposal());
+      links.put(name, maker.apply(draft.make().apply(name)));
+      addresses.put(name, link.address());
+      names.add(name);
+    }
+    names.forEach(name -> keep.put(name, text));
+    if (typed.contains(text) && link.tariff().isPresent()) {
+      preferred.addAll(names);
+    }
+  }
+
+  /** Adds a link that the machine already has. */
+  private void addOwn(LinkSetting link, Link made, LinkName name) {
+    links.put(name, made);
+    addresses.put(name, link.address());
+    alreadyConfigured.add(link.address());
+    if (link.tariff().isPresent()) {
+      preferred.add(name);
+      if (hasInvitersKey(link)) {
+        Optional<LinkName> invited = tryAsInviter(link);
+        invited.ifPresent(keep::remove);
+        invited.ifPresent(preferred::add);
+      }
+    }
+  }
+
+  private boolean hasInvitersKey(LinkSetting link) {
+    return link instanceof MqttLinkSetting mqtt
+        && mqtt.security() instanceof Security.Pinned key
+        && key.pin().startsWith(pin);
+  }
+
+  /**
+   * Adds an attempt with the invitation if a link may lead to the inviting node's broker, perhaps
+   * under another name: only the key shows that, and only the invitation lets this machine in.
+   */
+  private Optional<LinkName> tryAsInviter(LinkSetting link) {
+    if (pin.isEmpty() || !(link instanceof MqttLinkSetting mqtt) || mqtt.userName().isPresent()) {
+      return Optional.empty();
+    }
+    HostPort address = mqtt.brokers().get(0);
+    boolean possible =
+        (hasInvitersKey(link) || mqtt.security().equals(new Security.Trusted(Optional.empty())))
+            && link.address().equals("mqtts://" + address.text());
+    return possible ? Optional.of(addInviter(address).name()) : Optional.empty();
+  }
+
   private Link addInviter(HostPort address) {
     LinkName name = unusedName(INVITER);
     MqttLinkSetting setting =
         new MqttLinkSetting(
             name,
-            address.host(),
-            address.port(),
+            List.of(address),
             Optional.empty(),
+            new Security.Pinned(pin),
+            new MqttLinkSetting.Login(Optional.empty(), Optional.empty(), true, Optional.empty()),
+            "",
             Optional.empty(),
-            true,
-            MqttLinkSetting.Profile.LAN,
-            new Security.Pinned(pin));
+            Optional.of(Tariff.OPEN).filter(any -> !preferred.isEmpty() || metered().isPresent()));
     Link link = inviter.apply(setting);
     links.put(name, link);
     keep.put(name, setting.address());
     addresses.put(name, setting.address());
+    inviters.add(name);
     inviterAddresses.add(address);
     return link;
   }
@@ -251,6 +323,11 @@ final class JoinRoutes {
     return List.copyOf(links.values());
   }
 
+  /** Returns the metered links that were typed or configured: if one works, it is enough. */
+  Set<LinkName> preferred() {
+    return Set.copyOf(preferred);
+  }
+
   /** Returns where a link leads. */
   String addressOf(LinkName link) {
     return addresses.get(link);
@@ -271,10 +348,25 @@ final class JoinRoutes {
    */
   LinkRetention toKeep(Map<LinkName, LinkStatus> states, boolean member) {
     Map<String, LinkStatus> byAddress = new HashMap<>();
+    Set<String> reached = new HashSet<>();
     states.forEach(
-        (name, state) ->
-            byAddress.merge(addresses.get(name), state, (one, other) -> isUp(one) ? one : other));
+        (name, state) -> {
+          byAddress.merge(addresses.get(name), state, this::moreTelling);
+          if (inviters.contains(name) && isUp(state)) {
+            reached.add(addresses.get(name));
+          }
+        });
     List<String> offered = keep.values().stream().filter(text -> !typed.contains(text)).toList();
-    return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress);
+    return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress, reached);
+  }
+
+  /** Chooses between the states of two links to one address. */
+  private LinkStatus moreTelling(LinkStatus one, LinkStatus other) {
+    for (LinkStatus.State state : List.of(LinkStatus.State.UP, LinkStatus.State.CONNECTING)) {
+      if (one.state() == state || other.state() == state) {
+        return one.state() == state ? one : other;
+      }
+    }
+    return inviters.contains(one.name()) ? other : one;
   }
 }

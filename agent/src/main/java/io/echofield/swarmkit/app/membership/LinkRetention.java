@@ -25,13 +25,15 @@ import java.util.TreeMap;
  * @param offered links that the code names and the machine did not have
  * @param own addresses of the links that it already has
  * @param states of all links that were tried, by address
+ * @param inviters addresses at which the inviting node's own broker has shown its key
  */
 record LinkRetention(
     boolean member,
     List<String> typed,
     List<String> offered,
     Set<String> own,
-    Map<String, LinkStatus> states) {
+    Map<String, LinkStatus> states,
+    Set<String> inviters) {
 
   /** Returns whether the states of all links that matter are known. */
   boolean isSettled() {
@@ -44,16 +46,24 @@ record LinkRetention(
   /**
    * Returns the typed links and the one that received the answer, unless the machine already had
    * it. A member gets one link of each kind that the inviting node has, whichever link received the
-   * answer.
+   * answer. A typed link replaces others to the same place; and if it is metered and received the
+   * answer, it replaces all, since they might use the same line without counting.
    *
    * @param answered the new link that received the answer
    * @param before the settings that the machine has stored
    */
   List<String> choose(Optional<String> answered, EnrolMessage.Grant grant, KeptSettings before) {
-    List<String> kept = new ArrayList<>(typed);
+    List<String> kept = new ArrayList<>();
+    typed.forEach(text -> kept.add(completed(text, grant)));
+    if (answered
+        .filter(typed::contains)
+        .filter(text -> new KeptLink(text).isMetered())
+        .isPresent()) {
+      return kept;
+    }
     LinkName inviter = new LinkName(grant.invitedBy());
     answered
-        .filter(text -> !typed.contains(text))
+        .filter(text -> typed.stream().noneMatch(link -> place(link).equals(place(text))))
         .map(
             text ->
                 grant.links().stream()
@@ -61,7 +71,7 @@ record LinkRetention(
                     .findFirst()
                     .map(link -> named(link, inviter, before))
                     .orElse(text))
-        .ifPresent(kept::add);
+        .ifPresent(link -> kept.add(withTariff(link, kept)));
     if (member) {
       Map<String, List<String>> kinds =
           grant.links().stream()
@@ -70,11 +80,34 @@ record LinkRetention(
         List<String> places = ways.stream().map(LinkRetention::place).toList();
         if (kept.stream().noneMatch(link -> places.contains(place(link)))) {
           String best = ways.stream().min(Comparator.comparing(this::rank)).orElseThrow();
-          kept.add(named(best, inviter, before));
+          kept.add(withTariff(named(best, inviter, before), kept));
         }
       }
     }
     return kept;
+  }
+
+  /** Adds its key to a typed link that leads to the inviting node: people type only the address. */
+  private String completed(String text, EnrolMessage.Grant grant) {
+    KeptLink link = new KeptLink(text);
+    return grant.links().stream()
+        .map(KeptLink::new)
+        .filter(known -> known.kind().equals(link.kind()))
+        .filter(known -> known.place().equals(link.place()) || inviters.contains(link.place()))
+        .findFirst()
+        .map(known -> link.withKeyOf(known).text())
+        .orElse(text);
+  }
+
+  /** A second address of a metered broker or hub is metered too. */
+  private static String withTariff(String text, List<String> kept) {
+    KeptLink link = new KeptLink(text);
+    return kept.stream()
+        .map(KeptLink::new)
+        .filter(link::hasKeyOf)
+        .findFirst()
+        .map(same -> link.withTariffOf(same).text())
+        .orElse(text);
   }
 
   /**

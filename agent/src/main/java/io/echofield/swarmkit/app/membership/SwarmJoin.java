@@ -148,7 +148,7 @@ public final class SwarmJoin {
         Optional.ofNullable(states.get(link.name()))
             .ifPresent(state -> places.put(link.address(), state));
       }
-      LinkRetention ways = new LinkRetention(false, links, List.of(), Set.of(), places);
+      LinkRetention ways = new LinkRetention(false, links, List.of(), Set.of(), places, Set.of());
       if (ways.isSettled() || System.nanoTime() - begin > CONNECT_NANOS_MAX || !pause()) {
         return ways;
       }
@@ -174,6 +174,7 @@ public final class SwarmJoin {
             invitation,
             node.identity().signer(),
             ways.links(),
+            ways.preferred(),
             () -> ways.announced(node),
             states -> ways.toKeep(states, member.isPresent()).isSettled());
     asking = Optional.of(client);

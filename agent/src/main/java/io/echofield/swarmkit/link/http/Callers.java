@@ -112,7 +112,8 @@ final class Callers {
       boolean hears =
           !each.author.equals(author)
               && (each.isMember()
-                  ? each.hears(frame.channel()) && (!sync || each.opening.cell().equals(cell))
+                  ? (enrolment || each.hears(frame.channel()))
+                      && (!sync || each.opening.cell().equals(cell))
                   : enrolment);
       if (hears) {
         anybody = true;

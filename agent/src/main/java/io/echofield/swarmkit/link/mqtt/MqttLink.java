@@ -434,6 +434,11 @@ public final class MqttLink extends BoardLink {
     return listening;
   }
 
+  /** Whether the link receives the sync topic only for enrolment messages, if at all. */
+  boolean ignoresSync() {
+    return isMetered() && listening != Listening.ALL;
+  }
+
   /** Forgets what the node wanted to receive on an earlier connection. */
   void listenToFeed() {
     listening = Listening.FEED;
@@ -448,7 +453,7 @@ public final class MqttLink extends BoardLink {
 
   List<List<Filter>> filters() {
     if (isMetered()) {
-      return List.of(topics.meteredSubscriptions(hello.node(), Listening.FEED, true));
+      return List.of(topics.meteredSubscriptions(hello.node(), Listening.FEED, true, false));
     }
     return settings.radio().isPresent()
         ? topics.radioSubscriptions()

@@ -165,7 +165,8 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private void adjust(Listening listening) {
     List<Filter> wanted =
-        link.topics.meteredSubscriptions(link.node().node(), listening, !ownReturned);
+        link.topics.meteredSubscriptions(
+            link.node().node(), listening, !ownReturned, link.events().awaitsEnrolment());
     List<Filter> ended = subscribed.stream().filter(old -> !wanted.contains(old)).toList();
     List<Filter> added = wanted.stream().filter(any -> !subscribed.contains(any)).toList();
     subscribed = wanted;
@@ -253,6 +254,10 @@ final class MqttSession implements BrokerConnection.Listener {
       if (tooLarge) {
         return MqttFault.TOO_LARGE;
       }
+      // Before sending, so that the answer to a request finds its subscription.
+      if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
+        continue;
+      }
       if (!sendAll()) {
         return MqttFault.ofLoss(loss.code(), loss.why(), link.parties());
       }
@@ -267,9 +272,6 @@ final class MqttSession implements BrokerConnection.Listener {
             new Loss(
                 pingSchedule.isPresent() ? SILENT : -1,
                 "no answer to a publish for " + PROGRESS_MILLIS_MAX / 1_000 + " s");
-        continue;
-      }
-      if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
         continue;
       }
       if (link.isGone(pulse)) {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.wire.EnrolWire;
 import java.util.Optional;
 
 /**
@@ -43,6 +44,11 @@ final class Receiver {
     boolean echo = isOwn(place.get()) && !retained && echoes.contains(bytes);
     if (echo && place.get().channel() != Channel.BEACON) {
       return;
+    }
+    if (place.get().channel() == Channel.SYNC
+        && link.ignoresSync()
+        && !EnrolWire.isEnrolment(bytes)) {
+      return; // answering the requests of others would cost money
     }
     Runnable delivery =
         place.get().channel() == Channel.HEALTH

@@ -108,8 +108,10 @@ record Topics(String prefix, String root, String cell) {
    *
    * @param own whether to read its own retained topics, which each connection does once. The beacon
    *     is last, so that both have arrived when it does
+   * @param enrolment whether the node waits for an enrolment message
    */
-  List<Filter> meteredSubscriptions(NodeId self, Listening listening, boolean own) {
+  List<Filter> meteredSubscriptions(
+      NodeId self, Listening listening, boolean own, boolean enrolment) {
     List<Filter> all = new ArrayList<>();
     // QoS 0 saves an answer to each message. If one is lost, the digests of the next show it.
     if (own) {
@@ -124,6 +126,8 @@ record Topics(String prefix, String root, String cell) {
       all.add(new Filter(own("beacon/+"), true, true));
       all.add(new Filter(own("ledger/head/+"), true, true));
       all.add(new Filter(own("ledger/delta/+"), true, true));
+    }
+    if (listening == Listening.ALL || enrolment) {
       all.add(new Filter(own("sync/" + cell), true, true));
     }
     return all;

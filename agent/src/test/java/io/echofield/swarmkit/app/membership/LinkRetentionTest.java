@@ -22,6 +22,8 @@ class LinkRetentionTest {
   private static final String NEAR = "mqtts://10.0.0.1:9883";
   private static final String WEB_FAR = "https://172.17.0.1:8443";
   private static final String WEB = "https://10.0.0.1:8443";
+  private static final String PUBLIC = "mqtts://base.example.org:443";
+  private static final String METERED = "?metered=50MB";
   private static final Set<String> FOLDER = Set.of("/srv/shared");
 
   private static final Optional<String> OVER_AN_OLD_LINK = Optional.empty();
@@ -67,10 +69,34 @@ class LinkRetentionTest {
         .isTrue();
   }
 
+  @Test
+  void aTypedLinkToTheInvitingNodeGetsItsKeyAndIsTheOnlyOne() {
+    for (String place : List.of(NEAR, PUBLIC, WEB)) {
+      LinkRetention ways = ways(false, List.of(place + METERED), Map.of(place, State.UP));
+      assertThat(ways.choose(Optional.of(place), grant(), KeptSettings.NONE))
+          .containsExactly(place + METERED + PIN.replace('?', '&'));
+    }
+  }
+
+  @Test
+  void aMemberThatWasAnsweredOnAMeteredLinkGetsNoFreeOneBesideIt() {
+    String typed = "mqtt://broker.example.org" + METERED;
+    LinkRetention ways = ways(true, List.of(typed), Map.of(NEAR, State.UP));
+    assertThat(ways.choose(Optional.of(typed), grant(), KeptSettings.NONE)).containsExactly(typed);
+  }
+
+  @Test
+  void ifTheTypedAddressIsNotReachedTheOtherOneOfThatBrokerIsMeteredToo() {
+    String typed = PUBLIC + PIN + "&metered=true";
+    LinkRetention ways = ways(false, List.of(typed), Map.of(NEAR, State.UP));
+    assertThat(ways.choose(Optional.of(NEAR), grant(), KeptSettings.NONE))
+        .containsExactly(typed, NEAR + PIN + "&name=base&metered=true");
+  }
+
   private static LinkRetention ways(boolean member, List<String> typed, Map<String, State> states) {
     Map<String, LinkStatus> tried = new HashMap<>();
     states.forEach((place, state) -> tried.put(place, status(place, state)));
-    return new LinkRetention(member, typed, List.of(FAR, NEAR), FOLDER, tried);
+    return new LinkRetention(member, typed, List.of(FAR, NEAR), FOLDER, tried, Set.of(PUBLIC));
   }
 
   private static LinkStatus status(String place, State state) {

@@ -19,6 +19,8 @@ import io.echofield.swarmkit.testkit.BrokerDoor.Version5;
 import io.echofield.swarmkit.testkit.LinkRecorder;
 import io.echofield.swarmkit.testkit.Mosquitto;
 import io.echofield.swarmkit.testkit.Relay;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EnrolWire;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,6 +166,24 @@ class MeteredLinkIT {
     sendLive(site, "4");
     van.awaitTexts("own again", "feed 4");
     assertThat(van.link.status().state()).isEqualTo(State.UP);
+  }
+
+  @Test
+  void aNodeThatAwaitsEnrolmentReceivesThatAndNoOtherRequests() {
+    Bytes answer = EnrolWire.encode(new EnrolMessage.KeyAnswer(2, List.of(utf8("entry"))));
+    try (Mosquitto broker = Mosquitto.start(folder)) {
+      End site = new End("site", settings(broker.port()), IdleLimit.defaults());
+      End van = new End("van", metered(broker.port()), IdleLimit.defaults());
+      van.events.awaitEnrolment();
+      await(SOON)
+          .until(
+              () -> {
+                site.send(Channel.SYNC, "request");
+                assertThat(site.link.offer(new Outgoing(Channel.SYNC, 0, answer))).isTrue();
+                return van.events.received().size() > 1;
+              });
+      assertThat(van.events.received()).allMatch(one -> one.payload().equals(answer));
+    }
   }
 
   private static void sendLive(End site, String number) {

@@ -6,7 +6,10 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.driver.Enrolment;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Parses each enrolment message once and passes it to the handler of its kind. Messages without a
@@ -16,6 +19,17 @@ import java.util.function.BiConsumer;
 public final class EnrolmentDispatcher implements Enrolment {
   private volatile BiConsumer<LinkName, EnrolMessage.JoinRequest> joins = (link, request) -> {};
   private volatile BiConsumer<LinkName, EnrolMessage> keys = (link, message) -> {};
+  private final List<BooleanSupplier> waiting = new CopyOnWriteArrayList<>();
+
+  /** Adds a condition under which this node waits for a message; called on any thread. */
+  public void awaitWhile(BooleanSupplier condition) {
+    waiting.add(condition);
+  }
+
+  @Override
+  public boolean isAwaited() {
+    return waiting.stream().anyMatch(BooleanSupplier::getAsBoolean);
+  }
 
   /** Sets the handler for machines that join. */
   public void handleJoins(BiConsumer<LinkName, EnrolMessage.JoinRequest> handler) {

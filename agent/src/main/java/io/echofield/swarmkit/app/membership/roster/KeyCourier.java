@@ -44,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * signed by the authority. Anyone can send such messages, so the number of waiting messages,
  * checked signatures and answers for each link is limited.
  *
- * <p>{@link #received} and {@link #removed}: any thread; the rest: the node's.
+ * <p>{@link #received}, {@link #awaitsAnswer} and {@link #removed}: any thread; the rest: the
+ * node's.
  */
 public final class KeyCourier {
   /** Most messages that wait for the node's thread; further ones are dropped and sent again. */
@@ -63,6 +64,9 @@ public final class KeyCourier {
 
   /** Pause between two answers on one link, shorter than that between two requests of a member. */
   static final long ANSWER_PAUSE_MILLIS = 8_000;
+
+  /** How long this node listens for an answer; it covers the pause between two answers. */
+  private static final long AWAIT_MILLIS = 30_000;
 
   /** Most requests remembered, so that a repeated copy gets no answer. */
   static final int NONCES_MAX = 1_024;
@@ -100,6 +104,7 @@ public final class KeyCourier {
   private long askedMono = -PAUSE_MILLIS_MAX;
   private long pauseMillis = PAUSE_MILLIS;
   private volatile boolean removed;
+  private volatile long awaitMono = NEVER;
 
   // answers of this node
   private final SortedMap<LinkName, Answer> answers = new TreeMap<>();
@@ -133,6 +138,11 @@ public final class KeyCourier {
   /** Queues a request or an answer; a full inbox drops it. Any thread. */
   public void received(LinkName link, EnrolMessage message) {
     boolean unused = inbox.offer(new Received(link, message));
+  }
+
+  /** Whether this node has asked for the roster just now. */
+  public boolean awaitsAnswer() {
+    return awaitMono != NEVER;
   }
 
   /** Whether the current roster removed this node from the swarm. */
@@ -172,7 +182,7 @@ public final class KeyCourier {
   }
 
   private long dueMono() {
-    long due = askMono;
+    long due = Math.min(askMono, awaitMono);
     for (Answer answer : answers.values()) {
       due = Math.min(due, answer.atMono());
     }
@@ -258,7 +268,11 @@ public final class KeyCourier {
     if (removed) {
       askMono = NEVER;
     }
+    if (mono >= awaitMono) {
+      awaitMono = NEVER;
+    }
     if (mono >= askMono) {
+      awaitMono = mono + AWAIT_MILLIS;
       askMono = NEVER;
       askedMono = mono;
       pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);

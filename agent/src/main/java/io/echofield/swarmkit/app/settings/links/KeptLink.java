@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.links;
 
+import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -22,8 +23,7 @@ public record KeptLink(String text) {
 
   /** Where it leads, without secrets and options; the text itself if it is no link. */
   public String place() {
-    return LinkTexts.uri(text, Origin.flag("--link"), ROOT, ROOT)
-        .fold(draft -> draft.make().apply(LinkNames.LOCAL).address(), why -> text);
+    return setting().map(LinkSetting::address).orElse(text);
   }
 
   /** {@code mqtts}, {@code https}, {@code file}... */
@@ -46,6 +46,16 @@ public record KeptLink(String text) {
 
   private static String withoutHosts(String place) {
     return HOSTS.matcher(place).replaceFirst("");
+  }
+
+  /** Whether each byte costs money; false if the text is no link. */
+  public boolean isMetered() {
+    return setting().flatMap(LinkSetting::tariff).isPresent();
+  }
+
+  private Optional<LinkSetting> setting() {
+    return LinkTexts.uri(text, Origin.flag("--link"), ROOT, ROOT)
+        .fold(draft -> Optional.of(draft.make().apply(LinkNames.LOCAL)), why -> Optional.empty());
   }
 
   private Optional<String> pin() {
@@ -71,9 +81,29 @@ public record KeptLink(String text) {
         name().isPresent()
             ? this
             : earlier.name().map(same -> named(new LinkName(same))).orElse(this);
+    return named.withTariffOf(earlier);
+  }
+
+  /** Whether it names the key of its broker or hub as another link does. */
+  public boolean hasKeyOf(KeptLink other) {
+    return pin().isPresent() && pin().equals(other.pin()) && kind().equals(other.kind());
+  }
+
+  /** This link with the key of another one, unless it has its own or options that exclude one. */
+  public KeptLink withKeyOf(KeptLink other) {
+    return other
+        .pin()
+        .filter(key -> pin().isEmpty())
+        .map(key -> with("pin=" + key))
+        .filter(pinned -> pinned.setting().isPresent())
+        .orElse(this);
+  }
+
+  /** This link with the tariff of another one, unless it has its own. */
+  public KeptLink withTariffOf(KeptLink other) {
     return metered().isPresent()
-        ? named
-        : earlier.metered().map(same -> named.with("metered=" + same)).orElse(named);
+        ? this
+        : other.metered().map(same -> with("metered=" + same)).orElse(this);
   }
 
   private KeptLink with(String option) {

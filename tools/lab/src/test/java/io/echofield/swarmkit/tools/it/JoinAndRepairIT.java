@@ -28,7 +28,11 @@ class JoinAndRepairIT extends InLab {
     assertThat(line).startsWith("echofield join ");
 
     String code = line.substring("echofield join ".length());
-    type("join", code, "--link", "mqtts://127.0.0.1:" + port, "-n", "van");
+    type("join", code, "--link", "mqtts://localhost:" + port + "?metered=50MB", "-n", "van");
+    assertThat(van.ask("link.list", Map.of()).docs("links"))
+        .as("the code's link to the same broker would not be metered")
+        .singleElement()
+        .matches(link -> link.doc("traffic").flag("metered"));
     assertThat(type("swarm", "members", "-o", "jsonl", "-n", "base")).contains("\"node\":\"van\"");
     type("task", "add", "notify", "--param", "text=hello", "--on", "van", "--wait", "-n", "base");
     assertThat(van.log()).content().contains("hello");
