@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Finds what changed between two answers of {@code overview}. One thread. */
 final class Difference {
@@ -24,6 +25,10 @@ final class Difference {
 
   private final SortedMap<String, Seen> machines = new TreeMap<>();
   private final SortedMap<String, Seen> links = new TreeMap<>();
+
+  /** Machines that were listed after the start and have not been reachable yet. */
+  private final Set<String> unannounced = new TreeSet<>();
+
   private boolean first = true;
 
   /** Returns the events since the last answer. */
@@ -58,10 +63,11 @@ final class Difference {
     boolean begins = before == null && Boolean.TRUE.equals(row.get("self"));
     if (same || first || begins) {
       return Optional.empty();
-    } else if (before == null) {
-      return isThere
-          ? Optional.of(Happening.of(now, state, List.of(name), name + " is new here.", false))
-          : Optional.empty();
+    } else if (before == null && !isThere) {
+      unannounced.add(key); // an invitation, an entry or a beacon without health may come first
+      return Optional.empty();
+    } else if (before == null || (isThere && unannounced.remove(key))) {
+      return Optional.of(Happening.of(now, state, List.of(name), name + " is new here.", false));
     } else if (state.equals("ok")) {
       return well(name, before, now);
     }

@@ -44,15 +44,16 @@ final class WatchVerb extends Subcommand {
   private int changes(AgentCalls agent) throws InterruptedException {
     PrintStream out = globals.terminal().out();
     boolean people = globals.format() == Format.TABLE;
-    if (people) {
-      Doc headline = ask(agent, "overview", Map.of()).doc("headline");
-      out.println(Table.printable((headline.text("needs") + " " + headline.text("text")).strip()));
-    }
+    // Before the headline, so that no change between the two is lost.
     long last =
         ask(agent, "log.list", Map.of("limit", 1L)).docs("events").stream()
             .mapToLong(event -> event.number("id"))
             .findFirst()
             .orElse(0);
+    if (people) {
+      Doc headline = ask(agent, "overview", Map.of()).doc("headline");
+      out.println(Table.printable((headline.text("needs") + " " + headline.text("text")).strip()));
+    }
     while (!out.checkError()) {
       List<Doc> events =
           new ArrayList<>(
