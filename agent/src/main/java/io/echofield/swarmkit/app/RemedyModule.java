@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app;
 
+import io.echofield.swarmkit.core.node.Job;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.MapBinder;
@@ -160,19 +161,19 @@ final class RemedyModule extends AbstractModule {
         new HostJobs(
             checks,
             catalog,
-            (action, order) -> handler(action, order, handlers),
+            (action, job) -> handler(action, job, handlers),
             settings.healthIntervalMillis()),
         history);
   }
 
   private Optional<RemediationHandler> handler(
-      Action action, boolean order, Map<String, RemediationHandler> handlers) {
+      Action action, Job.RunRemedy job, Map<String, RemediationHandler> handlers) {
     RemediationHandler diagnostics = handlers.get(CollectDiagnosticsHandler.NAME);
     // Not among the handlers by name: a plugin may have one of its own with that name.
-    boolean isScript = order && action.handler().equals(Orders.SCRIPT);
+    boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
     return Optional.ofNullable(isScript ? new ScriptHandler() : handlers.get(action.handler()))
         .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
-        .map(local -> rootActions.handler(action, order, local))
+        .map(local -> rootActions.handler(action, job, local))
         .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
         .map(handler -> power.with(action, handler))
         .map(

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.remedy;
 
+import io.echofield.swarmkit.core.node.Job;
+import java.util.List;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -108,6 +110,16 @@ public final class SafetyGate implements ExecutionGate {
     default Optional<String> ordersHeld() {
       return Optional.empty();
     }
+
+    /** See {@link ExecutionGate#resumable}. */
+    default List<Job.RunRemedy> resumable() {
+      return List.of();
+    }
+  }
+
+  @Override
+  public List<Job.RunRemedy> resumable() {
+    return situation.get().machine().resumable();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.jobs;
 
+import java.nio.file.Path;
+import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.node.Event;
 import io.echofield.swarmkit.core.node.Job;
@@ -47,8 +49,7 @@ public final class HostJobs implements Jobs {
 
   /** Finds what runs an action. */
   public interface Handlers {
-    /** {@code order}: whether it runs as one. */
-    Optional<RemediationHandler> of(Action action, boolean order);
+    Optional<RemediationHandler> of(Action action, Job.RunRemedy job);
   }
 
   /** With the limits of a real node. */
@@ -101,7 +102,7 @@ public final class HostJobs implements Jobs {
     boolean done = false;
     boolean untried = false;
     try {
-      String said = run(job);
+      String said = job.resumed() ? resume(job) : run(job);
       done = said != null;
       text = done ? said : "its handler returned null instead of a result";
     } catch (ExecutionException e) {
@@ -123,10 +124,20 @@ public final class HostJobs implements Jobs {
         new Event.RemedyFinished(now, job.task().key(), job.gen(), job.term(), ok, result, nothing);
   }
 
+  /** Needs no action: an upgrade may have removed the script that ran it. */
+  private String resume(Job.RunRemedy job) throws ExecutionException {
+    long extraNanos = job.order() ? ScriptHandler.EXTRA_NANOS_MAX : 0;
+    return TimedCalls.await(
+        remedies.start(
+            job.order() ? "resumed order" : "resumed action",
+            () -> new RootResults(Path.of("/")).await(job)),
+        System.nanoTime() + remedyNanos + extraNanos);
+  }
+
   private String run(Job.RunRemedy job) throws ExecutionException {
     Optional<Action> action =
         job.order() ? catalog.orders().action(job.action()) : configured.action(job.action());
-    Optional<RemediationHandler> handler = action.flatMap(known -> handlers.of(known, job.order()));
+    Optional<RemediationHandler> handler = action.flatMap(known -> handlers.of(known, job));
     if (handler.isEmpty()) {
       throw new ExecutionException(new RemedyException(ActionCatalog.UNSUPPORTED));
     }

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.app.root.RootResults;
+import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.machine.Uptime;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.io.IOException;
@@ -80,6 +82,11 @@ public final class MachineBusy implements SafetyGate.Machine {
     return Files.exists(lock) && locked(lock, read("proc/locks").orElse(""))
         ? Optional.of("held back while an earlier script still runs as root")
         : Optional.empty();
+  }
+
+  @Override
+  public List<Job.RunRemedy> resumable() {
+    return new RootResults(root).latest();
   }
 
   private Optional<String> update() {

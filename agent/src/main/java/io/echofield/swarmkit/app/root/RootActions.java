@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.machine.Mounts;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -62,10 +63,10 @@ public final class RootActions {
   /**
    * Returns what runs an action.
    *
-   * @param order whether it runs as one
+   * @param job for which it runs
    * @param local runs it with the rights of this process
    */
-  public RemediationHandler handler(Action action, boolean order, RemediationHandler local) {
+  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler local) {
     if (!needsRoot(action) || ThisUser.isRoot()) {
       return local;
     }
@@ -83,7 +84,7 @@ public final class RootActions {
       }
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {
-        String answer = call.get().ask(request(action, order, parameters), deadlineNanos);
+        String answer = call.get().ask(request(action, job, parameters), deadlineNanos);
         boolean endsMachine = POWER.contains(action.handler());
         // A reboot may end the other process before it answers.
         return answer.isEmpty() && endsMachine
@@ -109,9 +110,9 @@ public final class RootActions {
   }
 
   private static RootRequest request(
-      Action action, boolean order, SortedMap<String, String> parameters) {
+      Action action, Job.RunRemedy job, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
     values.keySet().removeAll(action.fixed().keySet());
-    return new RootRequest(action.name(), order, values);
+    return new RootRequest(action.name(), job.order(), values, Optional.of(Attempt.of(job)));
   }
 }

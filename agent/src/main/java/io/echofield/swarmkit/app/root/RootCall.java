@@ -49,7 +49,7 @@ final class RootCall {
     try {
       return hasSocket ? bySocket(request.text()) : bySudo(request.text(), deadlineNanos);
     } catch (ClosedByInterruptException e) {
-      throw new RemedyException("interrupted while it ran as root, outcome unknown", e);
+      throw new RemedyException("stopped waiting for root's process, which continues", e);
     } catch (IOException e) {
       throw RemedyException.untried(
           "cannot call the process with root's rights: " + e.getMessage());

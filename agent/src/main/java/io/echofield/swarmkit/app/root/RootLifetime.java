@@ -5,10 +5,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * Ends the process with root's rights if a caller or an action hangs, so that it does not keep one
  * of the few connections from repairs. The unit cannot do that: it must allow the longest script.
+ *
+ * <p>Delays the end if the machine shuts down, so that an action which asked for that still gets its
+ * result.
  */
 final class RootLifetime implements AutoCloseable {
   /** For the request and any action but a script. */
   private static final long SECONDS_MAX = 90;
+
+  /** Less than {@code TimeoutStopSec} of the unit. */
+  private static final long SHUTDOWN_MILLIS_MAX = 8_000;
 
   private final Thread thread = new Thread(this::watch, "lifetime");
   private volatile long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
@@ -19,6 +25,7 @@ final class RootLifetime implements AutoCloseable {
     RootLifetime lifetime = new RootLifetime();
     lifetime.thread.setDaemon(true);
     lifetime.thread.start();
+    Runtime.getRuntime().addShutdownHook(new Thread(lifetime::awaitAnswer, "shutdown"));
     return lifetime;
   }
 
@@ -36,6 +43,14 @@ final class RootLifetime implements AutoCloseable {
       Runtime.getRuntime().halt(1);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // it has answered
+    }
+  }
+
+  private void awaitAnswer() {
+    try {
+      thread.join(SHUTDOWN_MILLIS_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.root;
 
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.FileSystems;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -84,27 +86,56 @@ public final class RootProcess {
     String text = new String(bytes, StandardCharsets.UTF_8);
     // Before it acts: a reboot may end this process at once.
     log.println("asked: " + text.strip().replaceAll("\\p{Cc}+", " "));
-    RootAnswer answer;
-    try {
-      answer = new RootAnswer(RootAnswer.End.DONE, act(text, lifetime));
-    } catch (RemedyException e) {
-      answer = RootAnswer.of(e);
-    } catch (IOException | AgentException e) {
-      answer = new RootAnswer(RootAnswer.End.UNTRIED, "refused: " + e.getMessage());
-    } catch (RuntimeException e) {
-      answer = new RootAnswer(RootAnswer.End.FAILED, "failed by a fault of the program: " + e);
-    }
+    Decoded<RootRequest> request = RootRequest.read(text);
+    Optional<RootResults.Pending> pending = request.fold(this::begin, reason -> Optional.empty());
+    RootAnswer answer = answer(request, lifetime);
+    pending.ifPresent(result -> store(result, answer));
     log.println(answer.line());
     out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
     out.flush();
   }
 
-  private String act(String text, RootLifetime lifetime)
+  /** An action also runs if its result cannot be stored: it may be the repair of a full disk. */
+  private Optional<RootResults.Pending> begin(RootRequest request) {
+    if (request.attempt().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      UserPrincipal caller =
+          FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(RootSetup.CALLER);
+      return Optional.of(new RootResults(Path.of("/")).begin(request, caller));
+    } catch (IOException e) {
+      log.println("cannot store the result: " + e);
+      return Optional.empty();
+    }
+  }
+
+  private void store(RootResults.Pending result, RootAnswer answer) {
+    try (result) {
+      result.end(answer);
+    } catch (IOException e) {
+      log.println("cannot store the result: " + e);
+    }
+  }
+
+  private RootAnswer answer(Decoded<RootRequest> request, RootLifetime lifetime) {
+    try {
+      return new RootAnswer(RootAnswer.End.DONE, act(request, lifetime));
+    } catch (RemedyException e) {
+      return RootAnswer.of(e);
+    } catch (IOException | AgentException e) {
+      return new RootAnswer(RootAnswer.End.UNTRIED, "refused: " + e.getMessage());
+    } catch (RuntimeException e) {
+      return new RootAnswer(RootAnswer.End.FAILED, "failed by a fault of the program: " + e);
+    }
+  }
+
+  private String act(Decoded<RootRequest> asked, RootLifetime lifetime)
       throws IOException, AgentException, RemedyException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     RootFiles.check(RootSetup.CONFIG);
     Settings settings = settings();
-    RootRequest request = accepted(RootRequest.read(text));
+    RootRequest request = accepted(asked);
     RemedyMode mode = settings.remediation().mode();
     if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !request.order())) {
       throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);

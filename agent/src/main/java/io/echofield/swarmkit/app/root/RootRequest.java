@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import java.util.Optional;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -14,9 +15,12 @@ import java.util.TreeMap;
  * that tasks may set.
  *
  * <p>As text, the first line is the name, for an order after the word {@code order}, and each
- * further line is {@code parameter=value}.
+ * further line is {@code parameter=value}. The attempt is in the last line.
+ *
+ * @param attempt under which the result is {@linkplain RootResults stored}; earlier releases name
+ *     none
  */
-record RootRequest(ActionName action, boolean order, SortedMap<String, String> values) {
+record RootRequest(ActionName action, boolean order, SortedMap<String, String> values, Optional<Attempt> attempt) {
   /** Longest text. */
   static final int BYTES_MAX = 16_384;
 
@@ -30,6 +34,7 @@ record RootRequest(ActionName action, boolean order, SortedMap<String, String> v
   String text() {
     StringBuilder text = new StringBuilder(order ? ORDER : "").append(action).append('\n');
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
+    attempt.ifPresent(one -> text.append(one.text()).append('\n'));
     return text.toString();
   }
 
@@ -42,7 +47,10 @@ record RootRequest(ActionName action, boolean order, SortedMap<String, String> v
       return new Decoded.Rejected<>("the request has no end");
     } else if (lines.isEmpty() || !ActionName.isLegal(lines.get(0))) {
       return new Decoded.Rejected<>("the request names no action");
-    } else if (lines.size() > VALUES_MAX + 1) {
+    }
+    Optional<Attempt> attempt = Attempt.read(lines.get(lines.size() - 1));
+    attempt.ifPresent(any -> lines.remove(lines.size() - 1));
+    if (lines.size() > VALUES_MAX + 1) {
       return new Decoded.Rejected<>("the request has more than " + VALUES_MAX + " values");
     }
     SortedMap<String, String> values = new TreeMap<>();
@@ -53,6 +61,6 @@ record RootRequest(ActionName action, boolean order, SortedMap<String, String> v
         return new Decoded.Rejected<>("the request has a line that gives no new parameter");
       }
     }
-    return new Decoded.Accepted<>(new RootRequest(new ActionName(lines.get(0)), order, values));
+    return new Decoded.Accepted<>(new RootRequest(new ActionName(lines.get(0)), order, values, attempt));
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import java.util.List;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -24,6 +25,14 @@ public interface ExecutionGate {
    */
   default boolean isOrder(TaskView task) {
     return false;
+  }
+
+  /**
+   * Returns the latest attempts that were handed to a process which outlives this one, as resumed
+   * jobs. They may have ended long ago.
+   */
+  default List<Job.RunRemedy> resumable() {
+    return List.of();
   }
 
   /** Returns the precautions for an action that a rule of this node starts. */

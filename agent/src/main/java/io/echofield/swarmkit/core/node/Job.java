@@ -14,7 +14,11 @@ public sealed interface Job {
   /** Run all health checks. */
   record RunChecks() implements Job {}
 
-  /** Run an action, whose start is already durable. At most one order and one other action run. */
+  /**
+   * Run an action, whose start is already durable. At most one order and one other action run.
+   *
+   * @param resumed whether an earlier session started the action, so that only its result is awaited
+   */
   record RunRemedy(
       TaskId task,
       int gen,
@@ -22,10 +26,16 @@ public sealed interface Job {
       ActionName action,
       SortedMap<String, String> parameters,
       boolean dryRun,
-      boolean order)
+      boolean order,
+      boolean resumed)
       implements Job {
     public RunRemedy {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    /** Start an action. */
+    public RunRemedy(TaskId task, int gen, int term, ActionName action, SortedMap<String, String> parameters, boolean dryRun, boolean order) {
+      this(task, gen, term, action, parameters, dryRun, order, false);
     }
   }
 }

@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
  * <p>The result is the end of its output. After a failure, that follows the reason's line.
  */
 public final class ScriptHandler implements RemediationHandler {
+  /** The most that {@link #extraNanos} returns. */
+  public static final long EXTRA_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(ScriptHeader.TIMEOUT_MILLIS_MAX);
+
   static final String FILE = "file";
   static final String TIMEOUT = "timeout_ms";
 

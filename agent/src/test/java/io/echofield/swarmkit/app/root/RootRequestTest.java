@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.ActionName;
@@ -20,16 +21,26 @@ class RootRequestTest {
         new RootRequest(
             new ActionName("reset-modem"),
             false,
-            new TreeMap<>(Map.of("port", "a=b ü", "speed", "")));
+            new TreeMap<>(Map.of("port", "a=b ü", "speed", "")), Optional.empty());
     assertThat(request.text()).isEqualTo("reset-modem\nport=a=b ü\nspeed=\n");
     assertThat(RootRequest.read(request.text())).isEqualTo(new Decoded.Accepted<>(request));
   }
 
   @Test
   void aRequestForAnOrderIsMarkedAsSuch() {
-    RootRequest order = new RootRequest(new ActionName("order"), true, new TreeMap<>());
+    RootRequest order = new RootRequest(new ActionName("order"), true, new TreeMap<>(), Optional.empty());
     assertThat(order.text()).isEqualTo("order order\n");
     assertThat(RootRequest.read(order.text())).isEqualTo(new Decoded.Accepted<>(order));
+  }
+
+  @Test
+  void theAttemptIsInTheLastLine() {
+    String text = "order restart\nservice=web\n" + "0f".repeat(16) + " 1 2147483647\n";
+    RootRequest request = ((Decoded.Accepted<RootRequest>) RootRequest.read(text)).value();
+    assertThat(request.values()).containsOnlyKeys("service");
+    assertThat(request.attempt().orElseThrow().term()).isEqualTo(Integer.MAX_VALUE);
+    assertThat(request.text()).isEqualTo(text);
+    assertThat(RootRequest.read(text.replace("647", "648"))).isInstanceOf(Decoded.Rejected.class);
   }
 
   @ParameterizedTest

@@ -1,0 +1,184 @@
+package io.echofield.swarmkit.app.root;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Stores the results of root's process for the next agent, because an action may restart the agent
+ * that asked for it.
+ *
+ * <p>An agent runs one order and one other action at a time, so there is one file for the latest of
+ * each. Its first line names the {@link Attempt} and the action, its second is the {@link
+ * RootAnswer}. Root's process locks the file while it works, and never reads it.
+ */
+public final class RootResults {
+  /** The second one serves while the disk is full. */
+  private static final List<String> FOLDERS =
+      List.of("var/lib/echofield-results", "run/echofield-results");
+
+  private static final int BYTES_MAX = 8_192;
+
+  private final Path root;
+
+  /**
+   * @param root contains var and run
+   */
+  public RootResults(Path root) {
+    this.root = root;
+  }
+
+  /** The file of an action that runs. */
+  record Pending(FileChannel file) implements Closeable {
+    void end(RootAnswer answer) throws IOException {
+      append(file, answer.line());
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
+  }
+
+  /**
+   * Notes that root's process works on a request, which must name its attempt.
+   *
+   * @param reader the only user besides root who may read the result
+   */
+  Pending begin(RootRequest request, UserPrincipal reader) throws IOException {
+    String title = request.attempt().orElseThrow().text() + " " + request.action();
+    List<Path> files = files(request.order());
+    try {
+      return begin(files.get(0), title, reader);
+    } catch (IOException e) {
+      return begin(files.get(1), title, reader);
+    }
+  }
+
+  private static Pending begin(Path file, String title, UserPrincipal reader) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
+    // A new file, so that no reader's lock can hold root up.
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(fresh);
+    FileChannel channel = FileChannel.open(fresh, CREATE_NEW, WRITE);
+    try {
+      Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("r--------"));
+      if (channel.tryLock() == null) {
+        throw new IOException("another process has locked " + fresh);
+      }
+      Files.setOwner(fresh, reader);
+      append(channel, title);
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      return new Pending(channel);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static void append(FileChannel file, String line) throws IOException {
+    ByteBuffer bytes = UTF_8.encode(line + "\n");
+    while (bytes.hasRemaining()) {
+      file.write(bytes);
+    }
+    file.force(true); // the action may have begun a reboot
+  }
+
+  /** Returns the latest attempts that root began for this user, whether or not they have ended. */
+  public List<Job.RunRemedy> latest() {
+    List<Job.RunRemedy> jobs = new ArrayList<>();
+    for (boolean order : List.of(true, false)) {
+      files(order).forEach(file -> job(file, order).ifPresent(jobs::add));
+    }
+    return jobs;
+  }
+
+  private static Optional<Job.RunRemedy> job(Path file, boolean order) {
+    if (!file.toFile().canRead()) {
+      return Optional.empty();
+    }
+    try (FileChannel channel = FileChannel.open(file)) {
+      // Root may run a node of its own beside the service.
+      return Files.getOwner(file).equals(ThisUser.principal())
+          ? job(lines(channel), order)
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // its task ends with an unknown outcome
+    }
+  }
+
+  private static Optional<Job.RunRemedy> job(List<String> lines, boolean order) {
+    String title = lines.isEmpty() ? "" : lines.get(0);
+    int end = title.lastIndexOf(' ');
+    String action = title.substring(end + 1);
+    return Attempt.read(title.substring(0, Math.max(0, end)))
+        .filter(attempt -> ActionName.isLegal(action))
+        .map(
+            attempt ->
+                new Job.RunRemedy(
+                    attempt.task(),
+                    attempt.gen(),
+                    attempt.term(),
+                    new ActionName(action),
+                    new TreeMap<>(),
+                    false,
+                    order,
+                    true));
+  }
+
+  /**
+   * Waits until root's process has ended one of the {@link #latest} attempts.
+   *
+   * @return the text of an action that is done
+   * @throws RemedyException if it failed, or has no result
+   */
+  public String await(Job.RunRemedy job) throws RemedyException {
+    for (Path file : files(job.order())) {
+      if (job(file, job.order()).filter(job::equals).isPresent()) {
+        try (FileChannel channel = FileChannel.open(file)) {
+          FileLock unused = channel.lock(0, Long.MAX_VALUE, true); // until the channel closes
+          List<String> lines = lines(channel);
+          if (lines.size() > 1 && job(lines, job.order()).filter(job::equals).isPresent()) {
+            return RootAnswer.read(lines.get(1));
+          }
+        } catch (IOException e) {
+          throw new RemedyException("interrupted: cannot read " + file + ", outcome unknown", e);
+        }
+      }
+    }
+    throw new RemedyException(
+        "interrupted: the machine or root's process stopped while it ran, outcome unknown");
+  }
+
+  /** Returns the complete lines: a power failure may have cut the last one. */
+  private static List<String> lines(FileChannel file) throws IOException {
+    String text = new String(Channels.newInputStream(file).readNBytes(BYTES_MAX), UTF_8);
+    List<String> lines = List.of(text.split("\n", -1));
+    return lines.subList(0, lines.size() - 1);
+  }
+
+  private List<Path> files(boolean order) {
+    return FOLDERS.stream().map(name -> root.resolve(name).resolve(order ? "order" : "action")).toList();
+  }
+}

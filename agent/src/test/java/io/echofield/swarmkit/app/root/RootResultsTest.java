@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.app.root;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the next agent learns from root's process. {@code MachinesIT} has one that still runs. */
+class RootResultsTest {
+  private static final TaskId TASK = new TaskId(Bytes.copyOf(new byte[TaskId.BYTES]));
+
+  @TempDir Path root;
+
+  @Test
+  void theLatestOrderAndTheLatestOtherActionKeepTheirResults() throws Exception {
+    RootResults results = new RootResults(root);
+    assertThat(results.latest()).isEmpty();
+    end(1, true, RootAnswer.End.DONE, "earlier");
+    Job.RunRemedy earlier = results.latest().get(0);
+    end(2, true, RootAnswer.End.DONE, "upgraded\nKüste");
+    end(3, false, RootAnswer.End.FAILED, "exit code 3\nno disk");
+
+    assertThat(results.latest())
+        .extracting(job -> job.term() + " " + job.order() + " " + job.resumed())
+        .containsExactly("2 true true", "3 false true");
+    assertThat(results.await(results.latest().get(0))).isEqualTo("upgraded\nKüste");
+    assertThatThrownBy(() -> results.await(results.latest().get(1))).hasMessage("exit code 3\nno disk");
+    assertThatThrownBy(() -> results.await(earlier)).hasMessageEndingWith("outcome unknown");
+  }
+
+  @Test
+  void aResultThatIsCutOffIsUnknown() throws Exception {
+    try (RootResults.Pending pending = begin(1, true)) {
+      ByteBuffer half = StandardCharsets.UTF_8.encode("done upgr");
+      assertThat(pending.file().write(half)).isPositive();
+    }
+    RootResults results = new RootResults(root);
+    assertThatThrownBy(() -> results.await(results.latest().get(0))).hasMessageEndingWith("outcome unknown");
+  }
+
+  @Test
+  void aResultIsKeptInMemoryIfTheDiskTakesNone() throws Exception {
+    Files.createFile(root.resolve("var"));
+    end(1, true, RootAnswer.End.DONE, "cleaned");
+    RootResults results = new RootResults(root);
+    assertThat(results.await(results.latest().get(0))).isEqualTo("cleaned");
+  }
+
+  private void end(int term, boolean order, RootAnswer.End end, String text) throws IOException {
+    try (RootResults.Pending pending = begin(term, order)) {
+      pending.end(new RootAnswer(end, text));
+    }
+  }
+
+  private RootResults.Pending begin(int term, boolean order) throws IOException {
+    Optional<Attempt> attempt = Optional.of(new Attempt(TASK, 0, term));
+    RootRequest request = new RootRequest(new ActionName("upgrade"), order, new TreeMap<>(), attempt);
+    return new RootResults(root).begin(request, ThisUser.principal());
+  }
+}
