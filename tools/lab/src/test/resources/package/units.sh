@@ -20,6 +20,13 @@ unit backup.timer '[Timer]' 'OnActiveSec=1h'
 unit backup.service '[Service]' 'Type=oneshot' 'ExecStart=/bin/true'
 unit shut.service '[Service]' 'ExecStart=/bin/sleep 1000'
 unit odd.service '[Service]' 'Run=/bin/sleep 1000'
+runs=('[Service]' 'ExecStart=/bin/sleep 1000')
+unit vpn.service "${runs[@]}" 'ExecStartPre=/usr/bin/test ! -e /run/no-vpn'
+unit app.service '[Unit]' 'Requires=vpn.service' 'After=vpn.service' "${runs[@]}"
+unit 'app\x2dlog.service' '[Unit]' 'BindsTo=app.service' 'After=app.service' "${runs[@]}"
+unit wall.service '[Unit]' 'PartOf=vpn.service' '[Service]' 'Type=oneshot' 'RemainAfterExit=yes' 'ExecStart=/bin/true'
+unit spare.service '[Unit]' 'PartOf=vpn.service' "${runs[@]}"
+unit spare.timer '[Timer]' 'OnActiveSec=1h'
 install -m 0755 /dev/stdin /etc/init.d/old <<'END'
 #!/bin/sh
 ### BEGIN INIT INFO
@@ -42,5 +49,6 @@ mv /etc/systemd/system/shut.service /lib/systemd/system/
 systemctl --quiet mask shut 2>/dev/null
 systemctl start --no-block loop turns never late gone
 systemctl start well old idle.socket broken.socket backup.timer
+systemctl start 'app\x2dlog' wall spare.timer
 systemctl start broken || true
 exec "$1" -XX:TieredStopAtLevel=1 -cp "$(IFS=: && echo "${*:2}")" io.echofield.swarmkit.tools.it.UnitStates

@@ -60,7 +60,7 @@ public final class Services {
     this.unfinished = new UnfinishedRestarts(root);
     this.managers =
         List.of(
-            new SystemdUnits(root, scripts),
+            new SystemdUnits(root, scripts, unfinished),
             scripts,
             new Containers(root, "docker"),
             new Containers(root, "podman"));
@@ -147,7 +147,7 @@ public final class Services {
   public record Restarted(Service service, String remark) {}
 
   /**
-   * Ends a service, with KILL if necessary, and starts it.
+   * Ends a service, with KILL if necessary, and starts it and the units that stopped with it.
    *
    * @throws IOException if no manager knows it, its process cannot be identified, or it does not
    *     run afterwards
@@ -160,6 +160,7 @@ public final class Services {
         if (before.get().life() == Service.Life.UNKNOWN) {
           throw new IOException(before.get().reason() + "; restart it by hand");
         }
+        manager.prepareRestart(name, deadlineNanos);
         List<ProcessTable.Stat> old =
             unfinished.begin(name, ProcessTable.stats(before.get().pids()));
         String stopped = stop(manager, name, old, deadlineNanos);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import java.util.concurrent.TimeUnit;
 import io.echofield.swarmkit.core.time.Spans;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +20,17 @@ final class SystemdUnits implements ServiceManager {
 
   private static final String SUFFIX = ".service";
 
+  /** Time that a slow start must leave for asking for that of its dependents. */
+  private static final long DEPENDENTS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final Path running;
   private final Path groups;
   private final String systemctl;
   private final InitScripts scripts;
+  private final UnfinishedRestarts unfinished;
+
+  /** Of the latest restart of each service. */
+  private final Map<String, UnitDependents> dependents = new ConcurrentHashMap<>();
 
   /** Control groups of units, so that checking a running one needs no program. */
   private final Map<String, Known> known = new ConcurrentHashMap<>();
@@ -38,7 +46,8 @@ final class SystemdUnits implements ServiceManager {
   /**
    * @param scripts tell whether a service lives that systemd only starts and stops
    */
-  SystemdUnits(Path root, InitScripts scripts) {
+  SystemdUnits(Path root, InitScripts scripts, UnfinishedRestarts unfinished) {
+    this.unfinished = unfinished;
     this.scripts = scripts;
     this.running = root.resolve("run/systemd/system");
     this.groups = root.resolve("sys/fs/cgroup");
@@ -232,9 +241,21 @@ final class SystemdUnits implements ServiceManager {
   }
 
   @Override
+  public void prepareRestart(String name, long deadlineNanos) throws IOException, InterruptedException {
+    UnitDependents others = new UnitDependents(name, this::systemctl, unfinished);
+    others.find(deadlineNanos);
+    dependents.put(name, others);
+  }
+
+  @Override
   public String stop(String name, long deadlineNanos) throws IOException, InterruptedException {
     String remark = ofScripts.contains(name) ? scripts.putOldPidFilesAside(name) : "";
-    systemctl(deadlineNanos, "stop", "--no-block", "--", name);
+    if (dependents.get(name).mayStop()) {
+      systemctl(deadlineNanos, "stop", "--no-block", "--", name);
+    } else {
+      // They keep running until systemd passes the restart on to them.
+      systemctl(deadlineNanos, "stop", "--no-block", "--job-mode=ignore-dependencies", "--", name);
+    }
     return remark;
   }
 
@@ -242,7 +263,11 @@ final class SystemdUnits implements ServiceManager {
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
     // After five failures in a row systemd refuses a plain start.
     systemctl(deadlineNanos, "reset-failed", "--", name);
-    Program.Ended ended = systemctl(deadlineNanos, "restart", "--", name);
+    UnitDependents others = dependents.get(name);
+    Program.Ended ended = systemctl(deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_NANOS), "restart", "--", name);
+    // Also after a failure: systemd may still be starting it, and a firewall may run without it.
+    others.start(deadlineNanos);
+    String remark = others.await(deadlineNanos);
     if (ended.late() || ended.exit() != 0) {
       throw new IOException(
           "systemctl restart "
@@ -250,7 +275,7 @@ final class SystemdUnits implements ServiceManager {
               + (ended.late() ? " did not end in time" : " failed: " + first(ended.output()))
               + (ended.output().contains(" is masked.") ? " To allow it, " + unmask(name) : ""));
     }
-    return "";
+    return remark;
   }
 
   private static String unmask(String name) {

@@ -1,5 +1,9 @@
 package io.echofield.swarmkit.machine;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.TreeMap;
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * thread and process.
  */
 final class UnfinishedRestarts {
+  private static final String SUFFIX = ".service";
+
+  /** The line in the file of a unit that stops with another: its name, that service, its start. */
+  private static final Pattern DEPENDENT = Pattern.compile("(\\S+) with (\\S+) (\\S*)");
+
   private final Path folder;
 
   /** Restarts after which something else started the service, in case their file stays. */
@@ -37,27 +46,63 @@ final class UnfinishedRestarts {
     List<ProcessTable.Stat> all = new ArrayList<>(left(name));
     all.removeIf(left -> processes.stream().anyMatch(other -> other.pid() == left.pid()));
     all.addAll(processes);
-    try {
-      Files.createDirectories(folder);
-      Files.write(
-          folder.resolve(name),
-          all.stream().map(process -> process.pid() + " " + process.startTicks()).toList());
-    } catch (IOException e) {
-      // Then only a restart that is cut short shows as a wanted stop.
-      return all;
-    }
+    write(name, all.stream().map(process -> process.pid() + " " + process.startTicks()).toList());
     return all;
   }
 
+  /**
+   * Notes a unit that stops with a service.
+   *
+   * @param started when it last started, in the words of systemd
+   */
+  void beginDependent(String unit, String service, String started) {
+    write(unit, List.of(unit + " with " + plain(service) + " " + started));
+  }
+
+  void endDependent(String unit) {
+    forget(file(unit));
+  }
+
+  /** Returns the units that earlier restarts of a service left stopped, with their last starts. */
+  Map<String, String> dependents(String service) {
+    Map<String, String> units = new TreeMap<>();
+    for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+      Matcher line = DEPENDENT.matcher(KernelFiles.whole(folder.resolve(name)).strip());
+      if (line.matches() && line.group(2).equals(plain(service))) {
+        units.put(line.group(1), line.group(3));
+      }
+    }
+    return units;
+  }
+
+  private void write(String name, List<String> lines) {
+    try {
+      Files.createDirectories(folder);
+      Files.write(file(name), lines);
+    } catch (IOException e) {
+      // Then only a restart that is cut short shows as a wanted stop.
+      return;
+    }
+  }
+
+  private Path file(String name) {
+    return folder.resolve(plain(name));
+  }
+
+  /** People name a unit with or without its suffix. */
+  private static String plain(String name) {
+    return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+  }
+
   private List<ProcessTable.Stat> left(String name) {
-    return KernelFiles.whole(folder.resolve(name))
+    return KernelFiles.whole(file(name))
         .lines()
         .flatMap(line -> ProcessTable.sameAs(line).stream())
         .toList();
   }
 
   void end(String name) throws IOException {
-    Files.deleteIfExists(folder.resolve(name));
+    Files.deleteIfExists(file(name));
   }
 
   private static void forget(Path file) {
@@ -75,7 +120,7 @@ final class UnfinishedRestarts {
    * <p>Once anything else has started the service, the next stop counts as intended again.
    */
   Service judge(Service service) throws IOException {
-    Path file = folder.resolve(service.name());
+    Path file = file(service.name());
     if (!Files.exists(file)) {
       return service;
     }

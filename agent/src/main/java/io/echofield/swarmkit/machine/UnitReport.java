@@ -46,7 +46,15 @@ record UnitReport(Map<String, String> values) {
 
   /** Returns the units that start this one when it is needed. */
   List<String> triggers() {
-    return Stream.of(value("TriggeredBy").split(" ")).filter(unit -> !unit.isEmpty()).toList();
+    return units("TriggeredBy");
+  }
+
+  /** Returns a list of units. systemctl quotes a name with a backslash as for a shell. */
+  List<String> units(String property) {
+    return Stream.of(value(property).split(" "))
+        .filter(unit -> !unit.isEmpty())
+        .map(unit -> unit.startsWith("\"") ? unit.replace("\"", "").replace("\\\\", "\\") : unit)
+        .toList();
   }
 
   /** Returns the state in the words of systemd. */

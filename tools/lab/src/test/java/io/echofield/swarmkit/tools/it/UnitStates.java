@@ -57,6 +57,33 @@ final class UnitStates {
       System.out.println("restart: " + e.getMessage());
     }
     killAndReplace();
+    restartWithDependents();
+  }
+
+  private void restartWithDependents() throws Exception {
+    restartVpn("with vpn");
+    Path obstacle = Files.createFile(Path.of("/run/no-vpn"));
+    restartVpn("without vpn");
+    Files.delete(obstacle);
+    restartVpn("with vpn again");
+    // Nothing can start a transient unit that has stopped.
+    run("systemd-run", "--quiet", "--unit=guest", "-p", "Requires=vpn.service", "sleep", "1000");
+    restartVpn("with a guest");
+    print("guest", look("guest"));
+  }
+
+  private void restartVpn(String title) throws Exception {
+    String said;
+    try {
+      said = "done" + services.restart("vpn", deadline()).remark();
+    } catch (IOException e) {
+      said = "failed";
+    }
+    StringBuilder line = new StringBuilder(title + ": " + said);
+    for (String unit : List.of("app", "app\\x2dlog", "wall")) {
+      line.append(' ').append(look(unit).life());
+    }
+    System.out.println(line + ", spare " + look("spare").reason());
   }
 
   /** The number of a killed service becomes that of another program. */

@@ -38,6 +38,11 @@ class UnitStatesIT extends InLab {
       killed: DOWN no tail process; its number [0-9]+ is sleep now, started [0-9:]{5} UTC
       restarted: RUNS active \\(running\\)
       remark: its old pid file is /run/old.pid.old now, other lives: true
+      with vpn: done RUNS RUNS RUNS, spare waits for spare.timer
+      without vpn: failed DOWN DOWN RUNS, spare waits for spare.timer
+      with vpn again: done RUNS RUNS RUNS, spare waits for spare.timer
+      with a guest: done RUNS RUNS RUNS, spare waits for spare.timer
+      guest: RUNS active \\(running\\)
       """;
 
   private static final String COPY = "package/in-a-copy-of-this-machine.sh";
