@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs programs of this machine without a shell, with standard input closed and an empty
- * environment, and ends all their processes afterwards.
+ * environment, and ends all their processes afterwards. A <i>script</i> is any program that people
+ * give a node: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
  *
  * <p>A program may fork, leave its session, ignore signals and write without end. It is asked to
  * end at the deadline and killed {@link #GRACE_MILLIS} later, together with every process that it
@@ -31,7 +33,7 @@ public final class Program {
    * Environment variable of all processes that must end with the program; its value differs for
    * each run.
    */
-  static final String MARKER = "ECHOFIELD_RUN";
+  static final String MARKER = "ECHOFIELD_PROGRAM";
 
   /** The same for processes that may keep running. */
   static final String LAUNCH_MARKER = "ECHOFIELD_LAUNCH";
@@ -79,14 +81,15 @@ public final class Program {
    * @param launches whether the processes that it started keep running if it ends in time
    * @param reads whether its output is needed
    * @param apart whether standard error is kept apart from the output
+   * @param script whether it gets the environment of a script
    */
-  private record Terms(boolean launches, boolean reads, Judge judge, boolean apart) {
-    Terms(boolean launches, boolean reads, Judge judge) {
-      this(launches, reads, judge, false);
+  private record Terms(boolean launches, boolean reads, Judge judge, boolean apart, boolean script) {
+    Terms(boolean launches, boolean reads) {
+      this(launches, reads, pid -> false, false, false);
     }
 
-    Terms(boolean launches, boolean reads) {
-      this(launches, reads, pid -> false);
+    Terms ofScript() {
+      return new Terms(launches, reads, judge, apart, true);
     }
   }
 
@@ -97,6 +100,12 @@ public final class Program {
    */
   public static void check(String program) throws IOException {
     ProgramFile.check(program);
+    checkInterpreter(Path.of(program));
+  }
+
+  /** The part of {@link #check} that is the same for every user. */
+  public static void checkInterpreter(Path program) throws IOException {
+    Optional<Interpreter> unused = Interpreter.of(program);
   }
 
   /**
@@ -112,19 +121,34 @@ public final class Program {
     return run(command, "", new Terms(false, true), deadlineNanos);
   }
 
-  /** Like {@link #run}, but keeps standard error apart from the output. */
+  /** Like {@link #run}, for a script. */
+  public static Ended runScript(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+    return script(command, "", new Terms(false, true), deadlineNanos);
+  }
+
+  /** Like {@link #launch}, for a script. */
+  public static Ended launchScript(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+    return tell(command, "", deadlineNanos);
+  }
+
+  /** Like {@link #launchAndRead}, for a script. */
+  public static Ended launchScriptAndRead(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+    return script(command, "", new Terms(true, true), deadlineNanos);
+  }
+
+  /** Like {@link #runScript}, but keeps standard error apart from the output. */
   public static Ended runApart(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(false, true, pid -> false, true), deadlineNanos);
+    return script(command, "", new Terms(false, true, pid -> false, true, true), deadlineNanos);
   }
 
   /**
-   * Like {@link #launch}, with this text on standard input. Used for mailers, which may deliver
-   * later.
+   * Like {@link #launchScript}, with this text on standard input. Used for mailers, which may
+   * deliver later.
    */
   public static Ended tell(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, input, new Terms(true, false), deadlineNanos);
+    return script(command, input, new Terms(true, false), deadlineNanos);
   }
 
   /**
@@ -141,7 +165,7 @@ public final class Program {
   /** Like {@link #launch}, for a program that may become the service instead of starting it. */
   static Ended launch(List<String> command, Judge judge, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(true, false, judge), deadlineNanos);
+    return run(command, "", new Terms(true, false, judge, false, false), deadlineNanos);
   }
 
   /** Like {@link #launch}, but reads the output. For programs whose services write elsewhere. */
@@ -156,16 +180,34 @@ public final class Program {
     return run(command, input, new Terms(true, true), deadlineNanos);
   }
 
+  private static Ended script(List<String> command, String input, Terms terms, long deadlineNanos)
+      throws IOException, InterruptedException {
+    ProgramFile.check(command.get(0));
+    Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
+    if (interpreter.isEmpty()) {
+      return runChecked(command, input, terms.ofScript(), deadlineNanos);
+    }
+    try (WorkFolder copy = interpreter.get().converts() ? WorkFolder.create() : WorkFolder.root()) {
+      List<String> words = interpreter.get().command(command, copy.path());
+      return runChecked(words, input, terms.ofScript(), deadlineNanos);
+    }
+  }
+
   private static Ended run(List<String> command, String input, Terms terms, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean launches = terms.launches();
     ProgramFile.check(command.get(0));
+    return runChecked(command, input, terms, deadlineNanos);
+  }
+
+  private static Ended runChecked(List<String> command, String input, Terms terms, long deadlineNanos)
+      throws IOException, InterruptedException {
+    boolean launches = terms.launches();
     LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUNS.addAndGet(1));
     String mark = limit.agent() + "-" + System.nanoTime() + "-" + limit.run();
     // A service would keep the limit for its whole life.
     List<String> words = launches ? command : limit.on(command);
     try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
-      Process process = start(words, folder.path(), marker(launches), mark, terms);
+      Process process = start(words, folder.path(), mark, terms);
       Offspring offspring = new Offspring(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       try {
@@ -224,7 +266,7 @@ public final class Program {
   }
 
   private static Process start(
-      List<String> command, Path folder, String marker, String mark, Terms terms)
+      List<String> command, Path folder, String mark, Terms terms)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(ProgramFile.inOwnSession(command));
     builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
@@ -233,9 +275,8 @@ public final class Program {
     }
     Map<String, String> environment = builder.environment();
     environment.clear();
-    environment.put("PATH", SEARCH_PATH);
-    environment.put("LC_ALL", "C");
-    environment.put(marker, mark);
+    environment.putAll(terms.script() ? ScriptEnvironment.of(System.getenv()) : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
+    environment.put(marker(terms.launches()), mark);
     return builder.start();
   }
 

@@ -48,7 +48,7 @@ record ScriptStatus(Answer answer, String words) {
 
   static ScriptStatus ask(Path script, long deadlineNanos)
       throws IOException, InterruptedException {
-    Program.check(script.toString());
+    ProgramFile.check(script.toString());
     List<String> command = new ArrayList<>(ASK_YOURSELF);
     command.addAll(List.of(script.toString(), "status"));
     Program.Ended ended = Program.run(command, deadlineNanos);

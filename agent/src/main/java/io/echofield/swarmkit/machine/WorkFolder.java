@@ -15,12 +15,15 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
     return new WorkFolder(Path.of("/"), false);
   }
 
-  /**
-   * Creates a folder that only this user can enter; returns the root folder if the disk is full.
-   */
+  /** Creates a folder that only this user can enter. */
+  static WorkFolder create() throws IOException {
+    return new WorkFolder(Files.createTempDirectory("echofield-run-"), true);
+  }
+
+  /** Like {@link #create}, but returns the root folder if the disk is full. */
   static WorkFolder fresh() {
     try {
-      return new WorkFolder(Files.createTempDirectory("echofield-run-"), true);
+      return create();
     } catch (IOException e) {
       // The program may be needed because of the full disk.
       return root();

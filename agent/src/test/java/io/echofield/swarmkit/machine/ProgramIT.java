@@ -43,7 +43,7 @@ class ProgramIT {
   void theEnvironmentIsEmptyTheInputClosedAndTheFolderItsOwn() throws Exception {
     Program.Ended ended = run("cat; pwd; ls -A; env | cut -d= -f1 | sort");
     assertThat(ended.output().lines().toList().subList(1, 5))
-        .containsExactly("ECHOFIELD_RUN", "LC_ALL", "PATH", "PWD");
+        .containsExactly("ECHOFIELD_PROGRAM", "LC_ALL", "PATH", "PWD");
     Path own = Path.of(ended.output().lines().findFirst().orElseThrow());
     assertThat(own).doesNotExist();
     assertThat(own.getFileName().toString()).startsWith("echofield-run-");

@@ -62,7 +62,7 @@ public final class CommandHandler implements RemediationHandler {
     }
     Program.Ended ended =
         MachineCall.within(
-            deadlineNanos, end -> daemon ? Program.launch(words, end) : Program.run(words, end));
+            deadlineNanos, end -> daemon ? Program.launchScript(words, end) : Program.runScript(words, end));
     return result(words.get(0), ended, daemon);
   }
 

@@ -60,7 +60,7 @@ public final class PowerHandler implements RemediationHandler {
     }
     sync(deadlineNanos);
     Program.Ended ended =
-        MachineCall.within(deadlineNanos, end -> Program.launchAndRead(command, end));
+        MachineCall.within(deadlineNanos, end -> Program.launchScriptAndRead(command, end));
     if (ended.late() || ended.exit() != 0) {
       throw new RemedyException(
           OneLine.result(

@@ -40,7 +40,7 @@ public final class ScriptHandler implements RemediationHandler {
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Program.Ended ended =
         MachineCall.within(
-            deadlineNanos, end -> Program.run(List.of(file), end - timeout < 0 ? end : timeout));
+            deadlineNanos, end -> Program.runScript(List.of(file), end - timeout < 0 ? end : timeout));
     String output = ScriptOutput.end(ended.output());
     if (ended.late()) {
       throw new RemedyException(
