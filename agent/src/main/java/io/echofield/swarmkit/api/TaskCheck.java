@@ -123,8 +123,8 @@ final class TaskCheck {
           changes && !isOrder
               ? Found.notice(
                   name
-                      + " is in dry-run mode: it only reports what it would do; set"
-                      + " remediation.mode: auto there")
+                      + " is in dry-run mode: orders run, but this only reports what it would do;"
+                      + " set remediation.mode: auto there")
               : found;
       case APPROVE ->
           changes

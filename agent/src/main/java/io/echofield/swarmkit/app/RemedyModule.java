@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app;
 
+import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.core.node.Job;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
@@ -213,6 +214,7 @@ final class RemedyModule extends AbstractModule {
         + "\nswarm "
         + settings.topicRoot()
         + "\nmode "
-        + settings.remediation().mode().word();
+        + settings.remediation().mode().word()
+        + (settings.remediation().mode() == RemedyMode.DRY_RUN ? " (orders run)" : "");
   }
 }

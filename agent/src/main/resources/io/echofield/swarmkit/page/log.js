@@ -10,7 +10,7 @@ const ROWS_MAX = 500;
 const MODES = {
   auto: 'Repairs run.',
   approve: 'Repairs wait until a person approves them.',
-  'dry-run': 'Repairs are only simulated',
+  'dry-run': 'Repairs are only simulated, but orders run',
   off: 'No repairs',
 };
 

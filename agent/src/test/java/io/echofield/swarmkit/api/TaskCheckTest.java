@@ -182,7 +182,7 @@ class TaskCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "dry-run | van is in dry-run mode: it only reports what it would do;"
+        "dry-run | van is in dry-run mode: orders run, but this only reports what it would do;"
             + " set remediation.mode: auto there",
         "approve | van runs changes only after approval: the task waits for echofield task approve",
         "off | remediation is off on van: the task waits until remediation.mode is set",

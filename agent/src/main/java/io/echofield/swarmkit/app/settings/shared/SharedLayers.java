@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.settings.shared;
 
+import io.echofield.swarmkit.core.heal.Precautions;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
@@ -156,7 +158,7 @@ public final class SharedLayers {
         before.with(
             actions,
             rules,
-            new RepairSetting(verifyMillis, limits, before.repairs().hold(), modes),
+            new RepairSetting(verifyMillis, cappedLimits(), before.repairs().hold(), modes),
             new SharingSetting(sharing.programs(), sharing.keep(), Optional.of(own))));
   }
 
@@ -326,7 +328,7 @@ public final class SharedLayers {
       case CleanDirectoryHandler.NAME -> consent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
           (fixed.isEmpty() ? Optional.<String>empty() : consent("runs a program"))
-              .or(() -> refusedByRoot(action));
+              .or(() -> unnamed(action));
       default -> consent("runs a program");
     };
   }
@@ -347,12 +349,31 @@ public final class SharedLayers {
         + ": true in this machine's file";
   }
 
-  /** The process with root's rights knows only the actions of the service's own file. */
-  private Optional<String> refusedByRoot(Action action) {
-    return ThisUser.name().equals(RootSetup.CALLER) && !own.remediation().actions().contains(action)
-        ? Optional.of(
-            action.handler() + " needs root, and this machine's own file does not name it")
-        : Optional.empty();
+  /** Only its owner may let a machine be rebooted or switched off. */
+  private Optional<String> unnamed(Action action) {
+    return own.remediation().actions().contains(action)
+        ? Optional.empty()
+        : Optional.of("this machine's own file does not name the action " + action.handler());
+  }
+
+  /** Returns the limits. For a reboot and a poweroff, those of the machine's own file hold too. */
+  private SortedMap<String, List<Allowance>> cappedLimits() {
+    SortedMap<String, List<Allowance>> capped = new TreeMap<>(limits);
+    PrecautionPolicy owners = new PrecautionPolicy(own.remediation().repairs().limits());
+    for (Action action : own.remediation().actions()) {
+      Precautions before = owners.precautions(action);
+      List<Allowance> shared = new PrecautionPolicy(limits).precautions(action).limits();
+      List<Allowance> lifted =
+          before.limits().stream().filter(limit -> !isWithin(shared, limit)).toList();
+      if (before.restarts() && !lifted.isEmpty()) {
+        capped.put(action.name().text(), Stream.concat(lifted.stream(), shared.stream()).toList());
+      }
+    }
+    return capped;
+  }
+
+  private static boolean isWithin(List<Allowance> limits, Allowance most) {
+    return limits.stream().anyMatch(one -> one.times() <= most.times() && one.millis() >= most.millis());
   }
 
   private static boolean isAboutSame(Rule one, Rule other) {
@@ -430,6 +451,9 @@ public final class SharedLayers {
                 note(key + "." + name, limit.get(0).text(), given.origin());
               }
             });
+    if (!cappedLimits().equals(limits)) {
+      said.add("its own limits for reboot and poweroff still apply");
+    }
     // The line of the machine's own limits shows only those that still hold.
     SortedMap<String, List<Allowance>> left = new TreeMap<>(own.remediation().repairs().limits());
     left.keySet().removeIf(name -> chosen.containsKey(key + "." + name));

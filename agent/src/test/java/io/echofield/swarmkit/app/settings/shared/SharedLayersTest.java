@@ -192,12 +192,13 @@ class SharedLayersTest {
       value = {
         "{notify: hello} | true | true",
         "{restart: web} | true | true",
-        "reboot | true | true",
+        "reboot | false | false",
+"poweroff | false | false",
         "flush | true | true",
         "clean-own-temp | true | true",
         "{command: /bin/true} | false | true",
-        "{reboot: /bin/true} | false | true",
-        "{poweroff: /bin/true} | false | true",
+        "{reboot: /bin/true} | false | false",
+        "{poweroff: /bin/true} | false | false",
         "{clean-directory: /tmp/a, older_than: 1d} | false | true",
         "[{restart: ssh}, reboot] | false | false",
         "cool | false | false",
@@ -213,6 +214,32 @@ class SharedLayersTest {
     assertThat(rules(over(OWN, text))).hasSize(always ? 3 : 2);
     assertThat(rules(over(OWN + "accept: {shared_programs: true}\n", text)))
         .hasSize(allowed ? 3 : 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "remediation: {actions: {poweroff: {handler: poweroff}}, rules: []}",
+        "remediation: {rules: [{when: temp_c > 99, do: poweroff}]}"
+      })
+  void aMachineThatNamesPoweroffTakesARuleForIt(String own) throws IOException {
+    String text = "remediation: {rules: [{when: battery_pct < 1 for 1h, do: %s}]}";
+    int before = rules(over(own)).size();
+
+    assertThat(rules(over(own, text.formatted("poweroff")))).hasSize(before + 1);
+    assertThat(rules(over(own, text.formatted("reboot")))).hasSize(before);
+  }
+
+  @Test
+  void sharedLimitsAllowFewerRebootsButNeverMore() throws IOException {
+    String own = "remediation: {actions: {boot: {handler: reboot}}, limits: {reboot: 2 per day}}";
+    String text = "remediation: {limits: {reboot: %s per day}}";
+    long day = 86_400_000;
+
+    assertThat(over(own, text.formatted(9)).settings().remediation().repairs().limits())
+        .containsEntry("boot", List.of(new Allowance(2, day), new Allowance(9, day)));
+    assertThat(over(own, text.formatted(1)).settings().remediation().repairs().limits())
+        .isEqualTo(Map.of("reboot", List.of(new Allowance(1, day))));
   }
 
   @Test

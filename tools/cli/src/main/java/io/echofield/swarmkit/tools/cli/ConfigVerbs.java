@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import java.util.ArrayList;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
@@ -108,10 +109,17 @@ final class ConfigVerbs {
             for (Doc one : doc.docs("settings")) {
               table.row(one.text("setting"), one.text("value"), one.text("from"));
             }
-            return table.isEmpty()
-                ? List.of("no setting differs from the defaults")
-                : table.lines();
+            List<String> lines =
+                new ArrayList<>(table.isEmpty() ? List.of("no setting differs from the defaults") : table.lines());
+            if (doc.docs("settings").stream().anyMatch(Show::isDryRunMode)) {
+              lines.add("Mode dry-run: rules only say what they would do, but orders run.");
+            }
+            return lines;
           });
+    }
+
+    private static boolean isDryRunMode(Doc setting) {
+      return setting.text("setting").equals("remediation.mode") && setting.text("value").equals("dry-run");
     }
 
     private Map<String, Object> ofFiles(SettingsResult.Loaded loaded) {

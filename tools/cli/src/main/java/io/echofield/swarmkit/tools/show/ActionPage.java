@@ -42,9 +42,7 @@ public final class ActionPage {
       case "off" -> "; its remediation.mode is off, so nothing runs";
       case "dry-run" ->
           "; its remediation.mode is dry-run, so repairs only report what they would do"
-              + (answer.docs("actions").stream().anyMatch(action -> action.flag("order"))
-                  ? ", but orders run"
-                  : "");
+              + ", but orders run";
       case "approve" -> "; actions that change something wait for echofield task approve";
       default -> "";
     };
