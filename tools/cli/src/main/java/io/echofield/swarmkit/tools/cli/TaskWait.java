@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.app.RunningAgent;
+import java.util.Optional;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -17,9 +19,12 @@ final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
+  /** Longest wait for an agent that has stopped: the task may be its upgrade. */
+  private static final int RESTART_PAUSES_MAX = 120;
+
   private final Globals globals;
-  private final AgentCalls agent;
   private final String id;
+  private AgentCalls agent;
 
   TaskWait(Globals globals, AgentCalls agent, String id) {
     this.agent = agent;
@@ -55,6 +60,17 @@ final class TaskWait {
 
   private ApiAnswer ask(String call) {
     ApiAnswer answer = agent.call(call, Map.of("id", id));
+    for (int i = 0; i < RESTART_PAUSES_MAX && answer.exit() == Exit.UNAVAILABLE; i++) {
+      if (i == 0) {
+        Notes.print(globals, List.of("the agent does not answer; waiting for it to start again"));
+      }
+      sleep(PAUSE_MILLIS_MAX);
+      Optional<RunningAgent> next = AgentChoice.running(globals);
+      if (next.isPresent()) {
+        agent = AgentChoice.calls(next.get(), globals.timeoutMillis());
+        answer = agent.call(call, Map.of("id", id));
+      }
+    }
     if (answer.isError()) {
       throw stopped(answer.exit(), answer.text("error"));
     }
