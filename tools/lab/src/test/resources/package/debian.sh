@@ -171,12 +171,21 @@ systemctl kill -s KILL echofield
 systemctl stop echofield # or the start would wait for RestartSec
 systemctl start echofield
 task_has() { [[ $(echofield task show "${1#added }" -o json) == *"$2"* ]]; }
-await task_has "$long" '"status":"failed"'
 next=$(echofield task add plain-script)
-await task_has "$next" '"code":"wait-machine"'
+task_has "$long" '"status":"running"' || fail "$(echofield task show "${long#added }")"
+task_has "$next" '"status":"open"' || fail "$(echofield task show "${next#added }")"
 touch /run/enough
+await task_has "$long" '"status":"done"'
 await task_has "$next" '"status":"done"'
 [[ $(</run/long) == $'began\nended' ]] || fail "the script wrote $(</run/long)"
+
+step 'report a script that restarts the agent, and let scripts call echofield'
+script upgrade '# as: root' 'rm "$0"' 'systemctl restart echofield' 'echofield task list -q >/dev/null && echo "$HOME"'
+said=$(echofield task add upgrade --wait) || fail "the order failed: $said"
+[[ $said == /root ]] || fail "the order shows $said"
+script home 'echofield task list -q >/dev/null && echo "$HOME"'
+said=$(echofield task add home --wait) || fail "the order failed: $said"
+[[ $said == /var/lib/echofield ]] || fail "the order shows $said"
 rm $scripts/*
 
 step 'reboot up to the call, and not soon after a start'

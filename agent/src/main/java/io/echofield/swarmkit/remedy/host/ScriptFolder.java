@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.machine.FileText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.id.ActionName;
@@ -121,6 +122,7 @@ public record ScriptFolder(Path path) {
       throw new IOException(
           file + ": `# as: root` works only in " + Orders.FOLDER + "; remove that line");
     } else if (header.asRoot()) {
+      Program.checkInterpreter(file);
       fixed.put(CommandHandler.AS, CommandHandler.ROOT);
     } else {
       Program.check(file.toString());
@@ -158,7 +160,7 @@ public record ScriptFolder(Path path) {
   private static ScriptHeader header(Path file) throws IOException {
     Decoded<ScriptHeader> header;
     try (InputStream in = Files.newInputStream(file)) {
-      header = ScriptHeader.read(new String(in.readNBytes(ScriptHeader.BYTES_MAX), UTF_8));
+      header = ScriptHeader.read(FileText.lenient(in.readNBytes(ScriptHeader.BYTES_MAX)));
     }
     if (header instanceof Decoded.Accepted<ScriptHeader> good) {
       return good.value();

@@ -42,14 +42,14 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   static Decoded<ScriptHeader> read(String text) {
     ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
     List<String> lines = List.of(text.split("\n", -1));
-    if (text.startsWith("#!") && lines.get(0).endsWith("\r")) {
-      return new Decoded.Rejected<>("line 1: has the line end of Windows; save it with LF");
-    }
     Set<String> given = new TreeSet<>();
     boolean isAbove = true;
-    for (int i = text.startsWith("#!") ? 1 : 0; i < lines.size(); i++) {
+    for (int i = 0; i < lines.size(); i++) {
       String line = isAbove ? lines.get(i).strip() : lines.get(i).stripTrailing();
       isAbove &= line.isEmpty() || line.startsWith("#");
+      if (line.startsWith("#!")) {
+        continue;
+      }
       Decoded<ScriptHeader> next = isAbove ? header.with(line, given) : header.below(line);
       if (next instanceof Decoded.Rejected<ScriptHeader> fault) {
         return new Decoded.Rejected<>("line " + (i + 1) + ": " + fault.reason());

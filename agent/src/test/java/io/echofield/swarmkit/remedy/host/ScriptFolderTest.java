@@ -43,6 +43,21 @@ class ScriptFolderTest {
   }
 
   @Test
+  void aScriptFromWindowsIsAnActionAndOneWithoutItsInterpreterIsNot() throws Exception {
+    script("windows", "rwxr-xr-x", "");
+    Files.writeString(folder.resolve("windows"), "\uFEFF#!/bin/sh\r\n# Fetches maps\r\n# timeout: 2s\r\nls\r\n");
+    script("lonely", "rwxr-xr-x", "");
+    Files.writeString(folder.resolve("lonely"), "#!/no/such/python\n");
+
+    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+
+    assertThat(found.scripts())
+        .extracting(one -> one.help() + " " + one.fixed().get(ScriptHandler.TIMEOUT))
+        .containsExactly("Fetches maps 2000");
+    assertThat(found.faults().get("lonely")).contains("line 1: there is no interpreter");
+  }
+
+  @Test
   void nothingRunsFromAFolderThatOthersMayChange() throws Exception {
     script("update-maps", "rwxr-xr-x", "");
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -33,7 +33,6 @@ class ScriptTextsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'#!/bin/sh\r;ls', 1",
     "'#!/bin/sh;# as: admin', 2",
     "'#!/bin/sh;# as root', 2",
     "'#!/bin/sh;# user: root', 2",
