@@ -69,6 +69,7 @@ final class TaskRunner {
   private final Approvals approvals = new Approvals();
   private final List<Run> running = new ArrayList<>(2);
   private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
+  private boolean adopted;
   private boolean seeking;
   private boolean backlog;
   private Optional<TaskKey> soughtTo = Optional.empty();
@@ -287,6 +288,10 @@ final class TaskRunner {
 
   /** Starts the next task if one may run, and takes all other steps that are due. */
   void pump(Now now, boolean tick) {
+    if (!adopted) {
+      adopted = true;
+      node.parts.gate().resumable().forEach(job -> adopt(job, now));
+    }
     due.ring(now.monoMillis());
     // Else each of the hundreds of events that wait for the node would work on the backlog.
     boolean whole = tick || !backlog || node.ledger.isSmall();
@@ -302,6 +307,28 @@ final class TaskRunner {
       lookAt(next.get(), now);
     }
     backlog = true;
+  }
+
+  /**
+   * Awaits an action that outlived an earlier session, before any other can start. That of a rule is
+   * judged by the rule's condition instead.
+   */
+  private void adopt(Job.RunRemedy job, Now now) {
+    TaskKey key = job.task().key();
+    Optional<TaskView> task =
+        other(job.task())
+            .filter(one -> one.status() == TaskStatus.RUNNING && repairs.episode(one).isEmpty())
+            .filter(one -> one.gen() == job.gen() && one.term() == job.term())
+            .filter(one -> one.target().or(one::holder).equals(Optional.of(node.self)));
+    if (task.isEmpty() || runs(key) || !isFree(job.order())) {
+      return;
+    }
+    running.add(new Run(key, job.gen(), job.term(), job.order()));
+    if (task.get().target().isEmpty()) {
+      leases.claimed(key, job.gen(), job.term(), now);
+      leases.started(key);
+    }
+    node.out.job(job);
   }
 
   private Optional<TaskKey> next() {
