@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.remedy.RemedyMode;
-import io.echofield.swarmkit.core.node.Job;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.MapBinder;
@@ -18,6 +16,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.ExecutionGate;
+import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.machine.Interfaces;
@@ -30,6 +29,7 @@ import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;

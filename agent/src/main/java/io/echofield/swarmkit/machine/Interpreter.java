@@ -58,7 +58,9 @@ record Interpreter(List<String> words, boolean converts) {
             first.startsWith("#!")
                 && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
                 && isCompiled(interpreter);
-        return isPlain && !converts ? Optional.empty() : Optional.of(new Interpreter(words, converts));
+        return isPlain && !converts
+            ? Optional.empty()
+            : Optional.of(new Interpreter(words, converts));
       } else if (SLIP.matcher(line).matches()) {
         throw new IOException(place + "to name an interpreter, begin the line with #!");
       } else if (!line.isEmpty() && !line.startsWith("#")) {
@@ -72,7 +74,8 @@ record Interpreter(List<String> words, boolean converts) {
     if (!interpreter.startsWith("/")) {
       throw new IOException(place + "write the interpreter's absolute path, like #!/bin/sh");
     }
-    String missing = place + "there is no interpreter " + interpreter + "; install it, or correct the line";
+    String missing =
+        place + "there is no interpreter " + interpreter + "; install it, or correct the line";
     try {
       Path path = Path.of(interpreter);
       // That of root's script may be hidden from this user.
@@ -101,7 +104,8 @@ record Interpreter(List<String> words, boolean converts) {
     try {
       return FileText.read(script, COPY_BYTES_MAX);
     } catch (FileText.NoTextException | FileText.TooLongException e) {
-      throw new IOException("cannot convert " + script + "; save it as UTF-8 with LF and no byte order mark", e);
+      throw new IOException(
+          "cannot convert " + script + "; save it as UTF-8 with LF and no byte order mark", e);
     }
   }
 

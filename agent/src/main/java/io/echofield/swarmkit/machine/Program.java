@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.machine;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -83,7 +83,8 @@ public final class Program {
    * @param apart whether standard error is kept apart from the output
    * @param script whether it gets the environment of a script
    */
-  private record Terms(boolean launches, boolean reads, Judge judge, boolean apart, boolean script) {
+  private record Terms(
+      boolean launches, boolean reads, Judge judge, boolean apart, boolean script) {
     Terms(boolean launches, boolean reads) {
       this(launches, reads, pid -> false, false, false);
     }
@@ -122,17 +123,20 @@ public final class Program {
   }
 
   /** Like {@link #run}, for a script. */
-  public static Ended runScript(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+  public static Ended runScript(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
     return script(command, "", new Terms(false, true), deadlineNanos);
   }
 
   /** Like {@link #launch}, for a script. */
-  public static Ended launchScript(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+  public static Ended launchScript(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
     return tell(command, "", deadlineNanos);
   }
 
   /** Like {@link #launchAndRead}, for a script. */
-  public static Ended launchScriptAndRead(List<String> command, long deadlineNanos) throws IOException, InterruptedException {
+  public static Ended launchScriptAndRead(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
     return script(command, "", new Terms(true, true), deadlineNanos);
   }
 
@@ -199,7 +203,8 @@ public final class Program {
     return runChecked(command, input, terms, deadlineNanos);
   }
 
-  private static Ended runChecked(List<String> command, String input, Terms terms, long deadlineNanos)
+  private static Ended runChecked(
+      List<String> command, String input, Terms terms, long deadlineNanos)
       throws IOException, InterruptedException {
     boolean launches = terms.launches();
     LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUNS.addAndGet(1));
@@ -265,8 +270,7 @@ public final class Program {
     return ended;
   }
 
-  private static Process start(
-      List<String> command, Path folder, String mark, Terms terms)
+  private static Process start(List<String> command, Path folder, String mark, Terms terms)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(ProgramFile.inOwnSession(command));
     builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
@@ -275,7 +279,10 @@ public final class Program {
     }
     Map<String, String> environment = builder.environment();
     environment.clear();
-    environment.putAll(terms.script() ? ScriptEnvironment.of(System.getenv()) : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
+    environment.putAll(
+        terms.script()
+            ? ScriptEnvironment.of(System.getenv())
+            : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
     environment.put(marker(terms.launches()), mark);
     return builder.start();
   }

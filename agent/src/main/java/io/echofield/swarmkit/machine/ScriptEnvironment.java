@@ -34,7 +34,8 @@ final class ScriptEnvironment {
     variables.put("SHELL", Interpreter.SHELL);
     variables.put("LANG", "C.UTF-8");
     String installation = System.getProperty("echofield.home");
-    variables.put("PATH", Program.SEARCH_PATH + (installation == null ? "" : ":" + installation + "/bin"));
+    variables.put(
+        "PATH", Program.SEARCH_PATH + (installation == null ? "" : ":" + installation + "/bin"));
     Path java = Path.of(System.getProperty("java.home"));
     if (!isUsual(java)) {
       variables.put("JAVA_HOME", java.toString());

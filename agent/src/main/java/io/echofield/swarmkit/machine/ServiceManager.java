@@ -18,7 +18,8 @@ interface ServiceManager {
   }
 
   /** Notes what else will end with the service, so that {@link #start} starts that too. */
-  default void prepareRestart(String name, long deadlineNanos) throws IOException, InterruptedException {}
+  default void prepareRestart(String name, long deadlineNanos)
+      throws IOException, InterruptedException {}
 
   /**
    * Asks the service to end; returns at the deadline at the latest.

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.machine;
 
-import java.util.concurrent.TimeUnit;
 import io.echofield.swarmkit.core.time.Spans;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Manages services that systemd runs. Finds none if systemd did not start the machine. */
@@ -241,7 +241,8 @@ final class SystemdUnits implements ServiceManager {
   }
 
   @Override
-  public void prepareRestart(String name, long deadlineNanos) throws IOException, InterruptedException {
+  public void prepareRestart(String name, long deadlineNanos)
+      throws IOException, InterruptedException {
     UnitDependents others = new UnitDependents(name, this::systemctl, unfinished);
     others.find(deadlineNanos);
     dependents.put(name, others);
@@ -264,7 +265,8 @@ final class SystemdUnits implements ServiceManager {
     // After five failures in a row systemd refuses a plain start.
     systemctl(deadlineNanos, "reset-failed", "--", name);
     UnitDependents others = dependents.get(name);
-    Program.Ended ended = systemctl(deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_NANOS), "restart", "--", name);
+    Program.Ended ended =
+        systemctl(deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_NANOS), "restart", "--", name);
     // Also after a failure: systemd may still be starting it, and a firewall may run without it.
     others.start(deadlineNanos);
     String remark = others.await(deadlineNanos);

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
  * but no start. One thread.
  */
 final class UnitDependents {
-  /** The inverses of Requires, Requisite, BindsTo, PartOf and StopPropagatedFrom: systemd.unit(5). */
+  /**
+   * The inverses of Requires, Requisite, BindsTo, PartOf and StopPropagatedFrom: systemd.unit(5).
+   */
   private static final List<String> RELATIONS =
       List.of("RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo");
 
@@ -25,7 +27,10 @@ final class UnitDependents {
   private static final String STARTED = "ActiveEnterTimestampMonotonic";
 
   private static final String PROPERTIES =
-      "Id,ActiveState,Job,Result,CanStart,Transient,ControlGroup," + STARTED + "," + String.join(",", RELATIONS);
+      "Id,ActiveState,Job,Result,CanStart,Transient,ControlGroup,"
+          + STARTED
+          + ","
+          + String.join(",", RELATIONS);
 
   /** A VPN removes its interface when it stops, which stops the units that are bound to that. */
   private static final String INTERFACES = "sys-subsystem-net-devices-*.device";
@@ -61,7 +66,8 @@ final class UnitDependents {
     level.forEach(unit -> seen.add(unit.value("Id")));
     while (!level.isEmpty()) {
       // A stop also passes through units that do not run.
-      List<String> next = level.stream().flatMap(UnitDependents::related).filter(seen::add).toList();
+      List<String> next =
+          level.stream().flatMap(UnitDependents::related).filter(seen::add).toList();
       level = show(next, deadlineNanos);
       level.stream().filter(UnitDependents::runs).forEach(this::add);
     }
@@ -81,7 +87,8 @@ final class UnitDependents {
   }
 
   private static boolean runs(UnitReport unit) {
-    return List.of("active", "activating", "reloading", "refreshing").contains(unit.value("ActiveState"));
+    return List.of("active", "activating", "reloading", "refreshing")
+        .contains(unit.value("ActiveState"));
   }
 
   private void add(UnitReport unit) {
@@ -122,7 +129,8 @@ final class UnitDependents {
    */
   String await(long deadlineNanos) throws IOException, InterruptedException {
     long now = System.nanoTime();
-    long end = now + Math.min(TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX), (deadlineNanos - now) / 2);
+    long end =
+        now + Math.min(TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX), (deadlineNanos - now) / 2);
     List<UnitReport> after = show(units.keySet(), deadlineNanos);
     while (after.stream().anyMatch(UnitDependents::hasJob) && System.nanoTime() - end < 0) {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -139,7 +147,9 @@ final class UnitDependents {
       }
     }
     String names = String.join(" ", failed);
-    return failed.isEmpty() ? "" : "not all that depends on it runs again; type: systemctl status " + names;
+    return failed.isEmpty()
+        ? ""
+        : "not all that depends on it runs again; type: systemctl status " + names;
   }
 
   private static boolean hasJob(UnitReport unit) {

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.remedy;
 
-import io.echofield.swarmkit.core.node.Job;
-import java.util.List;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -11,10 +9,12 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.ExecutionGate;
+import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -70,9 +70,11 @@ class ScriptStartTest {
   void utf16IsConvertedAndAnUnknownEncodingIsNot() throws Exception {
     String text = "#!/bin/cat\r\nKüste\r\n";
     List<String> script = List.of(script(text.getBytes(StandardCharsets.UTF_16)).toString());
-    assertThat(Program.runScript(script, Waits.ampleDeadlineNanos()).output()).isEqualTo("#!/bin/cat\nKüste\n");
+    assertThat(Program.runScript(script, Waits.ampleDeadlineNanos()).output())
+        .isEqualTo("#!/bin/cat\nKüste\n");
     script(text.getBytes(StandardCharsets.ISO_8859_1));
-    assertThatThrownBy(() -> Program.runScript(script, Waits.ampleDeadlineNanos())).hasMessageContaining("save it as UTF-8");
+    assertThatThrownBy(() -> Program.runScript(script, Waits.ampleDeadlineNanos()))
+        .hasMessageContaining("save it as UTF-8");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.jobs;
 
-import java.nio.file.Path;
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.node.Event;
@@ -13,6 +12,7 @@ import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

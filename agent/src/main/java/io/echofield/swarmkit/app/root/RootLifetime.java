@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
  * Ends the process with root's rights if a caller or an action hangs, so that it does not keep one
  * of the few connections from repairs. The unit cannot do that: it must allow the longest script.
  *
- * <p>Delays the end if the machine shuts down, so that an action which asked for that still gets its
- * result.
+ * <p>Delays the end if the machine shuts down, so that an action which asked for that still gets
+ * its result.
  */
 final class RootLifetime implements AutoCloseable {
   /** For the request and any action but a script. */

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.app.root;
 
-import java.nio.file.attribute.UserPrincipal;
-import java.nio.file.FileSystems;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -39,10 +37,12 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +102,9 @@ public final class RootProcess {
     }
     try {
       UserPrincipal caller =
-          FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(RootSetup.CALLER);
+          FileSystems.getDefault()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByName(RootSetup.CALLER);
       return Optional.of(new RootResults(Path.of("/")).begin(request, caller));
     } catch (IOException e) {
       log.println("cannot store the result: " + e);

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app.root;
 
-import java.util.Optional;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,7 +20,8 @@ import java.util.TreeMap;
  * @param attempt under which the result is {@linkplain RootResults stored}; earlier releases name
  *     none
  */
-record RootRequest(ActionName action, boolean order, SortedMap<String, String> values, Optional<Attempt> attempt) {
+record RootRequest(
+    ActionName action, boolean order, SortedMap<String, String> values, Optional<Attempt> attempt) {
   /** Longest text. */
   static final int BYTES_MAX = 16_384;
 
@@ -61,6 +62,7 @@ record RootRequest(ActionName action, boolean order, SortedMap<String, String> v
         return new Decoded.Rejected<>("the request has a line that gives no new parameter");
       }
     }
-    return new Decoded.Accepted<>(new RootRequest(new ActionName(lines.get(0)), order, values, attempt));
+    return new Decoded.Accepted<>(
+        new RootRequest(new ActionName(lines.get(0)), order, values, attempt));
   }
 }

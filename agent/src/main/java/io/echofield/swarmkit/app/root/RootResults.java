@@ -179,6 +179,8 @@ public final class RootResults {
   }
 
   private List<Path> files(boolean order) {
-    return FOLDERS.stream().map(name -> root.resolve(name).resolve(order ? "order" : "action")).toList();
+    return FOLDERS.stream()
+        .map(name -> root.resolve(name).resolve(order ? "order" : "action"))
+        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.node;
 
-import java.util.List;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -8,6 +7,7 @@ import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -17,7 +17,8 @@ public sealed interface Job {
   /**
    * Run an action, whose start is already durable. At most one order and one other action run.
    *
-   * @param resumed whether an earlier session started the action, so that only its result is awaited
+   * @param resumed whether an earlier session started the action, so that only its result is
+   *     awaited
    */
   record RunRemedy(
       TaskId task,
@@ -34,7 +35,14 @@ public sealed interface Job {
     }
 
     /** Start an action. */
-    public RunRemedy(TaskId task, int gen, int term, ActionName action, SortedMap<String, String> parameters, boolean dryRun, boolean order) {
+    public RunRemedy(
+        TaskId task,
+        int gen,
+        int term,
+        ActionName action,
+        SortedMap<String, String> parameters,
+        boolean dryRun,
+        boolean order) {
       this(task, gen, term, action, parameters, dryRun, order, false);
     }
   }

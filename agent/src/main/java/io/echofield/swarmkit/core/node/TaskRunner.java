@@ -310,8 +310,8 @@ final class TaskRunner {
   }
 
   /**
-   * Awaits an action that outlived an earlier session, before any other can start. That of a rule is
-   * judged by the rule's condition instead.
+   * Awaits an action that outlived an earlier session, before any other can start. That of a rule
+   * is judged by the rule's condition instead.
    */
   private void adopt(Job.RunRemedy job, Now now) {
     TaskKey key = job.task().key();

@@ -62,7 +62,8 @@ public final class CommandHandler implements RemediationHandler {
     }
     Program.Ended ended =
         MachineCall.within(
-            deadlineNanos, end -> daemon ? Program.launchScript(words, end) : Program.runScript(words, end));
+            deadlineNanos,
+            end -> daemon ? Program.launchScript(words, end) : Program.runScript(words, end));
     return result(words.get(0), ended, daemon);
   }
 

@@ -1,11 +1,9 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.machine.FileText;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ScriptHandler implements RemediationHandler {
   /** The most that {@link #extraNanos} returns. */
-  public static final long EXTRA_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(ScriptHeader.TIMEOUT_MILLIS_MAX);
+  public static final long EXTRA_NANOS_MAX =
+      TimeUnit.MILLISECONDS.toNanos(ScriptHeader.TIMEOUT_MILLIS_MAX);
 
   static final String FILE = "file";
   static final String TIMEOUT = "timeout_ms";
@@ -40,7 +41,8 @@ public final class ScriptHandler implements RemediationHandler {
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Program.Ended ended =
         MachineCall.within(
-            deadlineNanos, end -> Program.runScript(List.of(file), end - timeout < 0 ? end : timeout));
+            deadlineNanos,
+            end -> Program.runScript(List.of(file), end - timeout < 0 ? end : timeout));
     String output = ScriptOutput.end(ended.output());
     if (ended.late()) {
       throw new RemedyException(

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.app.root;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -21,14 +21,16 @@ class RootRequestTest {
         new RootRequest(
             new ActionName("reset-modem"),
             false,
-            new TreeMap<>(Map.of("port", "a=b ü", "speed", "")), Optional.empty());
+            new TreeMap<>(Map.of("port", "a=b ü", "speed", "")),
+            Optional.empty());
     assertThat(request.text()).isEqualTo("reset-modem\nport=a=b ü\nspeed=\n");
     assertThat(RootRequest.read(request.text())).isEqualTo(new Decoded.Accepted<>(request));
   }
 
   @Test
   void aRequestForAnOrderIsMarkedAsSuch() {
-    RootRequest order = new RootRequest(new ActionName("order"), true, new TreeMap<>(), Optional.empty());
+    RootRequest order =
+        new RootRequest(new ActionName("order"), true, new TreeMap<>(), Optional.empty());
     assertThat(order.text()).isEqualTo("order order\n");
     assertThat(RootRequest.read(order.text())).isEqualTo(new Decoded.Accepted<>(order));
   }

@@ -37,7 +37,8 @@ class RootResultsTest {
         .extracting(job -> job.term() + " " + job.order() + " " + job.resumed())
         .containsExactly("2 true true", "3 false true");
     assertThat(results.await(results.latest().get(0))).isEqualTo("upgraded\nKüste");
-    assertThatThrownBy(() -> results.await(results.latest().get(1))).hasMessage("exit code 3\nno disk");
+    assertThatThrownBy(() -> results.await(results.latest().get(1)))
+        .hasMessage("exit code 3\nno disk");
     assertThatThrownBy(() -> results.await(earlier)).hasMessageEndingWith("outcome unknown");
   }
 
@@ -48,7 +49,8 @@ class RootResultsTest {
       assertThat(pending.file().write(half)).isPositive();
     }
     RootResults results = new RootResults(root);
-    assertThatThrownBy(() -> results.await(results.latest().get(0))).hasMessageEndingWith("outcome unknown");
+    assertThatThrownBy(() -> results.await(results.latest().get(0)))
+        .hasMessageEndingWith("outcome unknown");
   }
 
   @Test
@@ -67,7 +69,8 @@ class RootResultsTest {
 
   private RootResults.Pending begin(int term, boolean order) throws IOException {
     Optional<Attempt> attempt = Optional.of(new Attempt(TASK, 0, term));
-    RootRequest request = new RootRequest(new ActionName("upgrade"), order, new TreeMap<>(), attempt);
+    RootRequest request =
+        new RootRequest(new ActionName("upgrade"), order, new TreeMap<>(), attempt);
     return new RootResults(root).begin(request, ThisUser.principal());
   }
 }

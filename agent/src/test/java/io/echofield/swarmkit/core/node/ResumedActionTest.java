@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.lab.swarm.Tamper;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.lab.swarm.VirtualCell;
-import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.testkit.Shows;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,17 @@ class ResumedActionTest {
     public List<Job.RunRemedy> resumable() {
       return node.executed.stream()
           .limit(1)
-          .map(job -> new Job.RunRemedy(job.task(), job.gen(), job.term(), job.action(), job.parameters(), false, job.order(), true))
+          .map(
+              job ->
+                  new Job.RunRemedy(
+                      job.task(),
+                      job.gen(),
+                      job.term(),
+                      job.action(),
+                      job.parameters(),
+                      false,
+                      job.order(),
+                      true))
           .toList();
     }
   }
@@ -45,7 +55,17 @@ class ResumedActionTest {
         new Tamper() {
           @Override
           public NodeParts parts(VirtualNode of, NodeParts sound) {
-            return new NodeParts(sound.hash(), sound.entryCodec(), sound.frameCodec(), sound.signer(), sound.verifier(), sound.authorityKey(), sound.reader(), new Gate(of, sound.gate()), sound.random(), sound.card());
+            return new NodeParts(
+                sound.hash(),
+                sound.entryCodec(),
+                sound.frameCodec(),
+                sound.signer(),
+                sound.verifier(),
+                sound.authorityKey(),
+                sound.reader(),
+                new Gate(of, sound.gate()),
+                sound.random(),
+                sound.card());
           }
         });
     swarm.startAll();

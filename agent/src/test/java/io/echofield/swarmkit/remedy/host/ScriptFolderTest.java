@@ -45,7 +45,8 @@ class ScriptFolderTest {
   @Test
   void aScriptFromWindowsIsAnActionAndOneWithoutItsInterpreterIsNot() throws Exception {
     script("windows", "rwxr-xr-x", "");
-    Files.writeString(folder.resolve("windows"), "\uFEFF#!/bin/sh\r\n# Fetches maps\r\n# timeout: 2s\r\nls\r\n");
+    Files.writeString(
+        folder.resolve("windows"), "\uFEFF#!/bin/sh\r\n# Fetches maps\r\n# timeout: 2s\r\nls\r\n");
     script("lonely", "rwxr-xr-x", "");
     Files.writeString(folder.resolve("lonely"), "#!/no/such/python\n");
 

@@ -169,7 +169,8 @@ public final class RuleSentences {
     return switch (mode) {
       case OFF -> "rules do nothing; to let them act, set remediation.mode: auto";
       case DRY_RUN ->
-          "rules only say what they would do, but orders run; to let rules act, set" + " remediation.mode: auto";
+          "rules only say what they would do, but orders run; to let rules act, set"
+              + " remediation.mode: auto";
       case APPROVE -> "each repair waits until somebody types: echofield task approve ID";
       case AUTO -> "rules start their actions";
     };

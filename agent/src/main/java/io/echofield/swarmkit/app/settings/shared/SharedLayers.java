@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.app.settings.shared;
 
-import io.echofield.swarmkit.core.heal.Precautions;
-import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
@@ -10,7 +8,6 @@ import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.SharingSetting;
-import io.echofield.swarmkit.app.root.RootSetup;
 import io.echofield.swarmkit.app.settings.Bounds;
 import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.Layer;
@@ -24,11 +21,12 @@ import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
@@ -373,7 +371,8 @@ public final class SharedLayers {
   }
 
   private static boolean isWithin(List<Allowance> limits, Allowance most) {
-    return limits.stream().anyMatch(one -> one.times() <= most.times() && one.millis() >= most.millis());
+    return limits.stream()
+        .anyMatch(one -> one.times() <= most.times() && one.millis() >= most.millis());
   }
 
   private static boolean isAboutSame(Rule one, Rule other) {

@@ -193,7 +193,7 @@ class SharedLayersTest {
         "{notify: hello} | true | true",
         "{restart: web} | true | true",
         "reboot | false | false",
-"poweroff | false | false",
+        "poweroff | false | false",
         "flush | true | true",
         "clean-own-temp | true | true",
         "{command: /bin/true} | false | true",

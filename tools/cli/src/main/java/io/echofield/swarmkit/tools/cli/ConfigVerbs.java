@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.cli;
 
-import java.util.ArrayList;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
@@ -15,6 +14,7 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,7 +110,10 @@ final class ConfigVerbs {
               table.row(one.text("setting"), one.text("value"), one.text("from"));
             }
             List<String> lines =
-                new ArrayList<>(table.isEmpty() ? List.of("no setting differs from the defaults") : table.lines());
+                new ArrayList<>(
+                    table.isEmpty()
+                        ? List.of("no setting differs from the defaults")
+                        : table.lines());
             if (doc.docs("settings").stream().anyMatch(Show::isDryRunMode)) {
               lines.add("Mode dry-run: rules only say what they would do, but orders run.");
             }
@@ -119,7 +122,8 @@ final class ConfigVerbs {
     }
 
     private static boolean isDryRunMode(Doc setting) {
-      return setting.text("setting").equals("remediation.mode") && setting.text("value").equals("dry-run");
+      return setting.text("setting").equals("remediation.mode")
+          && setting.text("value").equals("dry-run");
     }
 
     private Map<String, Object> ofFiles(SettingsResult.Loaded loaded) {

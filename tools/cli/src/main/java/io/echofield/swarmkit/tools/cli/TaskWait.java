@@ -1,15 +1,15 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.app.RunningAgent;
-import java.util.Optional;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Waits for the end of a task. Its result goes to standard output, and what it waits for to
