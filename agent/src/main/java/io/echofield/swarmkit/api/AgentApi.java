@@ -80,11 +80,7 @@ public final class AgentApi implements AgentCalls {
   public ApiAnswer call(String verb, Map<String, Object> arguments) {
     Function<Arguments, ApiAnswer> answer = verbs.get(verb);
     if (answer == null) {
-      List<String> names = SupportedCalls.ALL.stream().map(CallForm::name).toList();
-      String next =
-          Nearest.of(verb, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
-      return ApiAnswer.error(
-          Exit.USAGE, "this agent does not know the call " + verb, next + "update the agent");
+      return CheckedCall.unknown(verb);
     }
     try {
       return answer.apply(new Arguments(arguments));

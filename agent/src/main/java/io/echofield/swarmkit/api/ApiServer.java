@@ -9,6 +9,7 @@ import io.echofield.swarmkit.web.HttpPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
@@ -53,7 +54,13 @@ public final class ApiServer implements AutoCloseable {
   private final CallThreads threads;
   private final AgentCalls calls;
   private final byte[] token;
-  private final Map<String, HttpHandler> streams = new ConcurrentHashMap<>();
+  private final Map<String, Stream> streams = new ConcurrentHashMap<>();
+
+  /** Answers a call for as long as it likes, and closes the exchange itself. */
+  public interface Stream {
+    /** {@code ignored}: the fields that name the call's arguments; a stream takes none. */
+    void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException;
+  }
 
   private ApiServer(HttpPort server, CallThreads threads, AgentCalls calls, String token) {
     this.server = server;
@@ -90,8 +97,8 @@ public final class ApiServer implements AutoCloseable {
     server.serve(path, handler);
   }
 
-  /** Lets a handler answer a call, also by GET. It closes the exchange itself, at any time. */
-  public void stream(String verb, HttpHandler handler) {
+  /** Lets a handler answer a call, also by GET. */
+  public void stream(String verb, Stream handler) {
     streams.put(verb, handler);
   }
 
@@ -126,7 +133,7 @@ public final class ApiServer implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     String verb = exchange.getRequestURI().getPath().substring(PATH.length());
     String method = exchange.getRequestMethod();
-    HttpHandler stream = streams.get(verb);
+    Stream stream = streams.get(verb);
     if (!allowed(exchange)
         || !(method.equals("POST") || (stream != null && method.equals("GET")))) {
       answer(
@@ -148,19 +155,27 @@ public final class ApiServer implements AutoCloseable {
           413,
           ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
     } else if (stream != null) {
-      stream.handle(exchange);
+      stream.handle(exchange, ignored(verb, body, exchange.getRequestURI()));
     } else {
-      ApiAnswer answer = call(verb, body);
+      ApiAnswer answer = call(verb, body, exchange.getRequestURI());
       answer(exchange, answer.isError() ? 400 : 200, answer);
     }
   }
 
-  private ApiAnswer call(String verb, byte[] body) {
+  private static Map<String, Object> ignored(String verb, byte[] body, URI uri) {
     try {
-      Map<String, Object> arguments = body.length == 0 ? Map.of() : JSON.std.mapFrom(body);
+      return CheckedCall.allIgnored(verb, CallBody.arguments(body, uri));
+    } catch (Refusal e) {
+      return Map.of("warning", e.getMessage());
+    }
+  }
+
+  private ApiAnswer call(String verb, byte[] body, URI uri) {
+    try {
+      Map<String, Object> arguments = CallBody.arguments(body, uri);
       return CallThreads.work(() -> calls.call(verb, arguments));
-    } catch (IOException e) {
-      return ApiAnswer.error(Exit.USAGE, "the call's body is not a JSON object", "");
+    } catch (Refusal e) {
+      return e.answer();
     } catch (RuntimeException e) {
       LOG.error("api={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
       return ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");

@@ -4,24 +4,29 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a call takes and answers.
+ * What a call takes, changes and answers.
  *
  * @param answer what the answer has, with the names of its fields in backquotes
+ * @param deed what the call changes, such as {@code cancel the task}; empty if it only reads
  */
-public record CallForm(String name, List<Argument> arguments, String answer) {
-  /** Words that people try in place of an argument's name. */
-  private static final Map<String, String> MEANT =
-      Map.of(
-          "target", "on", "node", "on", "parameters", "params", "args", "params", "name", "action");
+public record CallForm(String name, List<Argument> arguments, String answer, String deed) {
+  /** The bound of an argument that has no other one. */
+  static final int USUAL_CHARACTERS_MAX = 4_096;
+
+  /** The bound of lists, objects and short files. */
+  static final int LONG_CHARACTERS_MAX = 65_536;
 
   /** The JSON type of an argument. */
   public enum JsonType {
-    TEXT("a text"),
+    TEXT("a string"),
+    TIME("a time like 2026-12-24T18:00:00Z"),
     NUMBER("a number"),
     FLAG("true or false"),
-    TEXTS("an object of texts");
+    LIST("a list of strings"),
+    TEXTS("an object of strings");
 
     private final String word;
 
@@ -33,19 +38,60 @@ public record CallForm(String name, List<Argument> arguments, String answer) {
       return word;
     }
 
-    private boolean fits(Object value) {
+    boolean fits(Object value) {
       return switch (this) {
-        case TEXT -> isSingle(value);
+        case TEXT, TIME -> isSingle(value);
         case NUMBER -> value instanceof Number;
         case FLAG -> value instanceof Boolean;
+        case LIST -> value instanceof List<?>;
         case TEXTS ->
             value instanceof Map<?, ?> map && map.values().stream().allMatch(CallForm::isSingle);
       };
     }
   }
 
-  /** One argument of a call. */
-  public record Argument(String name, JsonType type, String help) {}
+  /**
+   * One argument of a call. The call itself checks the range of a number.
+   *
+   * @param charactersMax longest value; a list or object counts with all that it contains
+   * @param needs the argument without which this one has no effect, or empty
+   */
+  public record Argument(String name, JsonType type, String help, int charactersMax, String needs) {
+    static Argument of(String name, JsonType type, String help) {
+      boolean several = type == JsonType.LIST || type == JsonType.TEXTS;
+      return new Argument(
+          name, type, help, several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
+    }
+
+    Argument upTo(int characters) {
+      return new Argument(name, type, help, characters, needs);
+    }
+
+    Argument onlyWith(String other) {
+      return new Argument(name, type, help, charactersMax, other);
+    }
+  }
+
+  /** Returns the forms of all calls that an agent answers. */
+  public static Stream<CallForm> all() {
+    return Stream.concat(SupportedCalls.ALL.stream(), CommandCalls.ALL.stream());
+  }
+
+  public static Optional<CallForm> named(String name) {
+    return all().filter(form -> form.name.equals(name)).findFirst();
+  }
+
+  CallForm changing(String what) {
+    return new CallForm(name, arguments, answer, what);
+  }
+
+  Optional<Argument> argument(String key) {
+    return arguments.stream().filter(one -> one.name().equals(key)).findFirst();
+  }
+
+  List<String> argumentNames() {
+    return arguments.stream().map(Argument::name).toList();
+  }
 
   /** Numbers and other single values are read as their text. */
   private static boolean isSingle(Object value) {
@@ -53,34 +99,5 @@ public record CallForm(String name, List<Argument> arguments, String answer) {
         && !(value instanceof Map<?, ?>
             || value instanceof Collection<?>
             || value instanceof Object[]);
-  }
-
-  /** Returns the error for the first argument that is unknown or has another type. */
-  public Optional<ApiAnswer> refusal(Map<String, Object> given) {
-    return given.keySet().stream()
-        .sorted()
-        .filter(key -> given.get(key) != null)
-        .flatMap(key -> refusal(key, given.get(key)).stream())
-        .findFirst();
-  }
-
-  private Optional<ApiAnswer> refusal(String key, Object value) {
-    Optional<Argument> known = arguments.stream().filter(one -> one.name().equals(key)).findFirst();
-    if (known.isPresent()) {
-      Argument argument = known.get();
-      String fault = "`" + key + "` must be " + argument.type().word();
-      return argument.type().fits(value)
-          ? Optional.empty()
-          : Optional.of(ApiAnswer.error(Exit.USAGE, fault, "it means: " + argument.help()));
-    }
-    List<String> names = arguments.stream().map(Argument::name).toList();
-    Optional<String> meant = Optional.ofNullable(MEANT.get(key)).or(() -> Nearest.of(key, names));
-    String error =
-        name
-            + " has no argument `"
-            + key
-            + "`"
-            + meant.map(word -> "; did you mean `" + word + "`?").orElse("");
-    return Optional.of(ApiAnswer.error(Exit.USAGE, error, "it takes " + String.join(", ", names)));
   }
 }

@@ -53,6 +53,10 @@ final class TaskRequests {
     this.asking = asking;
   }
 
+  static boolean isId(String text) {
+    return ID.matcher(text).matches();
+  }
+
   /**
    * Returns the salt of the task that a call adds; empty if the client made no request ID.
    *
@@ -60,7 +64,7 @@ final class TaskRequests {
    */
   static Optional<Bytes> salt(Arguments arguments) {
     Optional<String> id = arguments.optionalText(REQUEST);
-    if (id.isPresent() && !ID.matcher(id.get()).matches()) {
+    if (id.isPresent() && !isId(id.get())) {
       throw new IllegalArgumentException("`request` must be 32 hex digits but was " + id.get());
     }
     return id.map(Bytes::ofHex);

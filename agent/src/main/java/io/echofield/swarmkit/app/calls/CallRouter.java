@@ -3,8 +3,11 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallForm;
+import io.echofield.swarmkit.api.CheckedCall;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -105,6 +108,41 @@ public final class CallRouter implements AgentCalls {
 
   @Override
   public ApiAnswer call(String verb, Map<String, Object> arguments) {
+    return CheckedCall.answer(
+        verb,
+        arguments,
+        agent.name(),
+        (form, checked, dryRun) -> dryRun ? dryRun(form, checked) : route(verb, checked));
+  }
+
+  /** Says what a call would do, and checks as much of it as can be checked without a change. */
+  private ApiAnswer dryRun(CallForm form, Map<String, Object> arguments) {
+    String verb = form.name();
+    Row would = Documents.of("dry-run").with("would", form.deed());
+    return switch (verb) {
+      case "task.add" -> route("task.check", arguments);
+      case "config.share" -> route(verb, with(arguments, "check"));
+      case "swarm.create", "swarm.leave" -> route(verb, with(arguments, "dry_run"));
+      case "task.approve", "task.cancel", "task.reopen", "task.retry" -> {
+        ApiAnswer shown = route("task.show", arguments);
+        yield shown.isError()
+            ? shown
+            : would
+                .with("id", shown.text("task", "id"))
+                .with("status", shown.text("task", "status"))
+                .ok();
+      }
+      default -> would.ok();
+    };
+  }
+
+  private static Map<String, Object> with(Map<String, Object> arguments, String flag) {
+    Map<String, Object> more = new TreeMap<>(arguments);
+    more.put(flag, true);
+    return more;
+  }
+
+  private ApiAnswer route(String verb, Map<String, Object> arguments) {
     if (BRIEF.contains(verb) || !(verbs.containsKey(verb) || verb.startsWith("sync."))) {
       return gate.pass(() -> answer(verb, arguments));
     }
@@ -118,7 +156,7 @@ public final class CallRouter implements AgentCalls {
     if (own == null && verb.startsWith("sync.")) {
       return agent.node().carry().call(verb, arguments);
     } else if (own == null) {
-      Optional<ApiAnswer> refusal = routing.refusal(verb, arguments);
+      Optional<ApiAnswer> refusal = routing.refusal(verb);
       ApiAnswer answer =
           refusal.orElseGet(() -> agent.node().api().call(verb, routing.resolved(verb, arguments)));
       if (answer.isError()) {

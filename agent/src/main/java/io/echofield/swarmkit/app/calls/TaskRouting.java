@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.app.calls;
 
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.SupportedCalls;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
@@ -25,7 +23,7 @@ import java.util.TreeSet;
  * removed node.
  */
 public final class TaskRouting {
-  private static final String ADD = "task.add";
+  private static final Set<String> ADDING = Set.of("task.add", "task.check");
   private static final String ON = "on";
   private static final String LABELS = "labels";
 
@@ -35,27 +33,23 @@ public final class TaskRouting {
     this.agent = agent;
   }
 
-  /** Refuses a new task with wrong arguments, or of a node that was removed from its swarm. */
-  public Optional<ApiAnswer> refusal(String verb, Map<String, Object> arguments) {
+  /** Refuses a new task of a node that was removed from its swarm. */
+  public Optional<ApiAnswer> refusal(String verb) {
     AgentNode node = agent.node();
-    if (!verb.equals(ADD)) {
-      return Optional.empty();
-    } else if (node.closed().isPresent() && node.authority().hasLeft()) {
+    if (ADDING.contains(verb) && node.closed().isPresent() && node.authority().hasLeft()) {
       return Optional.of(
           ApiAnswer.error(
               Exit.DENIED,
               "this node was removed from the swarm, so no machine runs its new tasks",
               "join again with a new invitation: echofield join CODE"));
     }
-    return new Arguments(arguments).flag("unchecked")
-        ? Optional.empty()
-        : SupportedCalls.TASK_ADD.refusal(arguments);
+    return Optional.empty();
   }
 
   /** Returns the arguments, changed if the task has to wait for its node. */
   public Map<String, Object> resolved(String verb, Map<String, Object> arguments) {
     Optional<String> on =
-        verb.equals(ADD)
+        ADDING.contains(verb)
             ? Optional.ofNullable(arguments.get(ON))
                 .map(typed -> typed.toString().toLowerCase(Locale.ROOT))
             : Optional.empty();

@@ -2,13 +2,13 @@ package io.echofield.swarmkit.app.events;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.ApiServer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers {@code /v1/events} with one line of JSON for each event, until the script leaves. */
-public final class EventStreams implements HttpHandler, AutoCloseable {
+public final class EventStreams implements ApiServer.Stream, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
 
   /** Each stream occupies a thread. */
@@ -35,22 +35,25 @@ public final class EventStreams implements HttpHandler, AutoCloseable {
   }
 
   @Override
-  public void handle(HttpExchange exchange) throws IOException {
+  public void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException {
     if (!places.tryAcquire()) {
       String error = STREAMS_MAX + " programs read events already";
       ApiServer.answer(exchange, 503, ApiAnswer.error(Exit.UNAVAILABLE, error, "end one of them"));
       return;
     }
-    Daemons.start("event-stream", () -> stream(exchange));
+    Daemons.start("event-stream", () -> stream(exchange, ignored));
   }
 
-  private void stream(HttpExchange exchange) {
+  private void stream(HttpExchange exchange, Map<String, Object> ignored) {
     try (exchange) {
       // Before the headers, so that a script that has them misses nothing.
       EventFeed feed = feeds.get();
       exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
       exchange.sendResponseHeaders(200, 0);
-      long sentNanos = System.nanoTime() - ALIVE_NANOS;
+      Map<String, Object> first = new LinkedHashMap<>(EventFeed.event("alive"));
+      first.putAll(ignored);
+      write(exchange.getResponseBody(), List.of(first));
+      long sentNanos = System.nanoTime();
       while (!closed) {
         List<Map<String, Object>> events = feed.next();
         // Only a write shows that a script has left, so look sooner when places get scarce.
