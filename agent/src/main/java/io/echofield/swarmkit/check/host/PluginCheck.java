@@ -6,7 +6,9 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.Program;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Runs a monitoring plugin. Its exit code becomes {@code NAME_up}: 0 is 1 and ok, 1 is 1 and
@@ -34,7 +36,8 @@ final class PluginCheck implements DetailedCheck {
               + name
               + ".timeout");
     }
-    String line = PluginOutput.text(ended.output());
+    PluginOutput output = new PluginOutput(ended.output(), ended.errors());
+    String line = output.text();
     Reading up =
         switch (ended.exit()) {
           case 0 -> new Reading(name + "_up", 1_000, HealthState.OK);
@@ -44,14 +47,23 @@ final class PluginCheck implements DetailedCheck {
               throw new CheckException(
                   "cannot look: " + (line.isEmpty() ? "exit code " + ended.exit() : line));
         };
-    String reason = up.state() == HealthState.OK ? "" : line;
-    return new Findings(
-        List.of(up), PluginOutput.numbers(name, ended.output()), NamedFindings.why(up, reason));
+    PluginNumbers numbers = output.numbers(name);
+    SortedMap<String, String> reasons = numbers.reasons();
+    reasons.putAll(
+        NamedFindings.why(up, up.state() == HealthState.OK ? lost(ended, numbers) : line));
+    return new Findings(List.of(up), numbers.readings(), reasons);
+  }
+
+  /** Says what became no reading; empty if nothing was lost. */
+  private static String lost(Program.Ended ended, PluginNumbers numbers) {
+    return ended.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
+        ? "the output is too long, so its middle is left out"
+        : numbers.leftOut().orElse("");
   }
 
   private Program.Ended ended(long deadlineNanos) throws CheckException {
     try {
-      return Program.run(command, deadlineNanos);
+      return Program.runApart(command, deadlineNanos);
     } catch (IOException e) {
       throw new CheckException("cannot look: " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -1,69 +1,54 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Reading;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the output of a monitoring plugin: a text, {@code |}, and performance data in the form
- * {@code 'label'=value[unit];warn;crit;min;max}, which may continue on further lines. Source:
- * Monitoring Plugins Development Guidelines, sections 2.1 and 2.6.
+ * What a monitoring plugin printed: a text, {@code |}, and performance data, which may continue on
+ * further lines. Source: Monitoring Plugins Development Guidelines, sections 2.1 and 2.6.
+ *
+ * @param errors standard error, where interpreters and libraries print their warnings
  */
-final class PluginOutput {
-  /** Most characters of a line that are read. */
-  private static final int LINE_CHARACTERS_MAX = 4_096;
+record PluginOutput(String output, String errors) {
+  private static final Pattern COLOURS = Pattern.compile("\\e\\[[0-9;]*+m|\\x{feff}");
 
-  /** Further numbers are ignored. */
-  static final int NUMBERS_MAX = 16;
-
-  /** The lookbehinds keep a search from starting again inside a label, which is quadratic. */
-  private static final Pattern PART =
-      Pattern.compile(
-          "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))"
-              + "=(-?[0-9]{1,15}(?:[.,][0-9]{1,15})?)(?:[eE]([+-]?[0-9]{1,2}))?");
-
-  private static final BigDecimal HIGHEST = BigDecimal.valueOf(Long.MAX_VALUE / 1_000);
-  private static final int CHARACTERS_MAX = 32;
-
-  private PluginOutput() {}
-
-  /** Returns the first line for people, without numbers. */
-  static String text(String output) {
-    String first = output.strip().lines().findFirst().orElse("");
-    return first.replaceFirst("\\|.*", "").strip();
+  /** Returns the plugin's line for people, without numbers; its error if it printed no line. */
+  String text() {
+    List<String> own = texts(output);
+    List<String> others = texts(errors);
+    if (!own.isEmpty()) {
+      return own.get(0);
+    } else if (others.isEmpty()) {
+      return "";
+    }
+    // Python names the error below the calls that led to it.
+    boolean trace = others.stream().anyMatch(line -> line.startsWith("Traceback ("));
+    return others.get(trace ? others.size() - 1 : 0);
   }
 
-  /**
-   * Returns the numbers as readings, in the order of their names. If several have the same name,
-   * the first one counts.
-   */
-  static List<Reading> numbers(String check, String output) {
-    SortedMap<String, Reading> found = new TreeMap<>();
-    for (String data : data(output)) {
-      Matcher part = PART.matcher(data.substring(0, Math.min(LINE_CHARACTERS_MAX, data.length())));
-      while (part.find() && found.size() < NUMBERS_MAX) {
-        String label = part.group(1) == null ? part.group(2) : part.group(1);
-        String name = check + "_" + legal(label);
-        name = name.substring(0, Math.min(CHARACTERS_MAX, name.length()));
-        BigDecimal value = new BigDecimal(part.group(3).replace(',', '.'));
-        if (part.group(4) != null) {
-          value = value.scaleByPowerOfTen(Integer.parseInt(part.group(4)));
-        }
-        if (!name.equals(check + "_up") && value.abs().compareTo(HIGHEST) <= 0) {
-          long milli = value.movePointRight(3).setScale(0, RoundingMode.HALF_UP).longValue();
-          found.putIfAbsent(name, new Reading(name, milli, HealthState.OK));
-        }
+  /** Returns the numbers, as readings of the check with this name. */
+  PluginNumbers numbers(String check) {
+    List<String> data = data(output);
+    return new PluginNumbers(check, data.isEmpty() ? data(errors) : data);
+  }
+
+  /** Returns the lines for people that are not empty. */
+  private static List<String> texts(String output) {
+    List<String> texts = new ArrayList<>();
+    boolean first = true;
+    for (String line : COLOURS.matcher(output).replaceAll("").strip().lines().toList()) {
+      int bar = line.indexOf('|');
+      String text = (bar < 0 ? line : line.substring(0, bar)).strip();
+      if (!text.isEmpty()) {
+        texts.add(text);
       }
+      if (bar >= 0 && !first) {
+        break;
+      }
+      first = false;
     }
-    return List.copyOf(found.values());
+    return texts;
   }
 
   /** What stands behind the first bar of the first line, and behind the second bar of all. */
@@ -84,13 +69,5 @@ final class PluginOutput {
       first = false;
     }
     return data;
-  }
-
-  private static String legal(String label) {
-    if (label.equals("/")) {
-      return "root";
-    }
-    String plain = label.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
-    return plain.replaceAll("^_|_$", "");
   }
 }

@@ -34,8 +34,9 @@ class HostTextFuzzTest {
             outputs,
             NoRefusal.class,
             text -> {
-              PluginOutput.text(text);
-              PluginOutput.numbers("disk", text);
+              PluginOutput output = new PluginOutput(text, "");
+              output.text();
+              output.numbers("disk");
             }));
     Fuzzer.test(
         Target.ofText(

@@ -1,0 +1,179 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.text.Texts;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns a plugin's performance data, {@code 'label'=value[unit];warn;crit;min;max}, into readings.
+ * Each value gets a reading of its own, or is counted as left out.
+ */
+final class PluginNumbers {
+  /** Further numbers are left out: each one costs space in the health history. */
+  static final int NUMBERS_MAX = 32;
+
+  /**
+   * Matches at every equals sign, with its label and number if it has them. The lookbehinds keep a
+   * search from starting again inside a label, which is quadratic.
+   */
+  private static final Pattern PART =
+      Pattern.compile(
+          "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))?"
+              + "=([+-]?(?:[0-9]++(?:[.,][0-9]++)?|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?)?");
+
+  private static final int NUMBER_CHARACTERS_MAX = 400;
+  private static final double HIGHEST = 9e15;
+  private static final int NAME_CHARACTERS_MAX = 32;
+
+  /** One value; {@code milli} is empty if it is no number that a reading can hold. */
+  private record Value(String label, Optional<Long> milli) {}
+
+  private final String check;
+  private final SortedMap<String, Reading> readings = new TreeMap<>();
+  private final SortedMap<String, String> reasons = new TreeMap<>();
+  private final List<String> unreadable = new ArrayList<>();
+  private final List<String> surplus = new ArrayList<>();
+
+  /** Reads these lines of data. */
+  PluginNumbers(String check, List<String> data) {
+    this.check = check;
+    List<Value> unnamed = new ArrayList<>();
+    for (String line : data) {
+      for (Matcher part = PART.matcher(line); part.find(); ) {
+        Value value = value(part);
+        if (value.milli().isEmpty()) {
+          unreadable.add(value.label());
+        } else if (readings.size() >= NUMBERS_MAX) {
+          surplus.add(value.label());
+        } else if (isFree(usualName(value.label()))) {
+          add(usualName(value.label()), value.milli().get());
+        } else {
+          unnamed.add(value);
+        }
+      }
+    }
+    // Afterwards, so that no number loses the name by which a rule may know it.
+    unnamed.forEach(this::addRenamed);
+    if (leftOut().isPresent()) {
+      addLeftOut();
+    }
+  }
+
+  /** Returns the readings, in the order of their names. */
+  List<Reading> readings() {
+    return List.copyOf(readings.values());
+  }
+
+  /** Returns the label of each reading that could not be named after it, and what was left out. */
+  SortedMap<String, String> reasons() {
+    return new TreeMap<>(reasons);
+  }
+
+  /** Says how many values have no reading; empty if all have one. */
+  Optional<String> leftOut() {
+    int count = unreadable.size() + surplus.size();
+    return Optional.of(count == 1 ? "1 value is left out" : count + " values are left out")
+        .filter(text -> count > 0);
+  }
+
+  private static Value value(Matcher part) {
+    String label = part.group(1) == null ? part.group(2) : part.group(1);
+    return label == null
+        ? new Value("a value without a label", Optional.empty())
+        : new Value(label, Optional.ofNullable(part.group(3)).flatMap(PluginNumbers::milli));
+  }
+
+  private static Optional<Long> milli(String number) {
+    if (number.length() > NUMBER_CHARACTERS_MAX) {
+      return Optional.empty();
+    }
+    String plain = number.replace(',', '.');
+    // A double first: rounding takes as long as the exponent is large.
+    double size = Math.abs(Double.parseDouble(plain));
+    if (size > HIGHEST) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        size < 1e-4
+            ? 0
+            : new BigDecimal(plain)
+                .movePointRight(3)
+                .setScale(0, RoundingMode.HALF_UP)
+                .longValue());
+  }
+
+  private void addRenamed(Value value) {
+    if (readings.size() >= NUMBERS_MAX) {
+      surplus.add(value.label());
+    } else {
+      Reading reading = add(otherName(value.label()), value.milli().orElseThrow());
+      reasons.putAll(NamedFindings.why(reading, "label " + value.label()));
+    }
+  }
+
+  private void addLeftOut() {
+    List<String> causes = new ArrayList<>();
+    if (!surplus.isEmpty()) {
+      causes.add(
+          Texts.format("a plugin has at most %d numbers: %s", NUMBERS_MAX, firstOf(surplus)));
+    }
+    if (!unreadable.isEmpty()) {
+      causes.add("no number, or too large: " + firstOf(unreadable));
+    }
+    long count = unreadable.size() + surplus.size();
+    Reading reading = add(otherName("left_out"), count * 1_000);
+    reasons.putAll(NamedFindings.why(reading, String.join("; ", causes)));
+  }
+
+  private static String firstOf(List<String> labels) {
+    return labels.get(0) + (labels.size() > 1 ? " and " + (labels.size() - 1) + " more" : "");
+  }
+
+  private Reading add(String name, long milli) {
+    Reading reading = new Reading(name, milli, HealthState.OK);
+    readings.put(name, reading);
+    return reading;
+  }
+
+  private boolean isFree(String name) {
+    return !readings.containsKey(name) && !name.equals(check + "_up");
+  }
+
+  private String usualName(String label) {
+    String name = check + "_" + legal(label);
+    return name.substring(0, Math.min(NAME_CHARACTERS_MAX, name.length()));
+  }
+
+  /** Returns a free name with the end of the label, where long labels differ, or with a number. */
+  private String otherName(String label) {
+    String name = nameEnding(legal(label));
+    for (int number = 2; !isFree(name); number++) {
+      name = nameEnding(legal(label + "_" + number));
+    }
+    return name;
+  }
+
+  private String nameEnding(String word) {
+    int from = Math.max(0, word.length() - (NAME_CHARACTERS_MAX - check.length() - 1));
+    int nextPart = from == 0 ? -1 : word.indexOf('_', from - 1);
+    return check + "_" + word.substring(nextPart < 0 ? from : nextPart + 1);
+  }
+
+  private static String legal(String label) {
+    if (label.equals("/")) {
+      return "root";
+    }
+    String plain = label.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
+    return plain.replaceAll("^_|_$", "");
+  }
+}
