@@ -67,10 +67,14 @@ public final class CommandLineRun {
 
   private static int run(String[] arguments, Globals globals) {
     List<String> words = CheckVerb.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
+    // picocli would warn about a text with one quote in it, which it then reads correctly.
+    CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     CommandLine root = new CommandLine(globals);
     Verbs.register(root, globals, words);
     // This setting reaches only commands that are registered already.
     root.setCaseInsensitiveEnumValuesAllowed(true);
+    // A text that begins with @ is no file of further arguments.
+    root.setExpandAtFiles(false);
     root.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
     root.registerConverter(Duration.class, DurationArgument::parse);
     root.registerConverter(Path.class, PathArgument::convert);
