@@ -77,9 +77,8 @@ public final class RunningAgents {
     List<IOException> faults = new ArrayList<>();
     int known = 0;
     for (Path folder : folders) {
-      // The first release reads both folders and lists an agent once for each record.
-      String name = known == 0 ? AgentRecord.fileName(agent) : AgentRecord.copyName(agent);
-      known += attempt(faults, () -> registerIn(folder, name, agent));
+      boolean first = known == 0 || real(folder).equals(real(folders.get(0)));
+      known += attempt(faults, () -> registerIn(folder, first, agent));
     }
     if (service.isOurs()) {
       known += attempt(faults, () -> registerAsService(agent));
@@ -111,13 +110,27 @@ public final class RunningAgents {
     }
   }
 
-  private static void registerIn(Path folder, String name, RunningAgent agent) throws IOException {
+  private static void registerIn(Path folder, boolean first, RunningAgent agent)
+      throws IOException {
     // A process that root started for another user must not create folders in root's home.
     if (!Files.isDirectory(folder) && !Files.isWritable(NodeFolders.nearest(folder))) {
       throw new AccessDeniedException(folder.toString());
     }
     PrivateText.folder(folder);
-    PrivateText.write(folder.resolve(name), AgentRecord.text(agent));
+    Path record = folder.resolve(AgentRecord.fileName(agent));
+    Path copy = folder.resolve(AgentRecord.copyName(agent));
+    if (first) {
+      PrivateText.write(record, AgentRecord.text(agent));
+      return;
+    }
+    PrivateText.write(copy, AgentRecord.text(agent));
+    try {
+      Files.deleteIfExists(record);
+      Files.createSymbolicLink(record, copy.getFileName());
+    } catch (IOException | UnsupportedOperationException e) {
+      // The file system has no links, and scripts need the documented name.
+      PrivateText.write(record, AgentRecord.text(agent));
+    }
   }
 
   private void registerAsService(RunningAgent agent) throws IOException {
@@ -161,6 +174,7 @@ public final class RunningAgents {
         attempt(faults, () -> Files.deleteIfExists(ServiceFolder.token(record)));
       }
     }
+    records.forEach(RunningAgents::removeIfDangling);
     if (!faults.isEmpty()) {
       throw faults.get(0);
     }
@@ -170,13 +184,15 @@ public final class RunningAgents {
   public List<RunningAgent> list() {
     Map<Object, RunningAgent> agents = new HashMap<>();
     for (Path folder : folders) {
-      for (Path file : files(folder)) {
+      List<Path> files = files(folder);
+      for (Path file : files) {
         Optional<RunningAgent> agent = AgentRecord.read(file);
         if (agent.isPresent() && !agent.get().process().isAlive()) {
           remove(file);
         }
         agent.ifPresent(found -> add(agents, found));
       }
+      files.forEach(RunningAgents::removeIfDangling);
     }
     // The service itself replaces its old records at its next start.
     files(service.path())
@@ -254,6 +270,12 @@ public final class RunningAgents {
       return List.of();
     }
     return files;
+  }
+
+  private static void removeIfDangling(Path file) {
+    if (Files.isSymbolicLink(file) && Files.notExists(file)) {
+      remove(file);
+    }
   }
 
   /** Removes a dead agent's record; if that fails, it is ignored again next time. */

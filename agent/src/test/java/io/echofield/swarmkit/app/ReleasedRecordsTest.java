@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -80,6 +81,31 @@ class ReleasedRecordsTest {
         .containsExactly("first", "second", "today");
   }
 
+  @Test
+  void scriptsReadTheRecordByItsDocumentedNameInBothFolders() throws IOException {
+    agents().register(agent("a"));
+    agents().register(agent("a"));
+    for (Path place : List.of(runtime, state)) {
+      assertThat(records(place)).singleElement(PATH).hasContent(record("a"));
+    }
+
+    agents().unregister(agent("a"));
+    assertThat(runtime).isEmptyDirectory();
+    assertThat(state).isEmptyDirectory();
+  }
+
+  @Test
+  void nothingIsLeftOfAnAgentThatDied() throws IOException {
+    RunningAgent a = agent("a");
+    ProcessMark dead = new ProcessMark(SELF.pid(), "another process");
+    agents()
+        .register(
+            new RunningAgent(a.node(), dead, a.dataDir(), a.http(), a.tokenFile(), a.started()));
+
+    assertThat(agents().list()).isEmpty();
+    assertThat(runtime).isEmptyDirectory();
+  }
+
   private RunningAgents agents() {
     return RunningAgents.of(machine.surroundings());
   }
@@ -103,11 +129,11 @@ class ReleasedRecordsTest {
         .replace("FOLDER", folder.toString());
   }
 
-  /** Lists agents as the first release does: one for each record in any of its folders. */
+  /** Lists agents as the first release does: one for each record that is no link. */
   private List<String> firstRelease(Path... folders) throws IOException {
     List<String> nodes = new ArrayList<>();
     for (Path place : folders) {
-      for (Path file : records(place)) {
+      for (Path file : records(place).stream().filter(one -> !Files.isSymbolicLink(one)).toList()) {
         String node = file.getFileName().toString().replaceFirst("-[0-9a-f]{16}\\.json$", "");
         assertThat(Files.readString(file)).isEqualTo(record(node));
         nodes.add(node);

@@ -290,7 +290,9 @@ class RunningAgentsTest {
     Path second = machine.home.resolve(".local/state/echofield");
     assertThat(agents().list()).hasSize(1);
     agents().register(agent("b", SELF));
-    assertThat(files(book)).hasSize(1);
+    assertThat(files(book))
+        .hasSize(2)
+        .allMatch(file -> file.getFileName().toString().startsWith("a-"));
     Files.setPosixFilePermissions(second, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(agents().list()).isEmpty();
     assertThatThrownBy(() -> agents().register(agent("c", SELF)))
@@ -324,7 +326,7 @@ class RunningAgentsTest {
   }
 
   private static Path record(Path place) throws IOException {
-    return files(place.resolve("echofield")).get(0);
+    return files(place.resolve("echofield")).get(0).toRealPath();
   }
 
   private static List<Path> files(Path folder) throws IOException {

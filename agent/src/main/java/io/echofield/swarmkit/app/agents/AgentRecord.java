@@ -35,7 +35,8 @@ public final class AgentRecord {
   }
 
   /**
-   * Returns the name of a further record of an agent. The first release ignores files of this name.
+   * Returns the name of a further record of an agent, which {@link #fileName} links to. The first
+   * release lists an agent once for each record, but ignores links and files of this name.
    */
   public static String copyName(RunningAgent agent) {
     return name(agent) + SUFFIX_COPY;

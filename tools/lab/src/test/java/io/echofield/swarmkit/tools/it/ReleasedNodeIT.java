@@ -24,7 +24,10 @@ class ReleasedNodeIT extends InLab {
             "1",
             "--health-interval",
             "1");
-    Lab.Node then = released("then", shared);
+    ReleasedClasses classes = ReleasedClasses.unpack(lab);
+    assertThat(lab.runProgram(classes.command(ReleasedList.class, List.of())).out().lines())
+        .containsExactly("now");
+    Lab.Node then = released(classes, "then", shared);
     String fromNow = now.addNotify("from now");
     String fromThen = then.addNotify("from then");
     for (Lab.Node node : List.of(now, then)) {
@@ -57,9 +60,9 @@ class ReleasedNodeIT extends InLab {
         .anyMatch(task -> task.text("id").equals(id) && task.text("status").equals("done"));
   }
 
-  private Lab.Node released(String name, Path shared) throws Exception {
+  private Lab.Node released(ReleasedClasses classes, String name, Path shared) throws Exception {
     List<String> arguments = List.of(name, lab.data(name).toString(), shared.toString());
-    List<String> command = ReleasedClasses.unpack(lab).command(ReleasedAgent.class, arguments);
+    List<String> command = classes.command(ReleasedAgent.class, arguments);
     Path log = folder.resolve("released.log");
     return lab.answering(name, lab.data(name), lab.start(command, log, log), log);
   }
