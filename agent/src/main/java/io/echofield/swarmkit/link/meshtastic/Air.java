@@ -3,9 +3,11 @@ package io.echofield.swarmkit.link.meshtastic;
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.wire.meshtastic.Settings;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * How and where a radio sends, by the tables of firmware 2.8.
+ * How and where a radio sends, by the tables of firmware 2.8 and the rules of its own.
  *
  * @param text region, preset and frequency; radios with the same text hear each other
  * @param preset also the name of a channel that has none
@@ -21,7 +23,8 @@ record Air(String text, String preset, Modem modem, double dutyPercent) {
           TH 10 5000,LORA_24 100 83500,UA_433 10 1700,UA_868 1 600,MY_433 100 2000,\
           MY_919 100 5000,SG_923 100 8000,PH_433 100 1700,PH_868 100 1400,PH_915 100 3000,\
           ANZ_433 100 1740,KZ_433 100 1700,KZ_863 100 5000,NP_865 100 3000,BR_902 100 5500,\
-          ITU1_2M 100 0,ITU2_2M 100 0,EU_866 2.5 0,EU_874 2.5 0,EU_917 2.5 0,EU_N_868 10 0\
+          ITU1_2M 100 0,ITU2_2M 100 0,EU_866 2.5 0,EU_874 2.5 0,EU_917 2.5 0,EU_N_868 10 0,\
+          ITU3_2M 100 0,ITU1_70CM 100 0,ITU2_70CM 100 0,ITU3_70CM 100 0,ITU2_125CM 100 0\
           """
               .split(",", -1));
 
@@ -37,49 +40,83 @@ record Air(String text, String preset, Modem modem, double dutyPercent) {
           """
               .split(",", -1));
 
+  /** In these regions the default slot does not depend on the primary channel's name. */
+  private static final Map<String, Integer> DEFAULT_SLOTS =
+      Map.of(
+          "EU_N_868", 1,
+          "ITU1_2M", 26,
+          "ITU2_2M", 51,
+          "ITU3_2M", 33,
+          "ITU1_70CM", 37,
+          "ITU2_70CM", 137,
+          "ITU3_70CM", 37,
+          "ITU2_125CM", 37);
+
+  /** These settings in kHz stand for another bandwidth, in Hz. */
+  private static final Map<Integer, Integer> BANDWIDTHS =
+      Map.of(31, 31_250, 62, 62_500, 200, 203_125, 400, 406_250, 800, 812_500, 1_600, 1_625_000);
+
   /** At 2.4 GHz each preset is this many times as wide. */
   private static final double WIDE = 3.25;
 
   private static final double ROUTER_DUTY_PERCENT = 10;
 
-  /** Takes a cautious guess for a region or a preset of a later firmware. */
-  static Air of(Settings.Lora lora, ByteString primaryName, boolean router, boolean signs) {
+  /**
+   * Takes a cautious guess for a region or a preset of a later firmware.
+   *
+   * @param from28 whether the firmware is 2.8 or later, which signs packets and rounds the number
+   *     of slots to the nearest; older firmware rounds it down
+   */
+  static Air of(Settings.Lora lora, ByteString primaryName, boolean router, boolean from28) {
     String[] region = row(REGIONS, lora.getRegion(), "region-%s 2.5 0");
     String[] preset = row(PRESETS, lora.getPreset(), "preset-%s 125000 12 8");
     int hertz = (int) (Integer.parseInt(preset[1]) * (region[0].equals("LORA_24") ? WIDE : 1));
     int spread = Integer.parseInt(preset[2]);
     int coding = Integer.parseInt(preset[3]);
     if (!lora.getUsesPreset()) {
-      hertz = 1_000 * within(lora.getBandwidthKhz(), 7, 1_625, 250);
+      int khz = within(lora.getBandwidthKhz(), 7, 1_625, 250);
+      hertz = BANDWIDTHS.getOrDefault(khz, 1_000 * khz);
       spread = within(lora.getSpreadFactor(), 5, 12, 11);
       coding = 5;
     }
-    Modem modem = new Modem(hertz, spread, within(lora.getCodingRate(), coding, 8, coding), signs);
+    Modem modem = new Modem(hertz, spread, within(lora.getCodingRate(), coding, 8, coding), from28);
     String name = lora.getUsesPreset() ? preset[0] : "Custom";
     String how = lora.getUsesPreset() ? name : hertz / 1_000 + " kHz SF" + spread;
-    long slots = Math.round(1_000.0 * Integer.parseInt(region[2]) / hertz);
+    double fitting = 1_000.0 * Integer.parseInt(region[2]) / hertz;
+    long slots = from28 ? Math.round(fitting) : (long) fitting;
+    // Beyond the last slot, firmware before 2.8 begins again with the first.
     String where =
-        frequency(lora, primaryName.isEmpty() ? ByteString.copyFromUtf8(name) : primaryName, slots);
+        chosen(lora, from28 ? 0 : slots)
+            .orElseGet(() -> defaultSlot(region[0], slots, primaryName, name));
     double duty =
         router && region[0].equals("EU_866") ? ROUTER_DUTY_PERCENT : Double.parseDouble(region[1]);
     return new Air(region[0] + " " + how + " " + where, name, modem, duty);
   }
 
-  /**
-   * Unless one is set, the radio chooses its slot by the djb2 hash of the primary channel's name.
-   */
-  private static String frequency(Settings.Lora lora, ByteString name, long slots) {
+  /** Returns the frequency or slot that is set; {@code wrap} is the last slot, or 0. */
+  private static Optional<String> chosen(Settings.Lora lora, long wrap) {
+    long slot = Integer.toUnsignedLong(lora.getSlot());
     if (lora.getFrequencyMhz() > 0) {
-      return lora.getFrequencyMhz() + " MHz";
-    } else if (lora.getSlot() != 0) {
-      return "slot "
-          + (slots == 0 ? lora.getSlot() : 1 + Math.floorMod(lora.getSlot() - 1L, slots));
+      return Optional.of(lora.getFrequencyMhz() + " MHz");
+    }
+    return slot == 0
+        ? Optional.empty()
+        : Optional.of("slot " + (wrap == 0 ? slot : 1 + (slot - 1) % wrap));
+  }
+
+  /** In most regions the radio chooses its slot by the djb2 hash of the primary channel's name. */
+  private static String defaultSlot(String region, long slots, ByteString name, String preset) {
+    if (DEFAULT_SLOTS.containsKey(region)) {
+      return "slot " + DEFAULT_SLOTS.get(region);
     }
     int hash = 5_381;
-    for (byte each : name) {
+    for (byte each : name.isEmpty() ? ByteString.copyFromUtf8(preset) : name) {
       hash = 33 * hash + Byte.toUnsignedInt(each);
     }
-    return slots == 0 ? "default slot" : "slot " + (1 + Integer.toUnsignedLong(hash) % slots);
+    if (slots > 0) {
+      return "slot " + (1 + Integer.toUnsignedLong(hash) % slots);
+    }
+    return name.isEmpty() ? "default slot" : "slot of name " + Integer.toHexString(hash);
   }
 
   private static String[] row(List<String> table, int number, String unknown) {

@@ -20,7 +20,7 @@ final class RadioSettings {
   private static final Pattern VERSION =
       Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.[0-9]{1,4}");
   private static final int OLDEST = 2_005;
-  private static final int SIGNING = 2_008;
+  private static final int VERSION_2_8 = 2_008;
   private static final int ONLY_KNOWN_RADIOS = 3;
   private static final int ONLY_CORE_PORTS = 5;
   private static final String RELAY_ALL = "device.rebroadcast_mode ALL";
@@ -123,7 +123,7 @@ final class RadioSettings {
 
   Air air() {
     boolean router = ROUTERS.contains(settings.getRelaying().getRole());
-    return Air.of(lora(), places.get(0).getChannel().getName(), router, version() >= SIGNING);
+    return Air.of(lora(), places.get(0).getChannel().getName(), router, version() >= VERSION_2_8);
   }
 
   String device() {
