@@ -131,6 +131,12 @@ class SharedSettingsIT {
     assertThat(rules("van-2")).contains("notify-hello");
     ok(base, "config.share", Map.of("stop", true, "label", "site=north"));
     await(PATIENCE).until(() -> rules("van-1").contains("notify-hello"));
+
+    // The first text can be undone too, and so can that.
+    ok(base, "config.share", Map.of("previous", true));
+    await(PATIENCE).until(() -> !rules("van-2").contains("notify-hello"));
+    ok(base, "config.share", Map.of("previous", true));
+    await(PATIENCE).until(() -> rules("van-2").contains("notify-hello"));
   }
 
   @Test
@@ -239,6 +245,36 @@ class SharedSettingsIT {
     await(PATIENCE).until(() -> rules("base").contains("notify-deadly"));
   }
 
+  @Test
+  void ofTwoTextsThatArriveTogetherOnlyTheOneThatEndsTheAgentIsRefused() throws Exception {
+    makeSwarm(List.of("base"));
+    Settings own = start("base", ACTS).configured();
+    agents.remove("base").close();
+    Path file = new NodeFolders(own.dataDir()).shared();
+    Path atDeath = folder.resolve("at-death.json");
+    // The check keeps the file as a process leaves it that dies while the check runs.
+    String deadly = "health: {checks: {plugin: {deadly: /bin/cp -n " + file + " " + atDeath + "}}}";
+    try (Agent stopped = Agent.offline(own)) {
+      share(stopped, deadly);
+      ok(stopped, "config.share", Map.of("text", says("good"), "label", "node=base"));
+    }
+    for (int death = 0; death < 2; death++) {
+      start("base", ACTS);
+      await(PATIENCE).until(() -> Files.exists(atDeath) && Files.size(atDeath) > 0);
+      String left = Files.readString(atDeath);
+      agents.remove("base").close();
+      Files.writeString(file, left);
+      Files.delete(atDeath);
+    }
+
+    Agent base = start("base", ACTS);
+
+    await(PATIENCE).until(() -> count(base, "refused") == 1);
+    await(PATIENCE).until(() -> answers(base, 1).equals(Map.of("base", "applied")));
+    assertThat(rules("base")).contains("notify-good");
+    assertThat(atDeath).doesNotExist();
+  }
+
   /** Has a check that counts its runs. */
   public static final class Counting implements SwarmPlugin {
     @Override
@@ -270,6 +306,18 @@ class SharedSettingsIT {
 
       await(PATIENCE).until(() -> count(base, "refused") == 1);
       assertThat(rules("base")).contains("notify-counted");
+
+      // The text on top arrives together with one that clashes.
+      Settings own = base.configured();
+      agents.remove("base").close();
+      try (Agent stopped = Agent.offline(own)) {
+        share(stopped, "health: {checks: {disk: {gps: " + jar + "}}}");
+        ok(stopped, "config.share", Map.of("text", says("good"), "label", "node=base"));
+      }
+      Agent again = start("base", "");
+      await(PATIENCE).until(() -> answers(again, 1).equals(Map.of("base", "applied")));
+      await(PATIENCE).until(() -> count(again, "refused") == 1);
+      assertThat(rules("base")).contains("notify-counted", "notify-good");
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
     }

@@ -103,7 +103,8 @@ public final class ShareCalls {
 
   private static Draft draft(Arguments arguments, List<Share> earlier, NodeDriver driver)
       throws AgentException {
-    if (arguments.flag("stop")) {
+    // Before the first text, nothing was shared.
+    if (arguments.flag("stop") || (arguments.flag("previous") && earlier.size() < 2)) {
       if (earlier.isEmpty() || earlier.get(0).isStop()) {
         throw failure("nothing is shared for these machines", "see: echofield config shared");
       }
@@ -111,10 +112,6 @@ public final class ShareCalls {
     } else if (!arguments.flag("previous")) {
       String file = arguments.optionalText("file").orElse("text");
       return new Draft(file, Optional.of(arguments.text("text")), Optional.empty());
-    } else if (earlier.size() < 2) {
-      throw failure(
-          "there are no earlier settings for these machines",
-          earlier.isEmpty() ? "see: echofield config shared" : "--stop ends the present ones");
     }
     Share before = earlier.get(1);
     Optional<String> yaml =

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>New texts have a trial, until the node has ended a health cycle with them. The trial is
  * counted on disk before it begins. If the process dies in it, the next one starts with the old
- * texts and tries once more, since it may have been a power cut.
+ * texts and tries once more, since it may have been a power cut. {@link Trial} decides which texts
+ * are tried together.
  */
 public final class SharedDuty implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedDuty.class);
@@ -60,6 +61,7 @@ public final class SharedDuty implements AutoCloseable {
 
   // the thread of the watch
   private final Map<String, String> failures = new TreeMap<>();
+  private final Set<String> failedTogether = new TreeSet<>();
   private final Map<TaskKey, String> notes = new TreeMap<>();
   private final Set<TaskKey> logged = new TreeSet<>();
 
@@ -175,39 +177,47 @@ public final class SharedDuty implements AutoCloseable {
         : SharedLayers.fault(text);
   }
 
-  /** Returns whether the node runs with these texts now, and will start with them. */
-  private boolean trial(List<SharedText> texts) throws IOException, InterruptedException {
+  /**
+   * Takes one step to these texts. Returns whether the node runs with all of them now, and will
+   * start with them.
+   */
+  private boolean trial(List<SharedText> wanted) throws IOException, InterruptedException {
     SharedFile before = stored;
-    List<SharedText> fresh = texts.stream().filter(text -> !before.texts().contains(text)).toList();
+    Trial trial = Trial.next(before.texts(), wanted, this::hasFailed);
+    List<SharedText> texts = trial.texts();
     SortedMap<String, Integer> tries = new TreeMap<>(before.tries());
-    fresh.forEach(text -> tries.merge(text.id(), 1, Integer::sum));
+    trial.suspects().forEach(text -> tries.merge(text.id(), 1, Integer::sum));
     new SharedFile(before.texts(), tries).write(own.dataDir());
     onTrial = true;
-    boolean used = use(texts, fresh);
+    boolean used = use(trial);
     inForce = used ? texts : inForce;
     // Throws if the node has ended by a fault, so that the trial counts as failed.
     awaitCycle();
     if (used) {
-      fresh.forEach(text -> tries.remove(text.id()));
+      trial.suspects().forEach(text -> tries.remove(text.id()));
       LOG.info("shared-settings=applied texts={}", texts.stream().map(SharedText::source).toList());
     }
     SharedFile after = used ? new SharedFile(texts, tries) : before;
     after.write(own.dataDir());
     stored = after;
     onTrial = false;
-    return used;
+    return used && texts.equals(wanted);
   }
 
-  private boolean use(List<SharedText> texts, List<SharedText> fresh) {
+  private boolean hasFailed(SharedText text) {
+    return stored.tries().containsKey(text.id()) || failedTogether.contains(text.id());
+  }
+
+  private boolean use(Trial trial) {
     try {
-      return node.use(new SharedFile(texts, new TreeMap<>()).over(own));
+      return node.use(new SharedFile(trial.texts(), new TreeMap<>()).over(own));
     } catch (RuntimeException e) {
       LOG.warn("shared-settings=not-applied reason=\"{}\"", e.toString());
-      // Without a new text, the old ones fail because one was taken away. The topmost goes first.
-      (fresh.isEmpty() ? texts : fresh)
-          .stream()
-              .reduce((one, next) -> next)
-              .ifPresent(text -> failures.put(text.id(), Plugins.reason(e)));
+      if (trial.suspects().size() == 1) {
+        failures.put(trial.suspects().get(0).id(), Plugins.reason(e));
+      } else {
+        trial.suspects().forEach(text -> failedTogether.add(text.id()));
+      }
       return false;
     }
   }

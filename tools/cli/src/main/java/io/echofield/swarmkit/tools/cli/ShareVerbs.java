@@ -47,7 +47,7 @@ final class ShareVerbs {
         description = "only for machines with this label; node=NAME is one machine")
     private String label;
 
-    @Option(names = "--previous", description = "share again what was shared before")
+    @Option(names = "--previous", description = "undo the last change for these machines")
     private boolean previous;
 
     @Option(names = "--stop", description = "take the shared settings back")
