@@ -101,6 +101,11 @@ public final class Tls {
     return new Tls(trust, contexts, Optional.of(new ClientFiles(certificates, key)), alpn);
   }
 
+  /** Returns why {@link #presenting} cannot load these files now, a semicolon, and what to do. */
+  public static Optional<String> clientFault(Path certificates, Path key) {
+    return ClientKey.read(certificates, key).fold(good -> Optional.empty(), Optional::of);
+  }
+
   /** Lets sockets ask for this protocol by ALPN, such as {@code x-amzn-mqtt-ca}. */
   public Tls speaking(String protocol) {
     return new Tls(trust, contexts, client, Optional.of(protocol));

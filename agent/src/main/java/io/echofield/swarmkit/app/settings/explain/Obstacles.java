@@ -190,12 +190,7 @@ public final class Obstacles {
 
   /** Why a link cannot present its certificate. */
   private static Optional<String> clientFile(LinkSetting link) {
-    Client client =
-        link.fold(
-            mqtt -> mqtt.security().client(),
-            drop -> Client.NOTHING,
-            http -> http.security().client(),
-            radio -> Client.NOTHING);
+    Client client = ClientKeyFaults.client(link);
     return Stream.concat(client.certificate().stream(), client.key().stream())
         .filter(file -> !Files.isReadable(file))
         .findFirst()

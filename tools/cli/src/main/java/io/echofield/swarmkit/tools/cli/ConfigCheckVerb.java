@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.calls.ConfigDocument;
+import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
@@ -67,6 +68,10 @@ final class ConfigCheckVerb extends Subcommand {
 
   private int right(SettingsResult.Loaded own) {
     own.file().ifPresent(OwnerProcess::judge);
+    List<Fault> keys = ClientKeyFaults.of(own);
+    if (!keys.isEmpty()) {
+      return wrong(new SettingsResult.Faulty(keys));
+    }
     SettingsResult.Loaded loaded = SharedLayers.over(own, shared(own));
     List<String> obstacles = loaded.obstacles();
     RulesReport rules = new RulesReport(loaded, readings(loaded), obstacles);

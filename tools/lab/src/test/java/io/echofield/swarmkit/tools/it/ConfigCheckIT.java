@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
@@ -63,6 +64,20 @@ class ConfigCheckIT extends InLab {
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out().lines()).allMatch(line -> line.length() <= 80 || !line.contains(" "));
     return result.out().replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void aClientCertificateThatTheNodeCannotLoadIsRefused() throws Exception {
+    Files.writeString(folder.resolve("van.pem"), "no certificate");
+    Path file =
+        Files.writeString(
+            folder.resolve("van.yaml"),
+            "links: [{name: hq, mqtt: 'mqtts://127.0.0.1', client_cert: van.pem}]");
+
+    Lab.Result result = lab.run("config", "check", file.toString());
+
+    assertThat(result.exit()).as(result.toString()).isEqualTo(Exit.CONFIG);
+    assertThat(result.out()).contains("van.yaml:1:9: the link hq cannot log in");
   }
 
   @Test

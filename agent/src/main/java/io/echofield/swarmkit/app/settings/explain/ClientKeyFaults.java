@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.link.tls.Tls;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds client certificates and keys that no node can load. An agent starts with them all the same,
+ * because its other links work and it reads the files again for each connection.
+ */
+public final class ClientKeyFaults {
+  private ClientKeyFaults() {}
+
+  /**
+   * Returns one fault for each such link. Files that this user cannot read are {@link Obstacles}:
+   * they may be meant for another machine.
+   */
+  public static List<Fault> of(SettingsResult.Loaded loaded) {
+    List<Fault> faults = new ArrayList<>();
+    for (LinkSetting link : loaded.settings().links()) {
+      Optional<String> why = fault(client(link));
+      if (why.isPresent()) {
+        Origin at = loaded.chosen().get("links." + link.name()).origin();
+        faults.add(new Fault(at, "the link " + link.name() + " cannot log in: " + why.get()));
+      }
+    }
+    return faults;
+  }
+
+  private static Optional<String> fault(Client client) {
+    if (client.certificate().isEmpty()) {
+      return Optional.empty();
+    }
+    Path certificate = client.certificate().get();
+    Path key = client.key().orElse(certificate);
+    return Files.isReadable(certificate) && Files.isReadable(key)
+        ? Tls.clientFault(certificate, key)
+        : Optional.empty();
+  }
+
+  static Client client(LinkSetting link) {
+    return link.fold(
+        mqtt -> mqtt.security().client(),
+        drop -> Client.NOTHING,
+        http -> http.security().client(),
+        radio -> Client.NOTHING);
+  }
+}
