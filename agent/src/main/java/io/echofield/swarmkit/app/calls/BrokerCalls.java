@@ -94,11 +94,16 @@ final class BrokerCalls {
     if (port.isEmpty()) {
       throw noBroker(node);
     }
+    NodeFolders folders = new NodeFolders(node.settings().dataDir());
+    // A running node renews the certificate itself; a stopped one would do so at its start.
     BrokerCertificate certificate =
-        BrokerCertificate.loadOrCreate(new NodeFolders(node.settings().dataDir()).keys());
+        agent.isLive()
+            ? BrokerCertificate.loadOrCreate(folders.keys())
+            : BrokerHost.certificate(folders);
     return Documents.of("broker.certificate")
         .with("pem", certificate.authorityPem())
         .with("addresses", OwnAddresses.all())
+        .with("names", List.copyOf(certificate.names()))
         .with("port", port.get())
         .with("key", OwnAddresses.pinText(certificate.pin()));
   }

@@ -191,6 +191,11 @@ public final class BrokerHost implements AutoCloseable {
     return runner.firstStart();
   }
 
+  /** Returns why the last start failed; empty while the broker starts or runs. */
+  public Optional<Exception> failure() {
+    return runner.failure();
+  }
+
   /** Returns whether other machines can log in now or soon. */
   public boolean welcomesOthers() {
     return network.isPresent() && !runner.failed();

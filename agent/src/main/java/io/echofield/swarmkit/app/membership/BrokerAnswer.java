@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.app.membership;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.broker.BrokerException;
 import java.util.Map;
@@ -35,6 +37,16 @@ final class BrokerAnswer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Adds why other machines cannot use the broker now, if there is a reason. Does not wait. */
+  static void addProblem(Map<String, Object> document, BrokerHost broker) {
+    broker
+        .problem()
+        .map(Words::of)
+        // A missing package is no problem of the node, whose machines may meet elsewhere.
+        .or(() -> broker.failure().map(BrokerAnswer::reason))
+        .ifPresent(problem -> document.put("broker_problem", problem));
   }
 
   private static String reason(Throwable failure) {

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
@@ -87,9 +86,7 @@ public final class SwarmInvite {
     reach.addAll(code.others());
     document.put("reach", reach);
     document.put("broker", node.broker().filter(BrokerHost::welcomesOthers).isPresent());
-    node.broker()
-        .flatMap(BrokerHost::problem)
-        .ifPresent(problem -> document.put("broker_problem", Words.of(problem)));
+    node.broker().ifPresent(broker -> BrokerAnswer.addProblem(document, broker));
     return document;
   }
 

@@ -52,8 +52,10 @@ public final class AccountPages {
   public static List<String> certificate(Doc answer) {
     Lines lines = new Lines().add(answer.fill("{file} is the certificate of this node's broker."));
     String reach = answer.fill("Tools can reach the broker, port {port}, under these names only:");
-    lines.addIf(!answer.texts("addresses").isEmpty(), reach);
-    answer.texts("addresses").forEach(address -> lines.add("  " + address));
+    // An older agent sends only the addresses for other machines.
+    List<String> names = answer.texts(answer.has("names") ? "names" : "addresses");
+    lines.addIf(!names.isEmpty(), reach);
+    names.forEach(name -> lines.add("  " + name));
     return lines.list();
   }
 

@@ -129,10 +129,11 @@ public final class SwarmPages {
           "Invite again when it has one, or add a link between the two machines there:",
           append);
     } else if (answer.has("broker_problem")) {
-      return answer.lines(
-          "The line contains no link to this machine:",
-          "  {broker_problem}",
-          "Invite again when that is mended, or append --sync-path DIR or --link URI.");
+      return new Lines()
+          .add("The line contains no link to this machine:")
+          .all(Paragraph.below(answer.text("broker_problem")))
+          .add("Invite again when that is mended, or append --sync-path DIR or --link URI.")
+          .list();
     }
     return List.of(
         "This node's broker accepts no other machines. Add a link between the two there:", append);

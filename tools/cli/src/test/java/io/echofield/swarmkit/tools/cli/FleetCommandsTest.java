@@ -278,6 +278,11 @@ class FleetCommandsTest {
     assertThat(file)
         .content()
         .isEqualTo("-----BEGIN CERTIFICATE-----\nx\n-----END CERTIFICATE-----\n");
+    agent.answers(
+        "broker.certificate",
+        CERTIFICATE.replace("\"port\"", "\"names\":[\"base.local\",\"localhost\"],\"port\""));
+    assertThat(agent.run("broker", "certificate", file.toString())).isZero();
+    assertThat(agent.out()).endsWith("names only:\n  base.local\n  localhost\n");
     Files.writeString(file, "notes");
     assertThat(agent.run("broker", "certificate", file.toString())).isEqualTo(Exit.CANNOT_CREATE);
     assertThat(file).hasContent("notes");
