@@ -2,15 +2,25 @@ package io.echofield.swarmkit.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testkit.Shows;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Nodes receive reports on nodes that they cannot reach. */
@@ -174,6 +184,40 @@ class FarNodeMonitorTest {
     swarm.run(30 * MINUTE);
     assertThat(view(office, buoy).via()).contains(van.author());
     assertThat(buoy.core().board().peers()).extracting(Peer::author).containsExactly(mast.author());
+  }
+
+  @Test
+  void aReaderThatLooksIntoAFolderSeldomMissesNoReportAndNoCard() {
+    VirtualCell folder =
+        swarm.cell("drop", new LinkLimits(49_152, true, 262_144, LinkLimits.Medium.FOLDER, 0));
+    VirtualNode gate = swarm.node("gate", folder, farm);
+    VirtualNode desk = swarm.node("desk", folder);
+    gate.card = Optional.of(Card.BLANK);
+    List<Bytes> files = new ArrayList<>();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void sent(
+              VirtualNode node, VirtualCell to, Channel channel, int slot, Bytes frame) {
+            if (node.equals(gate) && to.equals(folder) && !channel.retained()) {
+              files.add(frame);
+            }
+          }
+        });
+    folder.deaf(desk, true);
+    swarm.startAll();
+    for (HealthState state : List.of(HealthState.OK, HealthState.CRITICAL, HealthState.OK)) {
+      barn.machine = () -> Findings.of(List.of(new Reading("tank_pct", 2_000, state)));
+      swarm.run(2 * MINUTE);
+      // As in a folder: only the newest beacon, then the files that are not replaced.
+      folder.heard(desk, Channel.BEACON, gate.id(), folder.retainedOf(gate).get(Channel.BEACON));
+      List.copyOf(files).forEach(frame -> folder.heard(desk, Channel.DELTA, gate.id(), frame));
+      files.clear();
+      swarm.run(SECOND);
+      assertThat(view(desk, barn).peer().flatMap(Peer::report).map(HealthReport::state))
+          .contains(state);
+      assertThat(view(desk, gate).peer().flatMap(Peer::card)).isPresent();
+    }
   }
 
   private PeerView view(VirtualNode at, VirtualNode of) {

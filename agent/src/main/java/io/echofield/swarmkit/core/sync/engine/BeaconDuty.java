@@ -261,7 +261,8 @@ final class BeaconDuty implements Duty {
       return SyncHost.BeaconForm.STATUS;
     }
     boolean again = withoutCard >= CARD_EVERY - 1 && !link.limits.metered();
-    return nowMono < cardUntilMono || again
+    // A folder may be read so seldom that the beacons with the card are replaced by then.
+    return nowMono < cardUntilMono || again || link.limits.medium() == Medium.FOLDER
         ? SyncHost.BeaconForm.WITH_CARD
         : SyncHost.BeaconForm.WHOLE;
   }

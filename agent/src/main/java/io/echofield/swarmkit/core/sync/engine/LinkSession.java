@@ -288,15 +288,17 @@ public final class LinkSession {
     return context.host().beacon(name, stamp, digests, form, leasesMax);
   }
 
-  /** Sends a beacon, without the parts that do not fit a frame. */
+  /**
+   * Sends a beacon, without the parts that do not fit a frame. In a folder the next one may replace
+   * it before anybody has read it, so one with reports on far nodes is sent like new entries too.
+   */
   void sendBeacon(Message.Beacon beacon, boolean signed, long nowMono) {
     int bytesMax = limits.frameBytesMax();
-    send(
-        Channel.BEACON,
-        0,
-        BeaconFit.fit(beacon, signed, context.codec(), bytesMax),
-        signed,
-        nowMono);
+    Message.Beacon fitting = BeaconFit.fit(beacon, signed, context.codec(), bytesMax);
+    send(Channel.BEACON, 0, fitting, signed, nowMono);
+    if (limits.medium() == LinkLimits.Medium.FOLDER && !fitting.far().isEmpty()) {
+      send(Channel.PULSE, 0, fitting, signed, nowMono);
+    }
   }
 
   /** Returns whether the group is so small that all members may send immediately. */
