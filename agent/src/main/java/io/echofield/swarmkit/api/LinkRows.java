@@ -54,6 +54,13 @@ final class LinkRows {
     return Documents.of("outbox.list").with("links", rows).ok();
   }
 
+  /** Returns the most entries that are pending on a link of {@link #rows}. */
+  long pending() {
+    return info.live()
+        ? node.pendingEntries()
+        : links().stream().mapToLong(LinkView::pending).max().orElse(0);
+  }
+
   List<Object> rows() {
     return links().stream().<Object>map(this::row).toList();
   }

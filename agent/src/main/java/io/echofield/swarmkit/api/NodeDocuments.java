@@ -64,7 +64,7 @@ final class NodeDocuments {
     document.put("tasks_open", node.ledger().openTasks());
     document.put("double_runs", node.ledger().doubleRuns());
     document.put("forks", forks());
-    document.put("outbox", node.pendingEntries());
+    document.put("outbox", links().pending());
     document.put("peers", peerRows());
     document.put("links", withRemoved ? links().rowsWithRemoved() : links().rows());
     document.put("deferred", node.deferred());

@@ -49,8 +49,8 @@ final class OverviewDocument {
     if (node.ledger().listNext()) { // up to date, so counting costs nothing
       document.put("tasks", TaskCounts.of(node, nowMillis));
     }
-    document.put("owed", node.pendingEntries());
-    document.put("pending", node.pendingEntries());
+    document.put("owed", documents.links().pending());
+    document.put("pending", documents.links().pending());
     document.put("speakers", documents.speakers());
     return document;
   }

@@ -155,6 +155,7 @@ public final class NodeDriver {
 
   /** Adds a link to the running node and starts it. Any thread. */
   public void addLink(Link link) {
+    inbox.put(l -> l.apply(now -> new Event.LinkAdded(now, link.name())));
     inbox.put(l -> l.afterwards(() -> links.add(link, loop.session())));
   }
 

@@ -78,6 +78,34 @@ class CarriedByHandIT {
     }
   }
 
+  @Test
+  void entriesArePendingForAnAbsentStickButNotForALinkThatIsGone() throws Exception {
+    Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
+    try (Agent base = TestAgents.start(folder, "base")) {
+      ok(base, "sync.inbox", Map.of("folder", stick.toString()));
+      ok(base, "task.add", Map.of("action", "notify", "params", Map.of("text", "w")));
+    }
+    try (Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("drop"))) {
+      ok(van, "sync.inbox", Map.of("folder", stick.toString()));
+      ok(van, "task.add", Map.of("action", "notify", "params", Map.of("text", "x")));
+      await(PATIENCE).until(() -> rows(van, "link.list", "links").size() == 2);
+    }
+    Files.move(stick, folder.resolve("elsewhere"));
+    try (Agent van = TestAgents.start(folder, "van")) {
+      await(PATIENCE).until(() -> outbox(van) > 0);
+      ok(van, "link.remove", Map.of("name", "stick"));
+      ok(van, "task.add", Map.of("action", "notify", "params", Map.of("text", "y")));
+      assertThat(outbox(van)).isZero();
+    }
+    try (Agent van = TestAgents.start(folder, "van", "file:" + folder.resolve("drop"))) {
+      assertThat(outbox(van)).as("the folder is a link again").isPositive();
+    }
+  }
+
+  private static long outbox(Agent agent) {
+    return ((Number) ok(agent, "status", Map.of()).document().get("outbox")).longValue();
+  }
+
   private static Map<?, ?> asSeenBy(Agent base) {
     return rows(base, "node.list", "nodes").stream()
         .filter(row -> row.get("node").equals("van-2"))

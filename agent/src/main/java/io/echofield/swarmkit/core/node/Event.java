@@ -26,6 +26,8 @@ public sealed interface Event {
 
     void linkDown(LinkDown linkDown);
 
+    void linkAdded(LinkAdded linkAdded);
+
     void linkRemoved(LinkRemoved linkRemoved);
 
     void linkRefused(LinkRefused linkRefused);
@@ -92,6 +94,14 @@ public sealed interface Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkPaced(this);
+    }
+  }
+
+  /** The node got a link that its settings may not name; it is not up yet. */
+  record LinkAdded(Now now, LinkName link) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkAdded(this);
     }
   }
 

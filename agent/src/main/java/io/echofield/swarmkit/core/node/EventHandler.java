@@ -45,6 +45,11 @@ final class EventHandler implements Event.Visitor {
   }
 
   @Override
+  public void linkAdded(Event.LinkAdded linkAdded) {
+    node.engine.added(linkAdded.link());
+  }
+
+  @Override
   public void linkRemoved(Event.LinkRemoved linkRemoved) {
     node.engine.remove(linkRemoved.link());
     cutOff();

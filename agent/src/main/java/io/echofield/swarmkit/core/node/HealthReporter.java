@@ -263,7 +263,8 @@ final class HealthReporter {
    * node without peers is healthy, but rules may use them.
    */
   private List<Reading> links() {
-    List<LinkView> views = node.engine.views();
+    List<LinkView> views =
+        node.engine.views().stream().filter(link -> !node.engine.isGone(link.name())).toList();
     if (views.isEmpty()) {
       return List.of();
     }

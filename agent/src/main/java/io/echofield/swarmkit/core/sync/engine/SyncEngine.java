@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -57,6 +59,10 @@ public final class SyncEngine {
 
   // while the process lives
   private final NavigableMap<LinkName, LinkSession> links = new TreeMap<>();
+
+  /** Links of which the store has a cursor, but which this process does not have. */
+  private final SortedSet<LinkName> gone = new TreeSet<>();
+
   private long changedMono;
   private final SortedMap<LinkName, Long> ownRepairedMono = new TreeMap<>();
   private boolean storing = true;
@@ -84,6 +90,7 @@ public final class SyncEngine {
             new Sessions(session, host),
             new ConfirmedEntries());
     cursors.forEach((name, cursor) -> links.put(name, new LinkSession(name, cursor, context)));
+    gone.addAll(cursors.keySet());
   }
 
   /**
@@ -92,6 +99,7 @@ public final class SyncEngine {
    */
   public void resume(SyncEngine earlier) {
     context.sessions().resume(earlier.context.sessions());
+    gone.retainAll(earlier.gone);
   }
 
   /**
@@ -108,6 +116,21 @@ public final class SyncEngine {
 
   /** Declares a configured link that is not up yet, so that its pending entries are shown. */
   public void configure(LinkName name) {
+    added(name);
+    open(name);
+  }
+
+  /** Notes that the node has this link, so that entries which were pending there still are. */
+  public void added(LinkName name) {
+    gone.remove(name);
+  }
+
+  /** Whether only an earlier process had this link. Its cursor stays, in case it returns. */
+  public boolean isGone(LinkName name) {
+    return gone.contains(name);
+  }
+
+  private void open(LinkName name) {
     if (!links.containsKey(name)) {
       links.put(name, new LinkSession(name, 0, context));
       // Store the cursor now: it tells the store that every entry is pending on this link.
@@ -522,7 +545,7 @@ public final class SyncEngine {
 
   /** Returns what is pending on a configured link, with its first {@code oldestMax} entries. */
   public PendingEntries pending(LinkName name, int oldestMax) {
-    configure(name);
+    open(name);
     return links.get(name).outbox.pending(oldestMax);
   }
 
@@ -535,15 +558,18 @@ public final class SyncEngine {
   }
 
   /**
-   * Returns the most entries that are pending on any link. Links that are up without a reachable
-   * peer are left out, because no node there could confirm anything, unless all links are like
-   * that.
+   * Returns the most entries that are pending on any link that the node has. Links that are up
+   * without a reachable peer are left out, because no node there could confirm anything, unless all
+   * links are like that.
    */
   public long pending() {
     long most = 0;
     long withoutPeers = 0;
     boolean anyOther = false;
     for (LinkSession link : links.values()) {
+      if (isGone(link.name)) {
+        continue;
+      }
       long pending = context.ledger().arrivals() - link.outbox.cursor();
       if (link.up && link.peers.count() == 0) {
         withoutPeers = Math.max(withoutPeers, pending);
