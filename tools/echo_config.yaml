@@ -70,6 +70,7 @@ sync:
 # How often this machine is checked, and the limits at which its health is degraded or critical.
 health:
   interval: 30s
+  publish: changes                              # always: swarm/health/NODE after each check
   checks:
     disk: {degraded: 10, critical: 3}           # per cent free
     memory: {degraded: 90, critical: 97}        # per cent in use

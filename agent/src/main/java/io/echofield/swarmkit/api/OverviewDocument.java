@@ -14,6 +14,9 @@ import java.util.Map;
  * needs a person; what recovers without one; and every machine. Called on the node's thread.
  */
 final class OverviewDocument {
+  /** Older news are not given as the present state. */
+  private static final long FRESH_MILLIS = 90_000;
+
   private OverviewDocument() {}
 
   static Row of(Sight sight, List<Problem> problems) {
@@ -33,7 +36,8 @@ final class OverviewDocument {
     document.put("running", info.live());
     document.put("time", Documents.time(nowMillis));
     long needs = problems.stream().filter(Problem::needsPerson).count();
-    Reason summary = summary(problems, counts.get("ok"), sight.peers().size() + 1);
+    Reason summary =
+        summary(problems, counts.get("ok"), sight.peers().size() + 1, ageMillis(sight));
     document.put("headline", headline(needs, summary.with("node", info.node().text())));
     document.put("counts", counts);
     document.put("needs", needs);
@@ -66,7 +70,16 @@ final class OverviewDocument {
         .with("short_text", ReasonParts.brief(summary));
   }
 
-  private static Reason summary(List<Problem> problems, long ok, long total) {
+  /** Returns the age of the oldest news of a peer, if this node does not hear of changes. */
+  private static long ageMillis(Sight sight) {
+    return sight.peers().stream()
+        .filter(view -> sight.node().hearsSeldom() && !view.fed())
+        .mapToLong(view -> sight.nowMillis() - view.reportedWallMillis())
+        .max()
+        .orElse(0);
+  }
+
+  private static Reason summary(List<Problem> problems, long ok, long total, long ageMillis) {
     boolean needs = problems.stream().anyMatch(Problem::needsPerson);
     Phrase phrase = needs ? Phrase.SOME_WELL : Phrase.NOTHING_NEEDS_YOU;
     if (needs && problems.get(0).reason.is(ProblemCode.REMOVED)) {
@@ -77,6 +90,8 @@ final class OverviewDocument {
       phrase = Phrase.ALONE_AND_KNOWN;
     } else if (total == 1) {
       phrase = ok == 1 ? Phrase.ALONE_AND_WELL : Phrase.ALONE_AND_RECOVERING;
+    } else if (ok == total && problems.isEmpty() && ageMillis > FRESH_MILLIS) {
+      return Phrase.WERE_WELL.reason().with("total", total).withSpan("span", ageMillis);
     } else if (ok == total && problems.isEmpty()) {
       phrase = total == 2 ? Phrase.BOTH_WELL : Phrase.ALL_WELL;
     }

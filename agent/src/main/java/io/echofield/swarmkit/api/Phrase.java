@@ -38,6 +38,7 @@ enum Phrase implements Reason.Code {
   ALONE_AND_KNOWN,
   BOTH_WELL,
   ALL_WELL,
+  WERE_WELL,
   SOME_WELL,
   NOTHING_NEEDS_YOU,
   NO_ANSWERS

@@ -119,7 +119,11 @@ public final class CoreModule extends AbstractModule {
         settings.nodeId(),
         settings.healthIntervalMillis(),
         settings.maxAgeMillis(),
-        new SyncSettings(settings.syncIntervalMillis(), settings.maxAgeMillis()),
+        new SyncSettings(
+            settings.syncIntervalMillis(),
+            settings.maxAgeMillis(),
+            false,
+            settings.tools().healthAlways()),
         settings.peers(),
         LinkNames.all(settings),
         settings.remediation().rules(),

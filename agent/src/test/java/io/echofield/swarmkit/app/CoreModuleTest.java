@@ -24,4 +24,15 @@ class CoreModuleTest {
     Settings settings = new SettingsFixture(folder).settings(yaml);
     return new CoreModule().nodeSettings(settings, Card.BLANK).labels();
   }
+
+  @Test
+  void theHealthDocumentComesAfterEachCheckOnlyOnRequest() {
+    assertThat(everyDocument("health: {interval: 30s}")).isFalse();
+    assertThat(everyDocument("health: {publish: always}")).isTrue();
+  }
+
+  private boolean everyDocument(String yaml) {
+    Settings settings = new SettingsFixture(folder).settings(yaml);
+    return new CoreModule().nodeSettings(settings, Card.BLANK).sync().everyDocument();
+  }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.lab.swarm;
 
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -60,6 +61,9 @@ public final class VirtualCell {
 
   /** Documents by gateways about nodes on other links, for people; oldest first. */
   public final List<View> views = new ArrayList<>();
+
+  /** The report in the newest health document of each node that has not shut down. */
+  public final SortedMap<NodeId, HealthReport> documents = new TreeMap<>();
 
   /** A gateway's document. */
   public record View(long atMillis, NodeId via, FarNode far) {}

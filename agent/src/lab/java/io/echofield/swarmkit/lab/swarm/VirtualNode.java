@@ -69,6 +69,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Whether its beacons are those of an earlier release; applies from its next start. */
   public boolean earlier;
 
+  /** Whether it publishes its health after each check; applies from its next start. */
+  public boolean everyDocument;
+
   /** The node crashes at the next of each of these points, once per point. */
   public final Set<CrashPoint> crashes = EnumSet.noneOf(CrashPoint.class);
 

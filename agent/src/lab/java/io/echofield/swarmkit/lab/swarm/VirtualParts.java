@@ -31,7 +31,8 @@ final class VirtualParts {
         node.id(),
         swarm.settings().healthMillis(),
         maxAge,
-        new SyncSettings(swarm.settings().beaconMillis(), maxAge, node.liveOnly),
+        new SyncSettings(
+            swarm.settings().beaconMillis(), maxAge, node.liveOnly, node.everyDocument),
         List.of(),
         node.cells().stream().map(VirtualCell::name).toList(),
         node.rules,

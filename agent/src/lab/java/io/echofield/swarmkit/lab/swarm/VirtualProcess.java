@@ -250,7 +250,9 @@ final class VirtualProcess {
     } else if (send instanceof Send.OfListening heard) {
       node.links().listen(cell(heard.link()), heard.listening());
     } else {
-      cell(send.link()).count(Channel.HEALTH, Bytes.EMPTY);
+      VirtualCell cell = cell(send.link());
+      cell.count(Channel.HEALTH, Bytes.EMPTY);
+      cell.documents.compute(node.id(), (id, old) -> ((Send.OfHealth) send).report().orElse(null));
     }
   }
 

@@ -68,6 +68,8 @@ public class SettingKey<T> {
   static final Value<Boolean> BROKER_INSECURE = truth("broker.insecure", false);
   static final Value<Boolean> MDNS = truth("discovery.mdns", false);
   public static final Value<Long> HEALTH_INTERVAL = interval("health.interval", 30_000);
+  static final Value<Publishing> HEALTH_PUBLISH =
+      word("health.publish", Publishing.CHANGES, each -> each.name().toLowerCase(Locale.ROOT));
   static final Value<Long> SYNC_INTERVAL = interval("sync.interval", 10_000);
   static final Value<Long> MAX_AGE =
       span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
@@ -157,6 +159,12 @@ public class SettingKey<T> {
   public static final SettingKey<SortedMap<String, List<Allowance>>> LIMITS =
       new SettingKey<>("remediation.limits");
   public static final SettingKey<List<Path>> HOLD = new SettingKey<>("remediation.hold");
+
+  /** When the health document is published. */
+  enum Publishing {
+    CHANGES,
+    ALWAYS
+  }
 
   /** Whether a machine is to be there at any time. */
   enum Presence {

@@ -211,7 +211,8 @@ public final class SettingsChoice {
         page,
         metrics,
         discovery ? Optional.of(prefix) : Optional.empty(),
-        choose(SettingKey.TASK_EVENTS));
+        choose(SettingKey.TASK_EVENTS),
+        choose(SettingKey.HEALTH_PUBLISH) == SettingKey.Publishing.ALWAYS);
   }
 
   private NoticeSetting notices(String topicRoot) {

@@ -36,6 +36,9 @@ final class FeedSummary {
   /** A pause is counted in whole minutes. */
   private static final long PAUSE_MILLIS = 300_000;
 
+  /** A recovery is reported when it has lasted this long, so that a flapping node costs little. */
+  private static final long RECOVERED_MILLIS = 60_000;
+
   /** What did not change is repeated after this many times the maximum age of health. */
   private static final int AGAIN = 4;
 
@@ -128,16 +131,32 @@ final class FeedSummary {
   /** Call when something changed for a node. */
   void changed(Author author, Now now) {
     for (Map.Entry<LinkName, Told> link : links.entrySet()) {
-      if (engine.feeds(link.getKey())
-          && board.peer(author).filter(peer -> isUrgent(link.getValue(), peer, now)).isPresent()) {
-        engine.feedSoon(link.getKey(), now.monoMillis());
+      if (engine.feeds(link.getKey())) {
+        board.peer(author).ifPresent(peer -> changed(link.getKey(), link.getValue(), peer, now));
       }
     }
   }
 
-  private boolean isUrgent(Told told, Peer peer, Now now) {
+  private void changed(LinkName link, Told told, Peer peer, Now now) {
     Last last = told.nodes().get(peer.author());
-    return last != null && news(peer, now).urges(last.news());
+    if (last != null && news(peer, now).urges(last.news())) {
+      engine.feedSoon(link, now.monoMillis());
+    } else if (last != null && hasNewState(peer, last, now)) {
+      engine.feedState(link, now.monoMillis());
+    }
+  }
+
+  private static boolean isUnwell(Peer peer) {
+    return peer.report().filter(report -> report.state() != HealthState.OK).isPresent();
+  }
+
+  private boolean hasNewState(Peer peer, Last last, Now now) {
+    return !peer.report().map(HealthReport::state).equals(last.news().state())
+        && (isUnwell(peer)
+            || board
+                .view(peer.author(), now.wallMillis())
+                .filter(view -> now.wallMillis() - view.sinceWallMillis() >= RECOVERED_MILLIS)
+                .isPresent());
   }
 
   private News news(Peer peer, Now now) {
@@ -164,7 +183,7 @@ final class FeedSummary {
     for (Peer peer : board.peers()) {
       News news = news(peer, now);
       Last last = told.nodes().get(peer.author());
-      boolean wanted = last == null || isDue(news, last, now);
+      boolean wanted = last == null || isDue(news, last, now) || hasNewState(peer, last, now);
       if (wanted && !(settles && news.suspect())) {
         due.add(new Due(peer, news, last == null ? Long.MIN_VALUE : last.atMono()));
       }

@@ -30,6 +30,12 @@ final class HealthReporter {
   /** A pause is counted in whole minutes. */
   private static final long PAUSE_MILLIS = 90_000;
 
+  /** Wait after a change of the ledger until the documents show it; changes come in bursts. */
+  private static final long LEDGER_MILLIS = 25_000;
+
+  /** Further wait while the ledger's numbers are not up to date. */
+  private static final long LEDGER_AGAIN_MILLIS = 5_000;
+
   /** Name of the reading for the number of links that are up. */
   static final String LINKS_UP = "links_up";
 
@@ -49,7 +55,12 @@ final class HealthReporter {
   private boolean complete = true;
   private long begunMono;
   private long dueMono;
-  private final SortedMap<LinkName, Long> publishedMono = new TreeMap<>();
+  private final SortedMap<LinkName, Published> published = new TreeMap<>();
+  private long ledgerChangedMono;
+  private long ledgerDueMono = Long.MAX_VALUE;
+
+  /** The last health document on a link. */
+  private record Published(HealthReport report, long atMono) {}
 
   HealthReporter(NodeContext node, LedgerWriter writer, RepairRecorder repairs) {
     this.node = node;
@@ -133,7 +144,7 @@ final class HealthReporter {
 
   /** Returns when {@link #pump} has something to do. */
   long wakeMono(Now now) {
-    return numbers.isFolding() ? now.monoMillis() : dueMono();
+    return numbers.isFolding() ? now.monoMillis() : Math.min(dueMono(), ledgerDueMono);
   }
 
   void checkSoon(Now now) {
@@ -145,11 +156,43 @@ final class HealthReporter {
     if (tick) {
       numbers.foldNext();
     }
+    followLedger(now);
     if (now.monoMillis() >= dueMono()) {
       checking = true;
       begunMono = now.monoMillis();
       dueMono = now.monoMillis() + node.settings.healthMillis();
       node.out.job(new Job.RunChecks());
+    }
+  }
+
+  /** Renews the documents that show another ledger hash, except on metered links. */
+  private void followLedger(Now now) {
+    long mono = now.monoMillis();
+    long changedMono = mono - node.engine.quietMillis(mono);
+    if (changedMono != ledgerChangedMono) {
+      ledgerChangedMono = changedMono;
+      ledgerDueMono = Math.min(ledgerDueMono, mono + LEDGER_MILLIS);
+    }
+    if (mono >= ledgerDueMono) {
+      current(now).ifPresent(newest -> publishLedger(newest, mono));
+      ledgerDueMono = Long.MAX_VALUE;
+      awaitNumbers(mono);
+    }
+  }
+
+  private void awaitNumbers(long nowMono) {
+    if (report.isPresent() && ledgerDueMono == Long.MAX_VALUE && !numbers.isCurrent()) {
+      ledgerDueMono = nowMono + LEDGER_AGAIN_MILLIS;
+    }
+  }
+
+  private void publishLedger(HealthReport newest, long nowMono) {
+    for (LinkView link : node.engine.views()) {
+      Published last = published.get(link.name());
+      boolean same = last != null && last.report().ledgerPrefix() == newest.ledgerPrefix();
+      if (link.up() && !same && !node.engine.isMetered(link.name())) {
+        publish(link.name(), Optional.of(newest), nowMono);
+      }
     }
   }
 
@@ -191,7 +234,8 @@ final class HealthReporter {
     HealthReport newer = make(readings(now), uptimeSeconds, now.wallMillis());
     HealthNews news = report.map(before -> news(before, newer)).orElse(HealthNews.STATE);
     report = Optional.of(newer);
-    publish(report, news != HealthNews.NONE, now.monoMillis());
+    publish(report, now.monoMillis());
+    awaitNumbers(now.monoMillis());
     node.engine.healthReported(news, now.monoMillis());
   }
 
@@ -200,9 +244,10 @@ final class HealthReporter {
       return HealthNews.TURN;
     } else if (isCritical(before) != isCritical(after) || !samePause(before, after)) {
       return HealthNews.STATE;
+    } else if (before.state() != after.state()) {
+      return HealthNews.DEGRADED;
     }
-    boolean same = before.state() == after.state() && before.troubles().equals(after.troubles());
-    return same ? HealthNews.NONE : HealthNews.READING;
+    return before.troubles().equals(after.troubles()) ? HealthNews.NONE : HealthNews.READING;
   }
 
   private static boolean isCritical(HealthReport report) {
@@ -237,20 +282,24 @@ final class HealthReporter {
    * Publishes a report for people on every link where it is due; an empty one, which means that the
    * node is offline, on all.
    */
-  void publish(Optional<HealthReport> shown, boolean news, long nowMono) {
+  void publish(Optional<HealthReport> shown, long nowMono) {
     for (LinkView link : node.engine.views()) {
-      long last = publishedMono.getOrDefault(link.name(), Long.MIN_VALUE / 2);
-      boolean due =
-          shown.isEmpty() || nowMono - last >= node.engine.documentMillis(link.name(), news);
-      if (link.up() && due) {
+      if (link.up() && shown.map(newest -> isDue(link.name(), newest, nowMono)).orElse(true)) {
         publish(link.name(), shown, nowMono);
       }
     }
   }
 
+  private boolean isDue(LinkName link, HealthReport newest, long nowMono) {
+    Published last = published.get(link);
+    return last == null
+        || nowMono - last.atMono()
+            >= node.engine.documentMillis(link, news(last.report(), newest) != HealthNews.NONE);
+  }
+
   private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {
     node.out.send(new Send.OfHealth(link, node.engine.session(), shown));
-    publishedMono.put(link, nowMono);
+    shown.ifPresent(newest -> published.put(link, new Published(newest, nowMono)));
   }
 
   /** Publishes the newest report on a link that came up. */

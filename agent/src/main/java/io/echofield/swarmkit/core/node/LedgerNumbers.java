@@ -72,6 +72,11 @@ final class LedgerNumbers {
     openTasks = open;
   }
 
+  /** Whether the last {@link #look} left no change out. */
+  boolean isCurrent() {
+    return !folding && ledger.hashCost() == 0;
+  }
+
   boolean isFolding() {
     return folding;
   }

@@ -62,7 +62,7 @@ final class NodeCore {
       writer.sign();
       continuity.leave();
     }
-    reporter.publish(Optional.empty(), true, node.now.monoMillis());
+    reporter.publish(Optional.empty(), node.now.monoMillis());
     node.engine.sendShutdownNotice(node.now.monoMillis());
   }
 

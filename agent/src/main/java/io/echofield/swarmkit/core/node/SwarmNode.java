@@ -330,6 +330,11 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
+  /** {@link SyncEngine#hearsSeldom}. */
+  public boolean hearsSeldom() {
+    return node.engine.hearsSeldom();
+  }
+
   /** {@link SyncEngine#headsHash}. */
   public Bytes headsHash() {
     return node.engine.headsHash();

@@ -32,6 +32,8 @@ class MeteredTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
+  private static final Findings LOW =
+      Findings.of(List.of(new Reading("tank_pct", 9_000, HealthState.DEGRADED)));
 
   private final VirtualSwarm swarm =
       new VirtualSwarm(new VirtualSettings(1, false, ToyKeys.RING, 10 * SECOND, 30 * SECOND, true));
@@ -133,6 +135,35 @@ class MeteredTest {
     pump.start();
     swarm.run(MINUTE);
     assertThat(seen(van, pump)).isEqualTo(PeerState.OK);
+  }
+
+  @Test
+  @Shows("X-49")
+  void aDegradedNodeAndItsRecoveryShowSoonWhoeverItIs() {
+    VirtualNode released = node(true);
+    List<VirtualNode> site = begin(2, false);
+    for (VirtualNode pump : List.of(released, site.get(0), site.get(1), van)) {
+      VirtualNode reader = pump.equals(van) ? released : van;
+      swarm.run(5 * MINUTE);
+      pump.machine = () -> LOW;
+      swarm.run(35 * SECOND);
+      assertThat(seen(reader, pump)).as("%s", pump).isEqualTo(PeerState.DEGRADED);
+      pump.machine = () -> Findings.of(List.of());
+      swarm.run(150 * SECOND);
+      assertThat(seen(reader, pump)).as("%s", pump).isEqualTo(PeerState.OK);
+    }
+  }
+
+  @Test
+  @Shows("X-49")
+  void aFlappingPeerIsShownAsDegradedAndCostsLittle() {
+    VirtualNode pump = node(true);
+    begin(2, false);
+    pump.machine = () -> swarm.nowMillis() / (30 * SECOND) % 2 == 0 ? LOW : Findings.of(List.of());
+    swarm.run(10 * MINUTE);
+    assertThat(seen(van, pump)).isEqualTo(PeerState.DEGRADED);
+    swarm.run(110 * MINUTE);
+    assertThat(received.bytes / 120).as("bytes a minute").isLessThan(200);
   }
 
   @Test

@@ -62,6 +62,9 @@ final class BeaconDuty implements Duty {
   /** Periodic beacons with shorter pauses after an early one. */
   private static final int QUICK = 2;
 
+  /** Several nodes often change together. */
+  private static final long STATE_GATHER_MILLIS = 2_000;
+
   private static final long SECOND_MILLIS = 1_000;
 
   private final LinkSession link;
@@ -74,6 +77,8 @@ final class BeaconDuty implements Duty {
   private long repairMono = NEVER;
   private int vain;
   private long soonMono = NEVER;
+  private long stateDueMono = NEVER;
+  private long stateSentMono = -NEVER / 2;
   private boolean spareable;
   private int same;
   private long lastMono = -NEVER / 2;
@@ -98,6 +103,7 @@ final class BeaconDuty implements Duty {
     spareable = false;
     periodicMono = NEVER;
     repairMono = NEVER;
+    stateDueMono = NEVER;
     stamp = new Message.Stamp(link.context.sessions().session(), 0);
     complete = Optional.empty();
     completeMono = -NEVER / 2;
@@ -151,6 +157,15 @@ final class BeaconDuty implements Duty {
       newsMono.removeFirst();
     }
     now(at);
+  }
+
+  /**
+   * Sends a beacon soon where each costs money: a node became degraded or recovered. This has its
+   * own rate limit, so that it never delays {@link #news}.
+   */
+  void stateChanged(long nowMono) {
+    long allowed = stateSentMono + times.stateMillis();
+    stateDueMono = Math.min(stateDueMono, Math.max(nowMono + STATE_GATHER_MILLIS, allowed));
   }
 
   /** Adds the card to the next complete beacons: a peer may not have it. */
@@ -222,7 +237,11 @@ final class BeaconDuty implements Duty {
     }
     long renewal =
         link.up && link.context.host().holdsLeases() ? lastMono + times.leaseMillis() : NEVER;
-    return Math.min(Math.min(periodicMono, repairMono), Math.min(renewal, soonMono));
+    return Math.min(Math.min(periodicMono, repairMono), Math.min(renewal, earlyMono()));
+  }
+
+  private long earlyMono() {
+    return Math.min(soonMono, stateDueMono);
   }
 
   @Override
@@ -234,7 +253,9 @@ final class BeaconDuty implements Duty {
             && !link.heads.talking(nowMono);
     // Nodes of earlier releases expect the next message after six usual pauses, of which they know
     // the last three.
-    quick = soonMono <= nowMono ? QUICK : Math.max(0, quick - 1);
+    quick = earlyMono() <= nowMono ? QUICK : Math.max(0, quick - 1);
+    stateSentMono = stateDueMono == NEVER ? stateSentMono : nowMono;
+    stateDueMono = NEVER;
     long pause = quick > 0 ? times.quickMillis() : times.pauseMillis();
     if (!radio || soonMono <= nowMono || trickled) {
       say(form(nowMono), pause, nowMono);

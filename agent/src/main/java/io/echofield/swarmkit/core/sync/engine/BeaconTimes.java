@@ -35,6 +35,9 @@ final class BeaconTimes {
   /** Time in which some beacons with news are sent at once: a state may change all the time. */
   static final long METERED_NEWS_MILLIS = 600_000;
 
+  /** Shortest time between two beacons that are early because of a degraded node. */
+  static final long METERED_STATE_MILLIS = 120_000;
+
   /** Shortest time between two health documents with news. */
   static final long METERED_DOCUMENT_MILLIS = 600_000;
 
@@ -101,7 +104,8 @@ final class BeaconTimes {
     long age = settings().healthMaxAgeMillis();
     return switch (link.limits.medium()) {
       case METERED -> link.slower * (news ? METERED_DOCUMENT_MILLIS : 2 * age);
-      case LAN -> news ? 0 : Math.min(2 * COMPLETE_MILLIS, age * 2 / 3);
+      case LAN ->
+          news || settings().everyDocument() ? 0 : Math.min(2 * COMPLETE_MILLIS, age * 2 / 3);
       case FOLDER, RADIO -> 0;
     };
   }
@@ -114,6 +118,11 @@ final class BeaconTimes {
   /** Returns the time in which only a few beacons with news are sent. */
   long newsMillis() {
     return link.limits.metered() ? link.slower * METERED_NEWS_MILLIS : 0;
+  }
+
+  /** Returns the shortest time between two beacons that are early because of a degraded node. */
+  long stateMillis() {
+    return link.slower * METERED_STATE_MILLIS;
   }
 
   /** Returns the pause while this node holds a lease. */

@@ -262,8 +262,10 @@ public final class SyncEngine {
   public enum HealthNews {
     /** Nothing but numbers. */
     NONE,
-    /** The state of a reading, or whether the node is degraded. */
+    /** The state of a reading. */
     READING,
+    /** Whether the node is degraded. */
+    DEGRADED,
     /** Whether the node is critical, or people work on the machine. */
     STATE,
     /** Whether it wants to repair something or does so: others wait for it. */
@@ -288,12 +290,17 @@ public final class SyncEngine {
     }
     for (LinkSession link : links.values()) {
       if (link.up && !link.limits.radio()) {
-        if (news == HealthNews.READING && !link.limits.metered()) {
+        if (news != HealthNews.NONE && !link.limits.metered()) {
           link.beacon.now(nowMono);
+        } else if (news == HealthNews.DEGRADED) {
+          link.beacon.stateChanged(nowMono);
         } else {
           link.beacon.newHealth(nowMono);
         }
       }
+    }
+    if (news == HealthNews.DEGRADED) {
+      feeds().forEach(feed -> feed.beacon.stateChanged(nowMono));
     }
   }
 
@@ -317,6 +324,13 @@ public final class SyncEngine {
     if (link != null && link.up) {
       link.feeder.feed().ifPresent(feed -> feed.beacon.news(nowMono + FEED_NEWS_MILLIS));
     }
+  }
+
+  /** Sends a beacon in the feed of a link within minutes: a node became degraded or recovered. */
+  public void feedState(LinkName name, long nowMono) {
+    feeds()
+        .filter(feed -> feed.name.equals(name))
+        .forEach(feed -> feed.beacon.stateChanged(nowMono));
   }
 
   /** Sends this node's card soon, on the links that carry cards. */
@@ -493,6 +507,11 @@ public final class SyncEngine {
   public boolean isFed(LinkName name) {
     LinkSession link = links.get(name);
     return link != null && link.limits.metered() && link.listening.isFed();
+  }
+
+  /** Returns whether a metered link has no feed, so that health arrives only every few minutes. */
+  public boolean hearsSeldom() {
+    return up().anyMatch(link -> link.listening.unfed());
   }
 
   /** Returns whether this node reads only the feed of any link. */
