@@ -30,8 +30,8 @@ import java.util.SplittableRandom;
 /**
  * Simulates six hours of a fleet on two joined brokers, in which machines fall silent, return, shut
  * down properly and lose their links, and some nodes can send messages to people. Checks that every
- * silence that lasts is reported in time, that nothing else is, and that only a crash or a
- * partition between two senders makes two messages of one.
+ * silence that lasts is reported in time, that nothing else is, and that only a crash, a partition
+ * between two senders or the coincidence of {@link #crossed} makes two messages of one.
  */
 public final class AlarmSchedule {
   static final long SILENT_AFTER_MILLIS = 600_000;
@@ -46,8 +46,11 @@ public final class AlarmSchedule {
    */
   private static final long METERED_MILLIS = 25 * 60_000;
 
+  /** How long a sender waits for each one before it. */
+  private static final long TURN_MILLIS = 120_000;
+
   /** One turn for each other sender, the time to settle after a change, and some looks. */
-  static final long LATE_MILLIS = 2 * 120_000 + 60_000 + 90_000 + NOTICED_MILLIS;
+  static final long LATE_MILLIS = 2 * TURN_MILLIS + 60_000 + 90_000 + NOTICED_MILLIS;
 
   private static final long SLICE_MILLIS = 5_000;
   private static final int SLICES = 6 * 3_600_000 / (int) SLICE_MILLIS;
@@ -67,6 +70,9 @@ public final class AlarmSchedule {
   private final Set<String> over = new HashSet<>();
 
   private int messages;
+
+  /** When two messages crossed; -1: none did. */
+  private long crossedMillis = -1;
 
   /**
    * When the brokers were joined again: each then publishes the last message of every machine, as
@@ -114,6 +120,9 @@ public final class AlarmSchedule {
 
     /** When it last sent a message about the silence of each machine. */
     final Map<Station, Long> reported = new HashMap<>();
+
+    /** The machines for which it had waited a turn or longer before that message. */
+    final Set<Station> waitedFor = new HashSet<>();
 
     boolean left;
 
@@ -245,8 +254,22 @@ public final class AlarmSchedule {
     } else {
       over.remove(sender.node.id() + statement.number() + about.node.id());
     }
+    if (waitedMillis(sender, statement) >= TURN_MILLIS) {
+      sender.waitedFor.add(about);
+    } else {
+      sender.waitedFor.remove(about);
+    }
     twice(sender, about);
     sender.reported.put(about, now);
+  }
+
+  private static long waitedMillis(Station sender, Statement statement) {
+    Waiting incident =
+        sender.kept.stream()
+            .filter(each -> each.number().equals(statement.number()))
+            .findFirst()
+            .orElseThrow();
+    return sender.node.clock.now().wallMillis() - incident.noticedMillis();
   }
 
   private void back(Station sender, Station about) {
@@ -260,7 +283,7 @@ public final class AlarmSchedule {
     stations.forEach(each -> each.reported.remove(about));
   }
 
-  /** Only a crash, or a time in which both could not reach each other, excuses a second message. */
+  /** Only a crash, a partition between the senders, or a crossing excuses a second message. */
   private void twice(Station sender, Station about) {
     long missing = sender.misses.get(about);
     long back =
@@ -273,10 +296,26 @@ public final class AlarmSchedule {
               && (sender.reaches.get(other) < 0 || sender.reaches.get(other) > before - 60_000);
       boolean crashed =
           Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
-      if (same && !apart && !crashed) {
+      if (same && !apart && !crashed && !crossed(sender, other, about)) {
         violate(sender, "repeated what " + other.node.id() + " had said of " + about.node.id());
       }
     }
+  }
+
+  /**
+   * Whether a sender that was late acted at the very moment when another one had waited its turn
+   * for it, so that neither could have the other's record. No timeout rules that out, but it is so
+   * rare that a second time in one schedule is no coincidence.
+   */
+  private boolean crossed(Station sender, Station other, Station about) {
+    long now = swarm.nowMillis();
+    boolean crossed =
+        !other.equals(sender)
+            && other.reported.get(about) == now
+            && (sender.waitedFor.contains(about) || other.waitedFor.contains(about))
+            && (crossedMillis < 0 || crossedMillis == now);
+    crossedMillis = crossed ? now : crossedMillis;
+    return crossed;
   }
 
   private void violate(Station station, String what) {
