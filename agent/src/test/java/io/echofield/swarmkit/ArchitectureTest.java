@@ -21,7 +21,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.remedy.TimeSpan;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -206,6 +208,59 @@ class ArchitectureTest {
             .resideInAPackage(CORE)
             .should()
             .accessTargetWhere(target(owner, member)));
+  }
+
+  /** The packages that read what people write; other files are the agent's own or the system's. */
+  @ParameterizedTest(name = "Files.{0}")
+  @ValueSource(
+      strings = {
+        "readString",
+        "readAllLines",
+        "readAllBytes",
+        "lines",
+        "newBufferedReader",
+        "newInputStream"
+      })
+  void filesOfPeopleAreReadByFileText(String method) {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                in(
+                    "app.settings..",
+                    "app.links",
+                    "app.pause",
+                    "app.shared",
+                    "notice..",
+                    "link.tls"))
+            // These read /proc and a binary key store.
+            .and()
+            .haveNameNotMatching(".*\\.(ProgramObstacles|Tls)")
+            .should()
+            .accessTargetWhere(target("java.nio.file.Files", method)));
+  }
+
+  @ParameterizedTest(name = "{0}.parse")
+  @ValueSource(
+      strings = {
+        "Duration",
+        "Period",
+        "Instant",
+        "LocalDate",
+        "LocalTime",
+        "LocalDateTime",
+        "OffsetDateTime",
+        "ZonedDateTime"
+      })
+  void timesOfPeopleAreReadByTimeSpanAndPointInTime(String type) {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                in("api", "app.calls", "app.settings..", "app.pause", "check..", "remedy.."))
+            .and(not(belongToAnyOf(TimeSpan.class, PointInTime.class)))
+            .should()
+            .accessTargetWhere(target("java.time." + type, "parse")));
   }
 
   /** A method, a field or a method reference, on the type or on what inherits it. */

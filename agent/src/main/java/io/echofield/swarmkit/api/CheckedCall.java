@@ -5,7 +5,10 @@ import io.echofield.swarmkit.api.CallForm.JsonType;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,8 +34,8 @@ public final class CheckedCall {
   /** An answer repeats this much of an unknown name. */
   private static final int NAME_CHARACTERS_MAX = 64;
 
-  private static final Instant TIME_MIN = Instant.parse("0000-01-01T00:00:00Z");
-  private static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
+  private static final Instant TIME_MIN = firstSecond(0);
+  private static final Instant TIME_MAX = firstSecond(10_000).minusSeconds(1);
 
   /** Answers a call whose arguments were checked. */
   public interface Answerer {
@@ -160,13 +163,15 @@ public final class CheckedCall {
     }
   }
 
+  private static Instant firstSecond(int year) {
+    return LocalDate.of(year, 1, 1).atStartOfDay().toInstant(ZoneOffset.UTC);
+  }
+
+  /** False for a text that is no time: the call explains the form. */
   private static boolean isOutOfRange(String text) {
-    try {
-      Instant time = Instant.parse(text);
-      return time.isBefore(TIME_MIN) || time.isAfter(TIME_MAX);
-    } catch (DateTimeParseException e) {
-      return false; // the call explains the form of a time
-    }
+    return PointInTime.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
+        .filter(time -> time.isBefore(TIME_MIN) || time.isAfter(TIME_MAX))
+        .isPresent();
   }
 
   private void take(Argument argument, Object value) {

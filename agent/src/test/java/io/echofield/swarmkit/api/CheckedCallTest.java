@@ -90,7 +90,8 @@ class CheckedCallTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"+1000000000-01-01T00:00:00Z", "-1000000000-01-01T00:00:00Z"})
+  @ValueSource(
+      strings = {"+1000000000-01-01T00:00:00Z", "-1000000000-01-01T00:00:00Z", "999999999w"})
   void aTimeBeyondTheCalendarIsRefused(String until) {
     assertThat(call("agent.pause", Map.of("until", until)).exit()).isEqualTo(Exit.USAGE);
   }

@@ -122,6 +122,9 @@ class WrittenFilesTest {
     Path password = Files.writeString(folder.resolve("pw"), "grün", ISO_8859_1);
     assertThatThrownBy(() -> PasswordFile.read(password))
         .hasMessageContainingAll(password.toString(), "save the file in the encoding UTF-8");
+    machine.file("links: [{mqtt: \"mqtt://me@hq\", password_file: \"%s\"}]".formatted(password));
+    assertThat(machine.loaded(AgentFlags.none()).obstacles())
+        .anyMatch(line -> line.contains(password + ": not text in UTF-8"));
   }
 
   @Test
@@ -160,6 +163,12 @@ class WrittenFilesTest {
             "node_id: a" + "\n".repeat(LONG) + "cell: [",
             "{node_id: a, " + keys + "}",
             "health: {checks: {reach: {wan: a, " + keys + "}}}",
+            "broker: {bind: '" + ":".repeat(LONG) + "x'}",
+            "no_proxy: ['" + ":".repeat(LONG) + "x']",
+            "data_dir: " + "a/".repeat(LONG / 2),
+            "links: [{http: 'http://h" + "/".repeat(LONG) + "x'}]",
+            "health: {checks: {disk: {degraded: 1" + blanks + "x}}}",
+            "health: {checks: {temperature: {degraded: 1" + blanks + "x}}}",
             "health: {checks: {service: {web: a" + blanks + "b}}}");
     SettingsFixture machine = new SettingsFixture(folder);
     Fuzzer.test(

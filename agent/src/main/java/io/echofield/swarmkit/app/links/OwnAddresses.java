@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class OwnAddresses {
   private static final Pattern LITERAL =
       Pattern.compile(
-          "((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+          "((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
   private OwnAddresses() {}
 

@@ -20,6 +20,9 @@ public final class PathText {
   /** Quotes that word processors and web pages put in place of straight ones. */
   public static final String TYPOGRAPHIC_QUOTES = "“”„‟‘’‚‛«»‹›";
 
+  /** Linux opens no longer path: PATH_MAX. */
+  private static final int CHARACTERS_MAX = 4_096;
+
   private static final boolean BACKSLASH_SEPARATES = File.separatorChar == '\\';
   private static final String BLANK = "[\\s\\p{Z}\\p{Cf}]";
   private static final String QUOTE = "[\"'`" + TYPOGRAPHIC_QUOTES + "]";
@@ -88,6 +91,8 @@ public final class PathText {
   public static Decoded<Path> read(String text, Path base, Path home) {
     if (text.isBlank()) {
       return refused("a path", text, "write the name of a file or folder");
+    } else if (text.length() > CHARACTERS_MAX) {
+      return refused("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
     }
     Optional<Slip> slip = slip(text);
     if (slip.isPresent()) {

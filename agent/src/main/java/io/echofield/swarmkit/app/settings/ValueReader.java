@@ -26,14 +26,17 @@ import java.util.regex.Pattern;
  * The name of the option or key stands before it.
  */
 public final class ValueReader {
+  /** Form of the blanks before a unit. A search tries each run of them only once. */
+  public static final String BLANKS = "(?<![\\s\\p{Zs}])[\\s\\p{Zs}]*+";
+
   /** Form of a per cent sign behind a number. */
-  public static final String PER_CENT = "[\\s\\p{Zs}]*%";
+  public static final String PER_CENT = BLANKS + "%";
 
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
   private static final Pattern WHOLE = Pattern.compile("[0-9]{1,9}");
   private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
   private static final Pattern LITERAL =
-      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
+      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
   /** Words for nothing at all. */
   private static final List<String> NO = List.of("off", "none");
@@ -46,7 +49,9 @@ public final class ValueReader {
   public static Decoded<Long> duration(String text, long minMillis, long maxMillis) {
     OptionalLong millis = TimeSpan.millis(text);
     if (millis.isEmpty()) {
-      return refused("a duration, not " + Wording.shown(text), TimeSpan.advice(text).orElse("write it like 30s, 5m or 2h"));
+      return refused(
+          "a duration, not " + Wording.shown(text),
+          TimeSpan.advice(text).orElse("write it like 30s, 5m or 2h"));
     }
     if (millis.getAsLong() < minMillis || millis.getAsLong() > maxMillis) {
       String range = Spans.text(minMillis) + " to " + Spans.text(maxMillis);

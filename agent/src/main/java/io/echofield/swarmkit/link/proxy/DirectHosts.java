@@ -29,7 +29,7 @@ public final class DirectHosts {
   /** Only these: Java would ask the name service about 1.2.3.400. */
   private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
 
-  private static final Pattern IPV6 = Pattern.compile("[0-9a-f:.]*:[0-9a-f:.]*");
+  private static final Pattern IPV6 = Pattern.compile("[0-9a-f.]*:[0-9a-f:.]*");
   private static final Pattern NAME = Pattern.compile("[^\\s/:*\\[\\]]+");
 
   private final List<Entry> entries;

@@ -155,11 +155,18 @@ public record ScriptFolder(Path path) {
     return (Integer) Files.getAttribute(file, "unix:mode");
   }
 
-  private static ScriptHeader header(Path file) throws IOException {
-    Decoded<ScriptHeader> header;
+  private static String beginning(Path file, int bytes) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      header = ScriptHeader.read(FileText.lenient(in.readNBytes(ScriptHeader.BYTES_MAX)));
+      return FileText.lenient(in.readNBytes(bytes));
     }
+  }
+
+  private static ScriptHeader header(Path file) throws IOException {
+    String text = beginning(file, ScriptHeader.BYTES_USUAL);
+    if (!ScriptHeader.endsIn(text)) {
+      text = beginning(file, ScriptHeader.BYTES_MAX);
+    }
+    Decoded<ScriptHeader> header = ScriptHeader.read(text);
     if (header instanceof Decoded.Accepted<ScriptHeader> good) {
       return good.value();
     }

@@ -19,8 +19,11 @@ import java.util.regex.Pattern;
  * @param timeoutMillis from {@code # timeout: 30m}
  */
 record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
+  /** More of a file is read only if all of this is comments, such as a licence. */
+  static final int BYTES_USUAL = 8_192;
+
   /** The rest of a file is not read. */
-  static final int BYTES_MAX = 8_192;
+  static final int BYTES_MAX = 1 << 20;
 
   static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
@@ -38,6 +41,15 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   private static final Pattern SLIP =
       Pattern.compile("(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+[0-9]\\S*)");
 
+  /** Whether the beginning of a file has the first command. */
+  static boolean endsIn(String text) {
+    return !text.lines().map(String::strip).allMatch(ScriptHeader::isNoCommand);
+  }
+
+  private static boolean isNoCommand(String line) {
+    return line.isEmpty() || line.startsWith("#");
+  }
+
   /** Reads the beginning of a file; a compiled program has the defaults. */
   static Decoded<ScriptHeader> read(String text) {
     ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
@@ -46,7 +58,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     boolean isAbove = true;
     for (int i = 0; i < lines.size(); i++) {
       String line = isAbove ? lines.get(i).strip() : lines.get(i).stripTrailing();
-      isAbove &= line.isEmpty() || line.startsWith("#");
+      isAbove &= isNoCommand(line);
       if (line.startsWith("#!")) {
         continue;
       }

@@ -59,6 +59,14 @@ class ScriptFolderTest {
   }
 
   @Test
+  void aSettingBelowALongLicenceApplies() throws Exception {
+    script("long", "rwxr-xr-x", "# No warranty.\n".repeat(2_000) + "# timeout: 2s\nls");
+    assertThat(new ScriptFolder(folder).read(file -> false).scripts())
+        .extracting(one -> one.fixed().get(ScriptHandler.TIMEOUT))
+        .containsExactly("2000");
+  }
+
+  @Test
   void nothingRunsFromAFolderThatOthersMayChange() throws Exception {
     script("update-maps", "rwxr-xr-x", "");
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));

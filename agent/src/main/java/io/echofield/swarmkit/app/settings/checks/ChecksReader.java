@@ -24,7 +24,8 @@ public final class ChecksReader {
   private static final Scale CHARGE = new Scale(0, 100, ValueReader.PER_CENT, -1);
 
   private static final Scale LOAD = new Scale(0, 1_000, "", 1);
-  private static final Scale CELSIUS = new Scale(-60, 126, "[\\s\\p{Zs}]*°?[\\s\\p{Zs}]*C", 1);
+  private static final Scale CELSIUS =
+      new Scale(-60, 126, ValueReader.BLANKS + "°?[\\s\\p{Zs}]*+C", 1);
   private static final List<String> OF_OTHER_VERSIONS =
       List.of("clock", "link", "process", "unit", "systemd", "file_age");
 

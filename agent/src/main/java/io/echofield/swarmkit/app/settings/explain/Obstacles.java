@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.PasswordFile;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.SettingKey;
 import io.echofield.swarmkit.check.host.TemperatureCheck;
@@ -181,11 +182,23 @@ public final class Obstacles {
 
   private static Optional<String> unreadable(Path passwordFile) {
     return Files.isReadable(passwordFile)
-        ? Optional.empty()
+        ? noPassword(passwordFile)
         : Optional.of(
             Files.exists(passwordFile)
                 ? ThisUser.name() + " cannot read the password file " + passwordFile
                 : "there is no password file " + passwordFile + " on this machine");
+  }
+
+  /** Leaves a pipe alone: reading it would wait, and take the password from the agent. */
+  private static Optional<String> noPassword(Path file) {
+    try {
+      if (Files.isRegularFile(file) || Files.isDirectory(file)) {
+        String unused = PasswordFile.read(file);
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    }
   }
 
   /** Why a link cannot present its certificate. */

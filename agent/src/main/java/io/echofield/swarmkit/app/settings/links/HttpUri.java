@@ -68,7 +68,7 @@ record HttpUri(boolean tls, String host, int port, String path, LinkOptions opti
               + "password_file");
     }
     String host = form.group(3) == null ? form.group(4) : form.group(3);
-    String path = form.group(6).replaceFirst("/+$", "");
+    String path = form.group(6).replaceFirst("(?<!/)/++$", "");
     try {
       Optional<String> user = Optional.ofNullable(form.group(2)).map(UriOptions::decoded);
       Map<String, String> query = UriOptions.split(form.group(7));

@@ -2,14 +2,13 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
-import io.echofield.swarmkit.app.settings.yaml.FileText;
+import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.SharedPages;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -75,14 +74,13 @@ final class ShareVerbs {
     }
 
     private String text() {
-      try (InputStream in = Files.newInputStream(file)) {
-        byte[] bytes = in.readNBytes(SharedText.BYTES_MAX + 1);
-        if (bytes.length > SharedText.BYTES_MAX) {
-          throw new Failure(Exit.CONFIG, file + " has more than 32 kB", "remove comments");
-        }
-        return FileText.decode(bytes);
+      try {
+        return FileText.read(file, SharedText.BYTES_MAX);
+      } catch (FileText.TooLongException e) {
+        throw new Failure(Exit.CONFIG, file + " has more than 32 kB", "remove comments", e);
       } catch (FileText.NoTextException e) {
-        throw new Failure(Exit.CONFIG, e.in(file.toString()).text() + ": " + e.getMessage(), "", e);
+        String place = Origin.file(file.toString(), e.line(), e.column()).text();
+        throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
       } catch (IOException e) {
         throw new Failure(
             Exit.USAGE, "cannot read " + file + ": " + Reasons.of(e), "check the path", e);
