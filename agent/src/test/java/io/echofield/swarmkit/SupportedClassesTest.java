@@ -120,10 +120,26 @@ class SupportedClassesTest {
 
   @Test
   void thePageNamesTheseClasses() throws IOException {
-    String page = Files.readString(MODULE.resolve("../docs/library.md"));
-    String list = page.substring(page.indexOf("\n## Supported classes"));
-    assertThat(Pattern.compile("`([A-Z]\\w+)`").matcher(list).results().map(name -> name.group(1)))
+    assertThat(classesBelow("## Supported classes"))
         .containsExactlyInAnyOrderElementsOf(NAMED.stream().map(Class::getSimpleName).toList());
+  }
+
+  @Test
+  void thePageNamesTheTypesThatAreNotSupported() throws IOException {
+    assertThat(classesBelow("### Types that are not supported"))
+        .containsAll(INTERNAL.stream().map(Class::getSimpleName).toList());
+  }
+
+  /** Returns the classes that docs/library.md names between this heading and the next. */
+  private static List<String> classesBelow(String heading) throws IOException {
+    String page = Files.readString(MODULE.resolve("../docs/library.md"));
+    int from = page.indexOf("\n" + heading);
+    String section = page.substring(from, page.indexOf("\n#", from + 1));
+    return Pattern.compile("`([A-Z]\\w+)`")
+        .matcher(section)
+        .results()
+        .map(name -> name.group(1))
+        .toList();
   }
 
   /** One line for each member of the named classes and of the types in their signatures. */
