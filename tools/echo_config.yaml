@@ -93,7 +93,7 @@ accept:
 # Settings of this file that shared ones do not change.
 #keep: [health.checks.memory, remediation.limits]
 
-# What a node does about its health. Mode: off; dry-run (only reports what it would do); approve
+# What a node does about its health. Mode: off; dry-run (only reports what it would do, but orders run); approve
 # (each action waits for `echofield task approve`); auto.
 # Tasks and rules may name these actions, and the built-in ones: notify, collect-diagnostics, clean-own-temp.
 # A task may set a parameter that has min, max or default, within that range; all others are fixed.
