@@ -4,6 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.driver.NodeStoppedException;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
 import java.io.IOException;
@@ -176,6 +177,8 @@ public final class ApiServer implements AutoCloseable {
       return CallThreads.work(() -> calls.call(verb, arguments));
     } catch (Refusal e) {
       return e.answer();
+    } catch (NodeStoppedException e) {
+      return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
     } catch (RuntimeException e) {
       LOG.error("api={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
       return ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");

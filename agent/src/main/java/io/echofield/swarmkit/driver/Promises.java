@@ -38,7 +38,7 @@ final class Promises {
   }
 
   private void breakAll(Optional<Throwable> cause) {
-    Throwable reason = cause.orElseGet(() -> new IllegalStateException("the node has stopped"));
+    Throwable reason = cause.orElseGet(NodeStoppedException::new);
     open.forEach((number, future) -> future.completeExceptionally(reason));
   }
 }

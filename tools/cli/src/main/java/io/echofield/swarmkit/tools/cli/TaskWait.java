@@ -10,6 +10,7 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Waits for the end of a task. Its result goes to standard output, and what it waits for to
@@ -20,7 +21,7 @@ final class TaskWait {
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
   /** Longest wait for an agent that has stopped: the task may be its upgrade. */
-  private static final int RESTART_PAUSES_MAX = 120;
+  private static final long RESTART_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
   private final Globals globals;
   private final String id;
@@ -60,10 +61,11 @@ final class TaskWait {
 
   private ApiAnswer ask(String call) {
     ApiAnswer answer = agent.call(call, Map.of("id", id));
-    for (int i = 0; i < RESTART_PAUSES_MAX && answer.exit() == Exit.UNAVAILABLE; i++) {
-      if (i == 0) {
-        Notes.print(globals, List.of("the agent does not answer; waiting for it to start again"));
-      }
+    if (answer.exit() == Exit.UNAVAILABLE) {
+      Notes.print(globals, List.of("The agent does not answer; waiting for it."));
+    }
+    long end = System.nanoTime() + RESTART_NANOS_MAX;
+    while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
       sleep(PAUSE_MILLIS_MAX);
       Optional<RunningAgent> next = AgentChoice.running(globals);
       if (next.isPresent()) {
