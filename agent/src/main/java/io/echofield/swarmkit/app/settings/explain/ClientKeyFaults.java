@@ -1,15 +1,17 @@
 package io.echofield.swarmkit.app.settings.explain;
 
+import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.link.tls.Tls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,12 +25,12 @@ public final class ClientKeyFaults {
    * Returns one fault for each such link. Files that this user cannot read are {@link Obstacles}:
    * they may be meant for another machine.
    */
-  public static List<Fault> of(SettingsResult.Loaded loaded) {
+  public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> chosen) {
     List<Fault> faults = new ArrayList<>();
-    for (LinkSetting link : loaded.settings().links()) {
+    for (LinkSetting link : settings.links()) {
       Optional<String> why = fault(client(link));
       if (why.isPresent()) {
-        Origin at = loaded.chosen().get("links." + link.name()).origin();
+        Origin at = chosen.get("links." + link.name()).origin();
         faults.add(new Fault(at, "the link " + link.name() + " cannot log in: " + why.get()));
       }
     }

@@ -40,7 +40,7 @@ class ClientKeyFaultsTest {
         """);
     SettingsResult.Loaded loaded = machine.loaded(AgentFlags.none());
 
-    assertThat(ClientKeyFaults.of(loaded))
+    assertThat(ClientKeyFaults.of(loaded.settings(), loaded.chosen()))
         .extracting(Fault::line)
         .satisfiesExactly(
             line -> assertThat(line).contains(":5:5: the link other ", "do not belong together"),

@@ -68,7 +68,7 @@ final class ConfigCheckVerb extends Subcommand {
 
   private int right(SettingsResult.Loaded own) {
     own.file().ifPresent(OwnerProcess::judge);
-    List<Fault> keys = ClientKeyFaults.of(own);
+    List<Fault> keys = ClientKeyFaults.of(own.settings(), own.chosen());
     if (!keys.isEmpty()) {
       return wrong(new SettingsResult.Faulty(keys));
     }
