@@ -199,8 +199,7 @@ public final class ApiServer implements AutoCloseable {
       byte[] json = JSON.std.asBytes(answer.document());
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.getResponseHeaders().set(EXIT_HEADER, Integer.toString(answer.exit()));
-      exchange.sendResponseHeaders(status, json.length);
-      exchange.getResponseBody().write(json);
+      HttpPort.send(exchange, status, json);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.web;
 
 import com.sun.net.httpserver.HttpContext;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -66,6 +67,16 @@ public final class HttpPort {
   /** Serves a path and all below it. */
   public void serve(String path, HttpHandler handler) {
     HttpContext unused = server.createContext(path, handler);
+  }
+
+  /** Sends a whole answer. HEAD gets no body: the JDK would print a warning about one. */
+  public static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
+    if (exchange.getRequestMethod().equalsIgnoreCase("HEAD")) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
   }
 
   public void start() {

@@ -6,10 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +68,23 @@ class ApiServerIT {
     try (ApiServer server = ApiServer.start(host, 0, agent, TOKEN);
         AgentCalls calls = new HttpAgentCalls(host, server.port(), TOKEN, TIMEOUT_MILLIS)) {
       assertThat(calls.call("status", Map.of()).document()).containsEntry("verb", "status");
+    }
+  }
+
+  @Test
+  void aHeadRequestIsRefusedWithoutAWarningOfTheJdk() throws IOException {
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Logger jdk = Logger.getLogger("com.sun.net.httpserver");
+    jdk.setFilter(record -> warnings.add(record.getMessage()));
+    try (ApiServer server = ApiServer.start(HOST, 0, new Stopping(), TOKEN)) {
+      URI uri = URI.create("http://" + HOST + ":" + server.port() + "/v1/status");
+      HttpURLConnection head = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+      head.setRequestMethod("HEAD");
+
+      assertThat(head.getResponseCode()).isEqualTo(403);
+      assertThat(warnings).isEmpty();
+    } finally {
+      jdk.setFilter(null);
     }
   }
 

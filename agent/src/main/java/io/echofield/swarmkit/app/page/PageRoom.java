@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
+import io.echofield.swarmkit.web.HttpPort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -129,8 +130,7 @@ final class PageRoom implements HttpHandler, AutoCloseable {
         headers.set("Vary", "Accept-Encoding");
         sent = gzip(content);
       }
-      exchange.sendResponseHeaders(status, sent.length);
-      exchange.getResponseBody().write(sent);
+      HttpPort.send(exchange, status, sent);
     }
   }
 

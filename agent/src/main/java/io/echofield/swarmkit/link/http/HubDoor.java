@@ -140,8 +140,7 @@ final class HubDoor {
   private static void refuse(HttpExchange exchange) throws IOException {
     byte[] text = FOR_PEOPLE.getBytes(StandardCharsets.US_ASCII);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=us-ascii");
-    exchange.sendResponseHeaders(404, text.length);
-    exchange.getResponseBody().write(text);
+    HttpPort.send(exchange, 404, text);
     exchange.close();
   }
 
