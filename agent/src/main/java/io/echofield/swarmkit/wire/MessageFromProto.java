@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.sync.Digests;
+import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
 import io.echofield.swarmkit.wire.v1.Beacon;
@@ -24,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts parsed messages without entries, and refuses values out of range. Pure. */
 final class MessageFromProto {
@@ -72,7 +74,21 @@ final class MessageFromProto {
           case NONE, UNRECOGNIZED -> Feeding.NONE;
         };
     long next = Integer.toUnsignedLong(proto.getNextSeconds());
-    return new Message.Beacon.Manner(next > NEXT_SECONDS_MAX ? 0 : (int) next, feeding);
+    List<Message.Beacon.Trait> traits =
+        Stream.of(Message.Beacon.Trait.values())
+            .filter(trait -> (proto.getTraits() & (1 << trait.ordinal())) != 0)
+            .toList();
+    return new Message.Beacon.Manner(next > NEXT_SECONDS_MAX ? 0 : (int) next, feeding, traits);
+  }
+
+  private static Distance distance(Far proto) {
+    Distance.Reach reach =
+        switch (proto.getReach()) {
+          case LOCAL -> Distance.Reach.LOCAL;
+          case OTHER_SITE -> Distance.Reach.OTHER_SITE;
+          case REMOTE, UNRECOGNIZED -> Distance.Reach.REMOTE;
+        };
+    return new Distance(reach, Limits.unsigned(proto.getDelaySeconds()) * 1_000);
   }
 
   /**
@@ -97,7 +113,8 @@ final class MessageFromProto {
               health(proto.hasHealth(), proto.getHealth()),
               version(proto.getVersion()),
               proto.getGoodbye(),
-              proto.getSuspect()));
+              proto.getSuspect(),
+              distance(proto)));
     }
     return far;
   }

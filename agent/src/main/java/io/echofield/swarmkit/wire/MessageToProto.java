@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.sync.Digests;
+import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.wire.v1.Beacon;
 import io.echofield.swarmkit.wire.v1.Far;
@@ -49,7 +50,9 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setGoodbye(beacon.goodbye())
             .setVersion(beacon.version())
             .setNextSeconds(beacon.manner().nextSeconds())
-            .setFeeding(proto(beacon.manner().feeding()));
+            .setFeeding(proto(beacon.manner().feeding()))
+            .setTraits(
+                beacon.manner().traits().stream().mapToInt(trait -> 1 << trait.ordinal()).sum());
     for (Message.Beacon.Lease lease : beacon.leases()) {
       proto.addLeases(Lease.newBuilder().setTask(lease.task()).setTerm(lease.term()));
     }
@@ -69,6 +72,14 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     };
   }
 
+  private static Far.Reach proto(Distance.Reach reach) {
+    return switch (reach) {
+      case LOCAL -> Far.Reach.LOCAL;
+      case OTHER_SITE -> Far.Reach.OTHER_SITE;
+      case REMOTE -> Far.Reach.REMOTE;
+    };
+  }
+
   private static Far.Builder proto(Message.Beacon.Far far) {
     Far.Builder proto =
         Far.newBuilder()
@@ -79,7 +90,9 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setName(far.name())
             .setVersion(far.version())
             .setGoodbye(far.goodbye())
-            .setSuspect(far.suspect());
+            .setSuspect(far.suspect())
+            .setReach(proto(far.distance().reach()))
+            .setDelaySeconds((int) ((far.distance().delayMillis() + 999) / 1_000));
     far.health().ifPresent(report -> proto.setHealth(PartsWire.toProto(report)));
     return proto;
   }

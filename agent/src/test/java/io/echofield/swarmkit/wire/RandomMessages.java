@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.sync.Digests;
+import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Valid messages of every kind, drawn from the seed of a {@link RandomLedger}. */
 public final class RandomMessages {
@@ -93,7 +95,10 @@ public final class RandomMessages {
         version(),
         list(3, this::far),
         random.nextBoolean() ? Optional.of(card()) : Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        new Message.Beacon.Manner(
+            0,
+            Message.Beacon.Feeding.NONE,
+            Stream.of(Message.Beacon.Trait.values()).filter(any -> random.nextBoolean()).toList()));
   }
 
   Card card() {
@@ -119,7 +124,8 @@ public final class RandomMessages {
         random.nextBoolean() ? Optional.of(report()) : Optional.empty(),
         version(),
         random.nextBoolean(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        new Distance(Distance.Reach.values()[random.nextInt(3)], random.nextInt(600) * 1_000L));
   }
 
   private Message.Heads heads() {

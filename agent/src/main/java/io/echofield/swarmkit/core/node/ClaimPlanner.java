@@ -1,17 +1,25 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait
@@ -22,14 +30,17 @@ import java.util.TreeMap;
  * the attempt ends as FAILED with an unknown outcome. One thread.
  */
 final class ClaimPlanner {
-  /** Length of one turn, and the time in which another claim may win. A LAN is far faster. */
+  /** Length of one turn on a LAN, and the shortest time for which a claim settles. */
   static final long SLOT_MILLIS = 500;
 
-  /**
-   * The same while entries of others come only from retained tails. Below a quarter of the shortest
-   * usual lease, for which a claim may wait.
-   */
-  static final long LATE_SLOT_MILLIS = 12_000;
+  /** A holder whose renewals do not arrive here keeps its task this long while it is present. */
+  static final long PRESENT_MILLIS_MAX = 86_400_000;
+
+  /** The same for a holder that may be at a site behind a radio, where nobody reports on it. */
+  static final long BEHIND_RADIO_MILLIS = 3 * LeaseBook.RADIO_MILLIS;
+
+  /** Peers come and go without an event that concerns a task. */
+  private static final long LOOK_AGAIN_MILLIS = 1_000;
 
   /**
    * Most claims of this node that have not started; with this many it claims nothing further. Their
@@ -96,17 +107,24 @@ final class ClaimPlanner {
   private final NodeContext node;
   private final ExecutionGate gate;
   private final Labels labels;
+  private final Distances distances;
   private final Candidates candidates;
+  private final BacklogGate backlog;
+  private final ClaimSettling settling;
   private final LeaseBook leases;
   private final EarlierClaims earlier;
   // while the process runs
   private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
+  private final SortedSet<TaskKey> withCreation = new TreeSet<>();
 
   ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseBook leases) {
     this.node = node;
     this.gate = gate;
     this.labels = new Labels(node.settings.labels());
-    this.candidates = new Candidates(node.self, node.parts.hash(), node.board);
+    this.distances = new Distances(node);
+    this.candidates = new Candidates(node, distances);
+    this.backlog = new BacklogGate(node, distances);
+    this.settling = new ClaimSettling(node, distances, candidates, backlog);
     this.leases = leases;
     this.earlier = new EarlierClaims(node.self, node.ledger);
   }
@@ -117,6 +135,47 @@ final class ClaimPlanner {
   void found(TaskView task, Now now) {
     Watch watch = Watch.of(task, now.monoMillis()).asFirst();
     watches.put(task.id().key(), watch.bidding(now.monoMillis() + FOUND_PAUSE_MILLIS));
+    if (task.target().isEmpty()) {
+      backlog.found(task.id().key());
+    }
+  }
+
+  /** Takes over what an earlier core of this process knew of peers and backlogs. */
+  void resume(ClaimPlanner before) {
+    distances.resume(before.distances);
+    backlog.resume(before.backlog);
+  }
+
+  Distances distances() {
+    return distances;
+  }
+
+  BacklogGate backlog() {
+    return backlog;
+  }
+
+  /** Takes a peer's live beacon that is newer than all before. */
+  void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
+    if (distances.way(sender).isEmpty() || !candidates.present().contains(sender)) {
+      candidates.refresh();
+    }
+    distances.heard(link, sender, beacon);
+    backlog.heard(sender, beacon);
+    settling.heard(link, sender, beacon);
+  }
+
+  /** Takes a new entry about an unsettled any-node task; {@code from}: empty if not over a link. */
+  void merged(TaskView task, Entry entry, Optional<LinkName> from, boolean foreign) {
+    TaskKey key = task.id().key();
+    if (foreign) {
+      backlog.came(key, from.isPresent() ? BacklogGate.Kind.LINK : BacklogGate.Kind.FILE, from);
+    } else if (backlog.origin(key).isEmpty()) {
+      backlog.came(key, BacklogGate.Kind.OWN, from);
+    }
+    if (entry.body() instanceof Body.Life life && life.phase() == Phase.CLAIMED) {
+      from.flatMap(node.engine::claimLink)
+          .ifPresent(link -> settling.answer(task, entry.author(), link));
+    }
   }
 
   /** Whether a further claim is allowed. */
@@ -166,6 +225,8 @@ final class ClaimPlanner {
   /** Forgets a task that no longer concerns this node. */
   void drop(TaskKey key) {
     watches.remove(key);
+    withCreation.remove(key);
+    backlog.drop(key);
     leases.drop(key);
   }
 
@@ -175,15 +236,26 @@ final class ClaimPlanner {
     if (held.isEmpty() || leases.lost(held.get(), now)) {
       return release(task);
     }
-    long settledMono =
-        held.get().claimedMono() + (node.engine.hearsLate() ? LATE_SLOT_MILLIS : SLOT_MILLIS);
-    if (now.monoMillis() < settledMono) {
-      return new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_CLAIMS.reason(), settledMono);
+    LeaseBook.Held claim = held.get();
+    if (!claim.isSettled()) {
+      long shortestMono = claim.claimedMono() + SLOT_MILLIS;
+      long settledMono = now.monoMillis() < shortestMono ? shortestMono : settledMono(task, claim);
+      if (now.monoMillis() < settledMono) {
+        long lookMono = Math.min(settledMono, now.monoMillis() + LOOK_AGAIN_MILLIS);
+        return new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_CLAIMS.reason(), lookMono);
+      }
+      claim = leases.settled(task.id().key(), now.monoMillis());
     }
     long patientMono =
-        Math.min(leases.endsMono(held.get()), held.get().claimedMono() + leases.patienceMillis());
+        Math.min(
+            leases.endsMono(claim), claim.settledMono() - SLOT_MILLIS + leases.patienceMillis());
     if (now.monoMillis() >= patientMono) {
       return release(task);
+    }
+    Optional<Reason> catchingUp = backlog.holds(task);
+    if (catchingUp.isPresent()) {
+      return new NextStep.WaitsUntil(
+          catchingUp.get(), Math.min(patientMono, now.monoMillis() + LOOK_AGAIN_MILLIS));
     }
     if (!handsFree) {
       return new NextStep.WaitsForOtherAction(patientMono);
@@ -198,6 +270,22 @@ final class ClaimPlanner {
       return new NextStep.WaitsUntil(wait.reason(), patientMono);
     }
     return release(task);
+  }
+
+  private long settledMono(TaskView task, LeaseBook.Held claim) {
+    if (withCreation.remove(task.id().key())) {
+      return claim.claimedMono();
+    }
+    return node.ledger.reader().live(task.id().key()).stream()
+        .filter(stored -> stored.entry().log().equals(node.own.id()))
+        .filter(
+            stored ->
+                stored.entry().body() instanceof Body.Life life
+                    && claim.is(life.gen(), life.term()))
+        .findFirst()
+        .map(stored -> settling.settledMono(task, stored, claim.claimedMono()))
+        .orElse(
+            claim.claimedMono() + node.settings.leaseMillis()); // written in an earlier log epoch
   }
 
   private NextStep release(TaskView task) {
@@ -216,7 +304,8 @@ final class ClaimPlanner {
       return new NextStep.Waits(
           WaitCode.WAIT_TAKEOVERS_USED.reason().with("attempts", task.attempts()));
     }
-    long untilMono = respectedUntilMono(watch.holder().orElseThrow(), watch.heardMono());
+    Author holder = watch.holder().orElseThrow();
+    long untilMono = respectedUntilMono(holder, watch.heardMono());
     return now.monoMillis() < untilMono
         ? new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_HOLDER.reason(), untilMono)
         : bid(task, watch, handsFree, now);
@@ -225,7 +314,32 @@ final class ClaimPlanner {
   /** The lease of a removed member ends immediately, because its entries no longer count. */
   private long respectedUntilMono(Author holder, long heardMono) {
     boolean removed = !node.roster.open() && node.roster.member(holder).isEmpty();
-    return removed ? heardMono : leases.respectedUntilMono(holder, heardMono);
+    if (removed) {
+      return heardMono;
+    }
+    boolean near =
+        distances.isLocal(holder)
+            && distances.way(holder).filter(way -> way.next().equals(holder)).isPresent();
+    long untilMono = leases.respectedUntilMono(near, heardMono);
+    if (near || node.now.monoMillis() < untilMono) {
+      return untilMono;
+    }
+    long longestMono = heardMono + longestMillis(holder);
+    return Math.max(
+        untilMono, Math.min(longestMono, node.now.monoMillis() + node.settings.leaseMillis()));
+  }
+
+  /** Returns for how long a holder keeps its task whose renewals do not arrive here. */
+  private long longestMillis(Author holder) {
+    if (candidates.present().contains(holder)) {
+      return PRESENT_MILLIS_MAX;
+    }
+    boolean mayBeHidden =
+        !holder.equals(node.self)
+            && node.board.peer(holder).isEmpty()
+            && candidates.present().stream()
+                .anyMatch(peer -> distances.of(peer).reach() == Distance.Reach.OTHER_SITE);
+    return mayBeHidden ? BEHIND_RADIO_MILLIS : 0;
   }
 
   /** Claims a free task when it is this node's turn. */
@@ -242,22 +356,54 @@ final class ClaimPlanner {
     } else if (verdict instanceof ExecutionGate.Wait wait) {
       return new NextStep.Waits(wait.reason());
     }
+    Optional<Reason> catchingUp = backlog.holds(task);
+    if (catchingUp.isPresent()) {
+      watches.put(key, watch.biddingMono() > now.monoMillis() ? watch : watch.bidding(NOT_BIDDING));
+      return new NextStep.Waits(catchingUp.get());
+    }
     if (!handsFree || !room()) {
       watches.put(key, watch.bidding(NOT_BIDDING));
       return new NextStep.WaitsForClaimLimit(WaitCode.WAIT_BUSY.reason());
     }
     long bidding = watch.biddingMono() == NOT_BIDDING ? now.monoMillis() : watch.biddingMono();
     watches.put(key, watch.bidding(bidding));
-    long turnMono = bidding + SLOT_MILLIS * candidates.turn(task.id(), task.holder(), now);
+    boolean immediately = claimsWithCreation(task, now);
+    long turnMono = bidding + (immediately ? 0 : candidates.turnMillis(task, task.holder()));
     if (now.monoMillis() < turnMono) {
       return new NextStep.WaitsUntil(WaitCode.WAIT_TURN.reason(), turnMono);
     }
     boolean free = task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED;
     Optional<Body.Life> claim = free ? TaskSteps.claim(task) : TaskSteps.takeOver(task);
-    claim.ifPresent(life -> leases.claimed(key, life.gen(), life.term(), now));
+    claim.ifPresent(life -> leases.claimed(key, life.gen(), life.term(), hasRadio(), now));
+    if (immediately) {
+      withCreation.add(key);
+    }
     return claim
         .<NextStep>map(NextStep.Writes::new)
         .orElseGet(() -> new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason()));
+  }
+
+  /**
+   * Whether to claim a task in the commit that creates it. No peer then ever sees it free, so a
+   * node that is catching up, and cannot know the other candidates, need not wait.
+   */
+  private boolean claimsWithCreation(TaskView task, Now now) {
+    return task.term() == 0
+        && task.gen() == 0
+        && task.creator().equals(node.self)
+        && backlog
+            .origin(task.id().key())
+            .filter(
+                origin ->
+                    origin.kind() == BacklogGate.Kind.OWN && origin.mono() == now.monoMillis())
+            .isPresent()
+        && node.engine.claimLinks().stream()
+            .anyMatch(link -> !link.limits().radio() && link.catchUp().unsure());
+  }
+
+  /** Whether a radio is up. */
+  boolean hasRadio() {
+    return node.engine.claimLinks().stream().anyMatch(link -> link.up() && link.limits().radio());
   }
 
   private Watch watch(TaskKey key, TaskView task, Now now) {

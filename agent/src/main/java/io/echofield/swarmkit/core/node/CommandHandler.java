@@ -227,7 +227,7 @@ final class CommandHandler implements Command.Visitor {
     if (!node.mode.writable() && brings(entries.entries(), entries.proofs())) {
       return refused();
     }
-    entries.entries().forEach(entry -> writer.merge(entry, Optional.empty()));
+    writer.takeImported(entries.entries());
     entries.proofs().forEach(sig -> writer.admit(sig, Optional.empty()));
     return new Reply.Accepted(Optional.empty());
   }

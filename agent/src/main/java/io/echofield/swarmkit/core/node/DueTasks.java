@@ -208,6 +208,12 @@ final class DueTasks {
     }
   }
 
+  /** Marks all tasks whose kinds begin so. */
+  void lookAtKinds(String beginning) {
+    List.copyOf(alike.subMap(beginning, beginning + Character.MAX_VALUE).keySet())
+        .forEach(this::lookAtAll);
+  }
+
   /** Returns tasks whose kinds begin so, the first of each kind first. */
   Stream<TaskKey> ofKinds(String beginning) {
     return Stream.concat(alike.values().stream(), marked.stream())

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
@@ -243,6 +244,7 @@ final class FarNodeMonitor {
         peer.report().map(HealthReport::brief),
         peer.version(),
         peer.goodbye(),
-        suspect);
+        suspect,
+        Distance.UNKNOWN);
   }
 }

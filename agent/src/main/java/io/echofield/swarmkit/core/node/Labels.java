@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -11,6 +12,18 @@ final class Labels {
 
   Labels(SortedMap<String, String> own) {
     this.own = new TreeMap<>(own);
+  }
+
+  /** Returns the labels of a peer; empty if its card does not show them all. */
+  static Optional<Labels> of(Peer peer) {
+    return peer.card()
+        .filter(card -> !card.partial())
+        .map(
+            card -> {
+              Labels labels = new Labels(card.labels());
+              labels.own.putIfAbsent("node", peer.name());
+              return labels;
+            });
   }
 
   /** The first label of the task, as {@code name=value}, that this node lacks. */

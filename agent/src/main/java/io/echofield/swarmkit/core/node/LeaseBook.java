@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.sync.Message;
@@ -30,23 +29,46 @@ final class LeaseBook {
    */
   static final int FAR_LEASES = 10;
 
-  /** Most nodes remembered as reachable; any further one counts as behind a gateway. */
-  static final int NEAR_MAX = 16_384;
+  /** Shortest lease of a node with a radio: four of its statuses, which renew it. */
+  static final long RADIO_MILLIS = 3_600_000;
+
+  private static final long UNSETTLED = Long.MAX_VALUE;
 
   /**
    * A claim of this process.
    *
    * @param claimedMono when it was written, then when it was sent
    * @param renewed the time of the claim or of the last renewal
+   * @param settledMono when it was known to win
+   * @param leaseMillis how long it lasts without a renewal
    * @param started whether its action runs
    */
-  record Held(int gen, int term, long claimedMono, Now renewed, boolean started) {
+  record Held(
+      int gen,
+      int term,
+      long claimedMono,
+      long settledMono,
+      long leaseMillis,
+      Now renewed,
+      boolean started) {
     boolean is(int otherGen, int otherTerm) {
       return gen == otherGen && term == otherTerm;
     }
 
+    boolean isSettled() {
+      return settledMono != UNSETTLED;
+    }
+
     private Held renewed(Now now) {
-      return new Held(gen, term, claimedMono, now, started);
+      return new Held(gen, term, claimedMono, settledMono, leaseMillis, now, started);
+    }
+
+    private Held times(long claimed, long settled) {
+      return new Held(gen, term, claimed, settled, leaseMillis, renewed, started);
+    }
+
+    private Held started(boolean runs) {
+      return new Held(gen, term, claimedMono, settledMono, leaseMillis, renewed, runs);
     }
   }
 
@@ -54,15 +76,16 @@ final class LeaseBook {
   private final long leaseMillis;
   // while the process runs
   private final SortedMap<TaskKey, Held> held = new TreeMap<>();
-  private final SortedSet<Author> near = new TreeSet<>();
   private final SortedSet<TaskKey> notSent = new TreeSet<>();
 
   LeaseBook(long leaseMillis) {
     this.leaseMillis = leaseMillis;
   }
 
-  void claimed(TaskKey key, int gen, int term, Now now) {
-    held.put(key, new Held(gen, term, now.monoMillis(), now, false));
+  /** {@code byRadio}: whether a radio is up, on which renewals are rare. */
+  void claimed(TaskKey key, int gen, int term, boolean byRadio, Now now) {
+    long lease = byRadio ? Math.max(leaseMillis, RADIO_MILLIS) : leaseMillis;
+    held.put(key, new Held(gen, term, now.monoMillis(), UNSETTLED, lease, now, false));
     notSent.add(key);
   }
 
@@ -72,28 +95,24 @@ final class LeaseBook {
    */
   void sent(Now now) {
     for (TaskKey key : notSent) {
-      held.computeIfPresent(
-          key, (k, h) -> new Held(h.gen(), h.term(), now.monoMillis(), h.renewed(), h.started()));
+      held.computeIfPresent(key, (k, h) -> h.times(now.monoMillis(), h.settledMono()));
     }
     notSent.clear();
   }
 
   void started(TaskKey key) {
-    held.computeIfPresent(
-        key, (k, h) -> new Held(h.gen(), h.term(), h.claimedMono(), h.renewed(), true));
+    held.computeIfPresent(key, (k, h) -> h.started(true));
+  }
+
+  /** Notes that a claim has settled, and returns it. */
+  Held settled(TaskKey key, long mono) {
+    return held.computeIfPresent(key, (k, h) -> h.times(h.claimedMono(), mono));
   }
 
   /** Ends a lease for good, even if a clock steps back. */
   void expire(TaskKey key) {
     held.computeIfPresent(
-        key,
-        (k, h) ->
-            new Held(
-                h.gen(),
-                h.term(),
-                h.claimedMono(),
-                new Now(h.renewed().wallMillis(), Long.MIN_VALUE / 2),
-                h.started()));
+        key, (k, h) -> h.renewed(new Now(h.renewed().wallMillis(), Long.MIN_VALUE / 2)));
   }
 
   void drop(TaskKey key) {
@@ -123,7 +142,7 @@ final class LeaseBook {
   boolean lost(Held claim, Now now) {
     long mono = now.monoMillis() - claim.renewed().monoMillis();
     long wall = now.wallMillis() - claim.renewed().wallMillis();
-    return mono >= leaseMillis - marginMillis() || wall - mono > marginMillis();
+    return mono >= claim.leaseMillis() - marginMillis() || wall - mono > marginMillis();
   }
 
   boolean holdsAny(Now now) {
@@ -132,17 +151,14 @@ final class LeaseBook {
 
   /** Returns when a claim is lost if it is not renewed. */
   long endsMono(Held claim) {
-    return claim.renewed().monoMillis() + leaseMillis - marginMillis();
+    return claim.renewed().monoMillis() + claim.leaseMillis() - marginMillis();
   }
 
   /** Takes over the leases of an earlier core of this process. */
   void resume(LeaseBook earlier, List<TaskKey> running) {
     for (Map.Entry<TaskKey, Held> entry : earlier.held.entrySet()) {
-      Held h = entry.getValue();
-      boolean runs = running.contains(entry.getKey());
-      held.put(entry.getKey(), new Held(h.gen(), h.term(), h.claimedMono(), h.renewed(), runs));
+      held.put(entry.getKey(), entry.getValue().started(running.contains(entry.getKey())));
     }
-    near.addAll(earlier.near);
   }
 
   /**
@@ -171,20 +187,17 @@ final class LeaseBook {
     }
   }
 
-  /** Call when a live message of another node arrived. */
-  void heardLive(Author sender) {
-    if (near.size() < NEAR_MAX) {
-      near.add(sender);
-    }
-  }
-
-  /** Returns until when a claim of another node is respected. */
-  long respectedUntilMono(Author holder, long heardMono) {
-    long leases = near.contains(holder) ? 1 : FAR_LEASES;
+  /**
+   * Returns until when a claim of another node is respected at least.
+   *
+   * @param near whether its renewals arrive here
+   */
+  long respectedUntilMono(boolean near, long heardMono) {
+    long leases = near ? 1 : FAR_LEASES;
     return heardMono + leases * leaseMillis + marginMillis();
   }
 
-  /** Returns how long a claim may wait for a running action before it is released. */
+  /** Returns how long a settled claim may wait for a running action before it is released. */
   long patienceMillis() {
     return leaseMillis / 4;
   }

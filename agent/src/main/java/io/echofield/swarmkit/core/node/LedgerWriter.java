@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.time.HybridClock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -117,6 +118,9 @@ final class LedgerWriter {
     node.ledger.expect(carried.entries());
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
     carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
+    if (carried.entries().stream().anyMatch(LedgerWriter::isOfTask) || !carried.heads().isEmpty()) {
+      runner.claims().backlog().carried(carried.heads());
+    }
     if (!carried.maker().equals(node.self)) { // a node's own file confirms nothing
       if (!carried.makerName().isEmpty() && makers.size() < MAKERS_MAX) {
         makers.put(carried.maker(), carried.makerName());
@@ -128,6 +132,22 @@ final class LedgerWriter {
                   node.engine.carried(
                       carried.link(), carried.maker(), heads, node.now.monoMillis()));
     }
+  }
+
+  /** Takes entries of a snapshot, or new ones of the roster. */
+  void takeImported(List<Entry> entries) {
+    for (Entry entry : entries) {
+      Optional<Ledger.Merged> merged = node.ledger.merge(entry);
+      merged.ifPresent(added -> added(added, Optional.empty(), Optional.empty(), false));
+      if (merged.isPresent() && isOfTask(entry)) {
+        merged.get().task().ifPresent(key -> runner.merged(key, entry, Optional.empty(), true));
+        runner.claims().backlog().imported();
+      }
+    }
+  }
+
+  private static boolean isOfTask(Entry entry) {
+    return entry.body() instanceof Body.Create || entry.body() instanceof Body.Life;
   }
 
   /**
@@ -166,7 +186,9 @@ final class LedgerWriter {
       runner.rosterChanged(merged.reopens());
       signBy(node.now.monoMillis() + SIGN_PAUSE_MILLIS);
     }
-    merged.task().filter(key -> !key.equals(TaskId.ROSTER.key())).ifPresent(runner::changed);
+    Optional<TaskKey> task = merged.task().filter(key -> !key.equals(TaskId.ROSTER.key()));
+    task.ifPresent(runner::changed);
+    task.ifPresent(key -> runner.merged(key, entry, from, foreign));
   }
 
   private void write(Ledger.Merged merged) {

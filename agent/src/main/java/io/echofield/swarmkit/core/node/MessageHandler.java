@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import io.echofield.swarmkit.core.sync.engine.LinkReceiver;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -139,6 +140,7 @@ final class MessageHandler {
         boolean equal = link.beacon(sender, beacon, live, node.now.monoMillis());
         if (equal) {
           reporter.agreed(sender);
+          writer.runner().receiptMayHaveCome();
         }
       }
       return null;
@@ -156,6 +158,7 @@ final class MessageHandler {
         boolean fed = received.channel() == Channel.FEED;
         peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
         far.reportedBy(received.link(), other, node.now);
+        writer.runner().claims().distances().reported(claimLink(), member, beacon, other);
         if (fed && other.ageSeconds() < FRESH_SECONDS) {
           other.health().ifPresent(report -> reporter.heard(other.author(), report));
         }
@@ -164,14 +167,16 @@ final class MessageHandler {
 
     /** Takes a live beacon: the leases in it are renewed from now on. */
     private void liveBeacon(Author sender, Message.Beacon beacon) {
-      if (!node.engine.isMetered(received.link())) {
-        writer.runner().heardLive(sender); // a metered link does not bring its renewals
-      }
+      writer.runner().claims().heard(claimLink(), sender, beacon);
       gateway.heard(received.link(), sender, node.now.monoMillis());
       beacon.health().ifPresent(report -> reporter.heard(sender, report));
       if (!beacon.leases().isEmpty() && signed(sender)) {
         writer.runner().renewed(sender, beacon.leases(), node.now);
       }
+    }
+
+    private ClaimLink claimLink() {
+      return node.engine.claimLink(received.link()).orElseThrow();
     }
 
     private void ownBeacon(Message.Stamp stamp) {
@@ -214,7 +219,12 @@ final class MessageHandler {
     @Override
     public Void head(Message.Head head) {
       head.signatures().forEach(this::admit);
-      return heads(head.heads());
+      heads(head.heads());
+      if (live && !mine && frame.sender().isPresent()) {
+        link.head(frame.sender().get(), head.heads());
+        writer.runner().receiptMayHaveCome();
+      }
+      return null;
     }
 
     @Override
@@ -259,7 +269,10 @@ final class MessageHandler {
       for (Entry entry : entries) {
         anyNew |= take(entry);
       }
-      link.entries(entries, anyNew, node.now.monoMillis());
+      link.entries(entries, anyNew, live, node.now.monoMillis());
+      if (anyNew) {
+        writer.runner().receiptMayHaveCome(); // a HEAD may come before the entries that it lists
+      }
     }
 
     private boolean take(Entry entry) {

@@ -89,6 +89,7 @@ public final class SwarmNode {
   /** Does what is due in each part of the node. */
   private void pump(Now now, boolean tick) {
     boolean writable = node.mode.writable();
+    node.engine.updateCatchUp(now.monoMillis());
     if (writable && now.monoMillis() >= core.writer.signDueMono()) {
       core.writer.sign();
     }

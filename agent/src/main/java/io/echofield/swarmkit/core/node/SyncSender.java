@@ -43,7 +43,7 @@ final class SyncSender implements SyncHost {
         whole && open ? node.parts.signer().publicKey() : Bytes.EMPTY,
         core.leaving,
         whole ? node.settings.version() : "",
-        far(link, form),
+        far(link, form).stream().map(far -> far.at(claims().distances().of(far.author()))).toList(),
         form == BeaconForm.WITH_CARD ? core.card.get() : Optional.empty(),
         Message.Beacon.Manner.NONE);
   }
@@ -58,6 +58,15 @@ final class SyncSender implements SyncHost {
   @Override
   public boolean holdsLeases() {
     return core.writer.runner().holdsLeases(core.node.now);
+  }
+
+  @Override
+  public List<Message.Beacon.Trait> traits(LinkName link) {
+    return claims().backlog().traits(core.node.engine.claimLink(link).orElseThrow());
+  }
+
+  private ClaimPlanner claims() {
+    return core.writer.runner().claims();
   }
 
   @Override

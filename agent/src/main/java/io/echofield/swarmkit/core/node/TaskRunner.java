@@ -2,9 +2,11 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -42,6 +44,14 @@ final class TaskRunner {
   static final long LOOK_AGAIN_MILLIS = 1_000;
 
   static final String INTERRUPTED = "interrupted: the node stopped while it ran, outcome unknown";
+
+  /** The reasons that {@link BacklogGate} gives. */
+  private static final List<WaitCode> BACKLOG =
+      List.of(
+          WaitCode.WAIT_CATCH_UP,
+          WaitCode.WAIT_GATEWAY,
+          WaitCode.WAIT_REST_OF_FILE,
+          WaitCode.WAIT_FIRST_SYNC);
 
   /** The attempt whose action runs. */
   private record Run(TaskKey task, int gen, int term, boolean order) {}
@@ -96,6 +106,33 @@ final class TaskRunner {
       toDo(key).ifPresent(this::becomesDue);
     }
     due.lookBehind(key);
+  }
+
+  /**
+   * Call after {@link #changed} with the entry that changed the task.
+   *
+   * @param from the link over which it came
+   * @param foreign whether another process wrote it
+   */
+  void merged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
+    if (due.contains(key)) {
+      toDo(key)
+          .filter(task -> task.target().isEmpty())
+          .ifPresent(task -> claims.merged(task, entry, from, foreign));
+    }
+  }
+
+  /** Returns what decides about any-node tasks. */
+  ClaimPlanner claims() {
+    return claims;
+  }
+
+  /** Examines the claims that wait to settle: a peer has shown what it holds. */
+  void receiptMayHaveCome() {
+    leases.notStarted().stream()
+        .filter(
+            key -> waitingFor(key).filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS)).isPresent())
+        .forEach(due::look);
   }
 
   /**
@@ -241,6 +278,7 @@ final class TaskRunner {
   void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
     jobs.forEach(job -> running.add(new Run(job.task().key(), job.gen(), job.term(), job.order())));
     leases.resume(earlier.leases, running.stream().map(Run::task).toList());
+    claims.resume(earlier.claims);
   }
 
   /** Call when a job ended. Returns whether it was running. */
@@ -283,7 +321,7 @@ final class TaskRunner {
 
   /** Returns when {@link #pump} has something to do next. */
   long wakeMono(long nowMono) {
-    return wantsPump() ? nowMono : due.ringsMono();
+    return wantsPump() ? nowMono : Math.min(due.ringsMono(), claims.backlog().wakeMono(nowMono));
   }
 
   /** Starts the next task if one may run, and takes all other steps that are due. */
@@ -293,6 +331,9 @@ final class TaskRunner {
       node.parts.gate().resumable().forEach(job -> adopt(job, now));
     }
     due.ring(now.monoMillis());
+    if (claims.backlog().update()) {
+      BACKLOG.forEach(code -> due.lookAtKinds(code.name() + " "));
+    }
     // Else each of the hundreds of events that wait for the node would work on the backlog.
     boolean whole = tick || !backlog || node.ledger.isSmall();
     if (seeking && whole) {
@@ -325,7 +366,7 @@ final class TaskRunner {
     }
     running.add(new Run(key, job.gen(), job.term(), job.order()));
     if (task.get().target().isEmpty()) {
-      leases.claimed(key, job.gen(), job.term(), now);
+      leases.claimed(key, job.gen(), job.term(), claims.hasRadio(), now);
       leases.started(key);
     }
     node.out.job(job);
@@ -505,11 +546,6 @@ final class TaskRunner {
   /** Whether this node holds a lease that has not ended. */
   boolean holdsLeases(Now now) {
     return leases.holdsAny(now);
-  }
-
-  /** Call when a live beacon of another node arrived that is newer than all before. */
-  void heardLive(Author sender) {
-    leases.heardLive(sender);
   }
 
   /** Takes the renewals in a live beacon with a valid signature. */

@@ -137,12 +137,32 @@ public sealed interface Message {
     }
 
     /**
-     * How a node uses a link; {@link #NONE} in earlier releases and by radio.
+     * How a node uses a link; {@link #NONE} in earlier releases. By radio it has only traits.
      *
      * @param nextSeconds its next beacon comes within this time; 0 if it does not say
      */
-    public record Manner(int nextSeconds, Feeding feeding) {
-      public static final Manner NONE = new Manner(0, Feeding.NONE);
+    public record Manner(int nextSeconds, Feeding feeding, List<Trait> traits) {
+      public static final Manner NONE = new Manner(0, Feeding.NONE, List.of());
+
+      public Manner {
+        traits = traits.stream().sorted().distinct().toList();
+      }
+
+      public boolean has(Trait trait) {
+        return traits.contains(trait);
+      }
+    }
+
+    /** What other candidates for any-node tasks must know; in the order of the bits on the wire. */
+    public enum Trait {
+      /** It has a fast link too. Said only on radio and metered links. */
+      HAS_FAST_LINK,
+      /** It is catching up on this link, so nobody needs to wait for its claims. */
+      CATCHING_UP,
+      /** It forwards a backlog that it has not received completely. */
+      FORWARDS_BACKLOG,
+      /** It answers claims in a large group too. */
+      ANSWERS_CLAIMS
     }
 
     /** What a node has to do with the feed on a link. */
@@ -181,7 +201,13 @@ public sealed interface Message {
         Optional<HealthReport> health,
         String version,
         boolean goodbye,
-        boolean suspect) {}
+        boolean suspect,
+        Distance distance) {
+      /** Returns this report with the node's distance from the sender. */
+      public Far at(Distance from) {
+        return new Far(author, stamp, ageSeconds, name, health, version, goodbye, suspect, from);
+      }
+    }
 
     @Override
     public <R> R accept(Visitor<R> visitor) {

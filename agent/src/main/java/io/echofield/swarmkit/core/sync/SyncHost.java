@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.sync;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
+import java.util.List;
 
 /** The services that the engine uses from its node. */
 public interface SyncHost {
@@ -26,6 +27,11 @@ public interface SyncHost {
 
   /** Returns whether the node holds a lease, which its beacons renew. */
   boolean holdsLeases();
+
+  /** Returns what other candidates for any-node tasks must know about this node on a link. */
+  default List<Message.Beacon.Trait> traits(LinkName link) {
+    return List.of();
+  }
 
   /** Returns whether nothing suggests that a reachable peer is gone. */
   boolean isSound(Author peer);

@@ -27,6 +27,10 @@ public enum WaitCode implements Reason.Code {
   WAIT_MACHINE,
   // claims
   WAIT_LABEL,
+  WAIT_CATCH_UP,
+  WAIT_GATEWAY,
+  WAIT_REST_OF_FILE,
+  WAIT_FIRST_SYNC,
   WAIT_BUSY,
   WAIT_TURN,
   WAIT_OTHER_CLAIMS,

@@ -6,10 +6,8 @@ import static io.echofield.swarmkit.core.node.SwarmTasks.addAny;
 import static io.echofield.swarmkit.core.node.SwarmTasks.is;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -24,9 +22,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -123,24 +119,30 @@ class ClaimTurnsTest {
   @Test
   @Shows("C-3")
   void noTurnIsLaterThanTheSixtyThird() {
-    SwarmHash hash = new SwarmParts().hash();
-    HealthBoard board = new HealthBoard(60_000, 15_000);
-    HealthReport well =
-        new HealthReport(HealthState.OK, 100, HybridTime.ofWall(0), List.of(), 0, 0, 0, 0, 0);
-    List<Author> heard = new ArrayList<>();
-    for (int i = 0; i < 200; i++) {
-      Author author = ToyKeys.of("peer " + i).author();
-      heard.add(author);
-      board.offer(new Peer(author, "", Bytes.EMPTY, 1, 1, Optional.of(well), 0, false));
+    VirtualNode node = swarm.node(cell);
+    node.maxAgeMillis = 60 * MINUTE;
+    swarm.watch(steps);
+    node.start();
+    swarm.run(MINUTE);
+    List<Long> turns = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      List<Author> heard = new ArrayList<>();
+      for (int peer = 0; peer < 200; peer++) {
+        heard.add(ToyKeys.of("peer-" + peer).author());
+        hears(node, "peer-" + peer, node.wallMillis(), true, i + 1);
+      }
+      swarm.run(Candidates.FRESH_MILLIS);
+      steps.written.clear();
+      long begin = swarm.nowMillis();
+      TaskId task = addAny(node, "noop");
+      swarm.run(40_000);
+      SwarmHash hash = swarm.parts().hash();
+      long above = heard.stream().filter(a -> outranks(hash, task, a, node.author())).count();
+      turns.add(Math.min(63, above));
+      assertThat(steps.times(Phase.CLAIMED))
+          .containsExactly(begin + Math.min(63, above) * SLOT_MILLIS);
     }
-    Author self = ToyKeys.of("self").author();
-    Candidates candidates = new Candidates(self, hash, board);
-    for (int i = 0; i < 50; i++) {
-      TaskId task = new TaskId(Bytes.ofHex(Texts.format("%032x", i)));
-      long above = heard.stream().filter(a -> outranks(hash, task, a, self)).count();
-      assertThat(candidates.turn(task, Optional.empty(), new Now(0, 0)))
-          .isEqualTo((int) Math.min(63, above));
-    }
+    assertThat(turns).contains(63L).anyMatch(turn -> turn < 63);
   }
 
   @Test
@@ -151,20 +153,21 @@ class ClaimTurnsTest {
     swarm.run(MINUTE);
     // As old as health may be in this swarm, and a millisecond older.
     long oldest = node.wallMillis() - MINUTE;
-    hears(node, "young", oldest, true);
-    hears(node, "old", oldest - 1, true);
-    hears(node, "live", oldest - 1, false);
+    hears(node, "young", oldest, true, 1);
+    hears(node, "old", oldest - 1, true, 1);
+    hears(node, "live", oldest - 1, false, 1);
     assertThat(node.core().board().present(node.wallMillis()))
         .containsExactlyInAnyOrder(ToyKeys.of("young").author(), ToyKeys.of("live").author());
   }
 
-  private void hears(VirtualNode node, String name, long healthWallMillis, boolean kept) {
+  private void hears(
+      VirtualNode node, String name, long healthWallMillis, boolean kept, int counter) {
     HealthReport well =
         new HealthReport(
             HealthState.OK, 100, HybridTime.ofWall(healthWallMillis), List.of(), 0, 0, 0, 0, 0);
     Message beacon =
         Messages.beacon(
-            new Message.Stamp(1, 1),
+            new Message.Stamp(1, counter),
             Digests.NONE,
             1,
             0,

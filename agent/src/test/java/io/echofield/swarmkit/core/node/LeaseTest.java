@@ -122,7 +122,7 @@ class LeaseTest {
   void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
     LeaseBook leases = new LeaseBook(MINUTE);
     TaskKey task = LeaseBook.key(1);
-    leases.claimed(task, 0, 1, new Now(0, 0));
+    leases.claimed(task, 0, 1, false, new Now(0, 0));
     leases.sent(new Now(800, 800));
     leases.sent(new Now(900, 900));
     assertThat(leases.held(task).orElseThrow().claimedMono()).isEqualTo(800);
@@ -264,7 +264,8 @@ class LeaseTest {
     long session = others.get(1).core().session();
     holder.crash();
     others.get(1).crash();
-    for (int i = 0; i < 6; i++) {
+    // One lease for the holder, and one for the receipt that the other node never sends.
+    for (int i = 0; i < 7; i++) {
       swarm.run(20_000);
       Message.Stamp stamp = new Message.Stamp(session, 1_000_000 + i);
       Bytes frame = renewal(others.get(1), stamp, task, term);
@@ -326,7 +327,7 @@ class LeaseTest {
     far.add(far, "noop");
     swarm.run(5_000);
     TaskId task = addAny(near, "noop");
-    swarm.run(5_000);
+    swarm.run(15_000);
     assertThat(runs(near, task)).isEqualTo(1);
     far.restart();
     near.crash();

@@ -40,6 +40,20 @@ final class SwarmTasks {
     return accepted(node, add);
   }
 
+  static TaskId addLabelled(VirtualNode node, String label) {
+    return accepted(
+        node,
+        new Command.AddTask(
+            new ActionName("noop"),
+            Optional.empty(),
+            List.of(label),
+            Optional.empty(),
+            Spec.of(new TreeMap<>()),
+            false,
+            false,
+            Optional.empty()));
+  }
+
   static TaskId accepted(VirtualNode node, Command command) {
     Reply.Result result = node.command(command).orElseThrow();
     if (result instanceof Reply.Accepted accepted) {

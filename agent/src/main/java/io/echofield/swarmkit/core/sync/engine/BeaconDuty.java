@@ -294,7 +294,9 @@ final class BeaconDuty implements Duty {
         link.limits.radio()
             ? Message.Beacon.Manner.NONE
             : new Message.Beacon.Manner(
-                (int) ((pauseMillis + SECOND_MILLIS - 1) / SECOND_MILLIS), link.feeding());
+                (int) ((pauseMillis + SECOND_MILLIS - 1) / SECOND_MILLIS),
+                link.feeding(),
+                link.context.host().traits(link.name));
     Message.Beacon beacon = link.beacon(next, form).with(manner);
     link.began(next);
     lastMono = nowMono;

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
+import java.util.List;
 
 /** Sends everything of one session on {@link Channel#FEED} of its link. Stores no cursor. */
 record FeedHost(SyncHost host) implements SyncHost {
@@ -29,6 +30,13 @@ record FeedHost(SyncHost host) implements SyncHost {
   @Override
   public boolean holdsLeases() {
     return host.holdsLeases();
+  }
+
+  @Override
+  public List<Message.Beacon.Trait> traits(LinkName link) {
+    return host.traits(link).stream()
+        .filter(Message.Beacon.Trait.FORWARDS_BACKLOG::equals)
+        .toList();
   }
 
   @Override

@@ -22,6 +22,10 @@ public final class HeadDuty implements Duty {
 
   private static final int SIGNATURES_MAX = 4;
   private static final long CHANGE_MILLIS = 500;
+
+  /** Half of the time for which a claim settles in any case. */
+  private static final long RECEIPT_MILLIS = 250;
+
   private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
   private static final int LARGE_GROUP_WAITS = 10;
   private static final long PROMPT_MILLIS = 2_000;
@@ -92,6 +96,11 @@ public final class HeadDuty implements Duty {
       long wait = lazy ? LARGE_GROUP_WAITS * link.backoffMillis() : 0;
       soon(Math.max(nowMono, lastMono + pause) + wait, lazy);
     }
+  }
+
+  /** Publishes a HEAD soon: a peer waits for the sign that its claim has arrived here. */
+  void receipt(long nowMono) {
+    now(Math.max(nowMono, lastMono + RECEIPT_MILLIS));
   }
 
   /** Publishes all logs: a peer lacks something. */

@@ -52,6 +52,12 @@ public final class LinkReceiver {
     }
     // A late or repeated beacon does not show what its sender holds now.
     boolean news = live && link.peers.newestBeacon(sender, beacon.stamp());
+    if (news || !live) {
+      link.catchUp.beacon(beacon.digests().live().count(), liveEqual, live, nowMono);
+    }
+    if (news && liveEqual) {
+      link.peers.receipts(sender).agreed(context.ledger().arrivals());
+    }
     boolean apart = live && readsFeed(sender);
     if (apart) {
       link.feeder.look(nowMono);
@@ -175,6 +181,14 @@ public final class LinkReceiver {
     }
   }
 
+  /** Takes a live HEAD, after {@link #heads}: it lists the logs that changed last. */
+  public void head(Author sender, Message.Heads heads) {
+    link.peers.receipts(sender).reported(heads.items(), context.self(), context.ledger());
+    if (!heads.partial() && !readsFeed(sender) && !context.settings().liveOnly()) {
+      link.catchUp.listedAll();
+    }
+  }
+
   /** Records what a peer confirms, as long as entries are pending. */
   private void confirm(PeerHoldings holdings, Message.Heads heads, long nowMono) {
     if (link.outbox.cursor() < context.ledger().arrivals()) {
@@ -210,18 +224,19 @@ public final class LinkReceiver {
   }
 
   /** Takes the entries of one message, after they were merged; {@code anyNew}: one was unknown. */
-  public void entries(List<Entry> entries, boolean anyNew, long nowMono) {
+  public void entries(List<Entry> entries, boolean anyNew, boolean live, long nowMono) {
     link.answers.overheard(entries, nowMono);
     if (anyNew) {
-      arrived(entries, nowMono);
+      link.catchUp.arrived(!live, arrived(entries, nowMono), nowMono);
       inFeed(session -> session.receiver.arrived(entries, nowMono));
     }
   }
 
-  private void arrived(List<Entry> entries, long nowMono) {
+  /** Returns whether they answer a request. */
+  private boolean arrived(List<Entry> entries, long nowMono) {
     link.lastEntryMono = nowMono;
     link.talks(nowMono);
-    link.wants.progress(entries, nowMono);
+    return link.wants.progress(entries, nowMono);
   }
 
   /** Takes a head signature, new or known. */

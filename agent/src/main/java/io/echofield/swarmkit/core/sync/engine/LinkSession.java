@@ -44,6 +44,11 @@ public final class LinkSession {
   /** Shortest time until the missing fragments of an entry are requested. */
   private static final long FRAGMENT_MILLIS = 5_000;
 
+  // The longest delays that claims allow for (C-16).
+  private static final long LAN_DELAY_MILLIS = 2_000;
+  private static final long FOLDER_DELAY_MILLIS = 10_000;
+  private static final long FEED_DELAY_MILLIS = 5_000;
+
   // fixed
   final LinkName name;
   public final SyncContext context;
@@ -61,6 +66,8 @@ public final class LinkSession {
   final TailDuty tail;
   final FeedDuty feeder;
   final ListenDuty listening;
+  final CatchUp catchUp = new CatchUp(this);
+  final ClaimLink forClaims = new ClaimLink(this);
   final LinkReceiver receiver;
   private final List<Duty> duties;
 
@@ -170,6 +177,7 @@ public final class LinkSession {
 
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
     peers.clear();
+    catchUp.linkUp(nowMono);
     duties.forEach(duty -> duty.linkUp(nowMono));
   }
 
@@ -362,6 +370,19 @@ public final class LinkSession {
             .findFirst()
             .orElse(member);
     return new Hop(name, Channel.DELTA, next, limits.frameBytesMax(), cost);
+  }
+
+  /**
+   * Returns the longest time that an entry is expected to need to or from a peer here. By radio
+   * this includes the first digest after a lost frame.
+   */
+  long delayMillis() {
+    return switch (limits.medium()) {
+      case LAN -> LAN_DELAY_MILLIS;
+      case FOLDER -> Math.max(FOLDER_DELAY_MILLIS, context.settings().beaconMillis());
+      case METERED -> listening.isFed() ? FEED_DELAY_MILLIS : ClaimLink.METERED_DELAY_MILLIS;
+      case RADIO -> BeaconDuty.TRICKLE_MIN_MILLIS + 2 * backoffMaxMillis();
+    };
   }
 
   long backoffMaxMillis() {

@@ -64,11 +64,6 @@ final class ListenDuty implements Duty {
     return listening != Listening.FEED;
   }
 
-  /** Whether new entries may come late: from retained tails. */
-  boolean late() {
-    return listening == Listening.TAILS;
-  }
-
   /**
    * Notes a message of the feed.
    *

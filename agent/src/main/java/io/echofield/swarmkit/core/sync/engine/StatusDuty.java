@@ -53,7 +53,11 @@ final class StatusDuty implements Duty {
   @Override
   public void perform(long nowMono) {
     Message.Stamp stamp = link.context.sessions().next();
-    Message.Beacon status = link.beacon(stamp, SyncHost.BeaconForm.STATUS);
+    Message.Beacon status =
+        link.beacon(stamp, SyncHost.BeaconForm.STATUS)
+            .with(
+                new Message.Beacon.Manner(
+                    0, Message.Beacon.Feeding.NONE, link.context.host().traits(link.name)));
     link.began(stamp);
     boolean signed = status.goodbye() || !status.leases().isEmpty();
     link.sendBeacon(status, signed, nowMono);

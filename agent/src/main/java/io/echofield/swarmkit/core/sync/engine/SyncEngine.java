@@ -441,6 +441,7 @@ public final class SyncEngine {
         context.ledger().liveIndex().wanted() && !context.ledger().liveIndex().ready();
     long wake = building ? nowMono + 1 : Duty.NEVER;
     for (LinkSession link : links.values()) {
+      wake = Math.min(wake, link.catchUp.dueMono());
       if (link.up) {
         wake = Math.min(wake, link.wakeMono(nowMono, storing));
       }
@@ -531,10 +532,19 @@ public final class SyncEngine {
     return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
   }
 
-  /** Returns whether entries of others may arrive some seconds late on every link. */
-  public boolean hearsLate() {
-    List<LinkSession> up = up().toList();
-    return !up.isEmpty() && up.stream().allMatch(link -> link.listening.late());
+  /** Returns all links, up or not, as decisions about any-node tasks need them. */
+  public List<ClaimLink> claimLinks() {
+    return links.values().stream().map(link -> link.forClaims).toList();
+  }
+
+  /** Returns one of {@link #claimLinks}; empty if it was removed. */
+  public Optional<ClaimLink> claimLink(LinkName name) {
+    return Optional.ofNullable(links.get(name)).map(link -> link.forClaims);
+  }
+
+  /** Finds out on which links this node has caught up. Call before it decides about tasks. */
+  public void updateCatchUp(long nowMono) {
+    links.values().forEach(link -> link.catchUp.update(nowMono));
   }
 
   /**

@@ -108,10 +108,20 @@ public final class WantPlan implements Duty {
     hurry(nowMono);
   }
 
-  /** Notes entries that came over this link, some of them new: an answer if any is wanted. */
-  void progress(List<Entry> entries, long nowMono) {
+  /** {@link WantedLogs#missingEntries}. */
+  long missingEntries(boolean answerable) {
+    return logs.missingEntries(answerable);
+  }
+
+  /**
+   * Notes entries that came over this link, some of them new: an answer if any is wanted.
+   *
+   * @return whether they answer a request
+   */
+  boolean progress(List<Entry> entries, long nowMono) {
     resting &= nowMono - askedMono > pauseMillis();
-    if (!resting && anyWanted(entries)) {
+    boolean wanted = !resting && anyWanted(entries);
+    if (wanted) {
       logs.answerComes();
       answeredBytes += link.packer.costBytes(entries);
       // An answer that reached its limit has ended: the next part can be requested immediately.
@@ -122,6 +132,7 @@ public final class WantPlan implements Duty {
       progressMono = nowMono;
       dueMono = nowMono + (over ? NEXT_PART_MILLIS : Math.max(quietMillis(), slowMillis()));
     }
+    return wanted && awaiting;
   }
 
   private boolean anyWanted(List<Entry> entries) {

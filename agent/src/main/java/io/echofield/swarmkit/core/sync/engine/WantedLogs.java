@@ -130,6 +130,24 @@ final class WantedLogs {
     return targets.isEmpty();
   }
 
+  /**
+   * Returns how many announced entries are missing.
+   *
+   * @param answerable whether a peer is reachable, so that nobody has what was requested in vain
+   */
+  long missingEntries(boolean answerable) {
+    long missing = 0;
+    for (Map.Entry<LogId, Target> wanted : targets.entrySet()) {
+      LogState state = state(wanted.getKey());
+      Target target = wanted.getValue();
+      if (!answerable || turns.vain(wanted.getKey()) < VAIN_MAX) {
+        missing +=
+            Math.max(0, Math.max(target.count() - state.count(), target.maxSeq() - state.maxSeq()));
+      }
+    }
+    return missing;
+  }
+
   /** Returns whether this log is the first in the next request. */
   boolean isNext(LogId log) {
     LogId after = turns.last().map(targets::higherKey).orElse(null);

@@ -42,6 +42,7 @@ public final class ReachablePeers {
   /** A member from which live messages arrive on this link. */
   public static final class Peer {
     public final PeerHoldings holdings = new PeerHoldings();
+    public final Receipts receipts = new Receipts();
     long heardMono;
     long session;
     private Message.Stamp beacon = new Message.Stamp(0, 0);
@@ -101,6 +102,18 @@ public final class ReachablePeers {
   /** Whether a member reads only the feed. */
   public boolean anyNeedsFeed() {
     return hungry > 0;
+  }
+
+  /** Whether the newest beacon of a reachable member had this trait. */
+  public boolean has(Author member, Message.Beacon.Trait trait) {
+    Peer peer = heard.get(member);
+    return peer != null && peer.manner.filter(manner -> manner.has(trait)).isPresent();
+  }
+
+  /** Returns what a member has received of this node; nothing if it is not reachable. */
+  public Receipts receipts(Author member) {
+    Peer peer = heard.get(member);
+    return peer != null ? peer.receipts : new Receipts();
   }
 
   /** Whether this member reads only the feed. */

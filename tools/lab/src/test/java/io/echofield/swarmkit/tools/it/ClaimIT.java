@@ -52,14 +52,8 @@ class ClaimIT {
       await("equal ledgers", Lab.START_MAX)
           .until(() -> nodes.stream().map(Lab.Node::ledger).distinct().count() == 1);
       List<Doc> done = tasks.stream().map(id -> show(a, id)).toList();
-      assertThat(done)
-          .as("no node starts a task again")
-          .allMatch(task -> task.number("attempts") == task.texts("starters").size());
-      List<Doc> twice = done.stream().filter(task -> task.number("attempts") > 1).toList();
-      // On an overloaded machine, a claim may travel for longer than it settles.
-      twice.forEach(task -> System.out.println("ran twice: " + task));
-      assertThat(twice).hasSizeLessThan(tasks.size() / 2);
-      assertThat(a.ask("status", Map.of()).number("double_runs")).isEqualTo(twice.size());
+      assertThat(done).as("each ran once").allMatch(task -> task.number("attempts") == 1);
+      assertThat(a.ask("status", Map.of()).number("double_runs")).isZero();
 
       Lab.Result risky =
           lab.run("task", "add", "notify", "--any", "--exclusive", "-n", "a", "--param", "text=x");

@@ -1,0 +1,200 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.sync.Distance;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
+import io.echofield.swarmkit.core.sync.engine.CatchUp;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides when a claim of this node has settled: every candidate that goes first knows it, and
+ * whatever that one wrote before is known here (C-17). A neighbour on a fast link shows this by a
+ * receipt; for others the node waits for a round trip. One thread; times are monotonic
+ * milliseconds.
+ */
+final class ClaimSettling {
+  // fixed
+  private final NodeContext node;
+  private final Distances distances;
+  private final Candidates candidates;
+  private final BacklogGate backlog;
+
+  /** Neighbours that let a claim time out. Nobody waits for them until they are heard again. */
+  private final SortedSet<Author> silent = new TreeSet<>();
+
+  /** From when on nobody waits for each neighbour that is catching up. */
+  private final SortedMap<Author, Long> skippedFromMono = new TreeMap<>();
+
+  /** When each of these had caught up; for a while it needs receipts from all. */
+  private final SortedMap<Author, Long> caughtUpMono = new TreeMap<>();
+
+  /** When a radio last had entries that it could not send yet. */
+  private long unsentMono = Long.MIN_VALUE;
+
+  ClaimSettling(NodeContext node, Distances distances, Candidates candidates, BacklogGate backlog) {
+    this.node = node;
+    this.distances = distances;
+    this.candidates = candidates;
+    this.backlog = backlog;
+  }
+
+  /** Takes a peer's newest live beacon. */
+  void heard(ClaimLink link, Author peer, Message.Beacon beacon) {
+    silent.remove(peer);
+    if (beacon.manner().has(Trait.CATCHING_UP)) {
+      // A claim that it sent before may still be on its way.
+      skippedFromMono.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
+    } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()) {
+      if (skippedFromMono.remove(peer) != null) {
+        caughtUpMono.put(peer, node.now.monoMillis());
+      }
+    }
+  }
+
+  /**
+   * Returns when a claim has settled if no further receipt arrives.
+   *
+   * @param sentMono when it was handed to the links
+   */
+  long settledMono(TaskView task, StoredEntry claim, long sentMono) {
+    if (!backlog.hasRivals()) {
+      return sentMono;
+    }
+    Predicate<Author> precedes = candidates.precedes(task);
+    long timeoutMono = sentMono + node.settings.leaseMillis();
+    long settled = unknownCreatorMono(task, sentMono);
+    List<Author> neighbours = new ArrayList<>();
+    boolean witnessed = false;
+    for (Author peer : candidates.present()) {
+      Optional<ClaimLink> fast = distances.fastLinkTo(peer);
+      if (hasReceived(peer, claim)) {
+        witnessed |= fast.isPresent();
+      } else if (fast.isEmpty()) {
+        boolean awaited =
+            precedes.test(peer) || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
+        if (awaited && candidates.mayRun(peer, task)) {
+          settled = Math.max(settled, roundTripMono(distances.of(peer), sentMono));
+        }
+      } else if (answers(fast.get(), peer, sentMono)) {
+        neighbours.add(peer);
+      }
+    }
+    for (Author peer : neighbours) {
+      boolean skips =
+          distances.fastLinkTo(peer).filter(link -> backlog.wasSkipped(link, sentMono)).isPresent();
+      boolean competes = candidates.mayRun(peer, task);
+      // Any receipt also proves that this node's own inbox does not lag.
+      if (!witnessed || (competes && (skips || precedes.test(peer)))) {
+        settled = Math.max(settled, timeoutMono);
+        if (node.now.monoMillis() >= timeoutMono) {
+          silent.add(peer);
+        }
+      } else if (competes && isNewcomer(peer, sentMono)) {
+        settled = Math.max(settled, roundTripMono(distances.of(peer), sentMono));
+      }
+    }
+    return settled;
+  }
+
+  private boolean hasReceived(Author peer, StoredEntry claim) {
+    return node.engine.claimLinks().stream()
+        .anyMatch(
+            link ->
+                link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
+  }
+
+  /** Whether a neighbour is expected to send a receipt. Two nodes never skip each other. */
+  private boolean answers(ClaimLink link, Author peer, long sentMono) {
+    boolean skipped =
+        node.now.monoMillis() >= skippedFromMono.getOrDefault(peer, Long.MAX_VALUE)
+            && link.peers().has(peer, Trait.CATCHING_UP)
+            && !backlog.wasSkipped(link, sentMono);
+    return !skipped
+        && !silent.contains(peer)
+        && (link.small() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
+  }
+
+  /** Whether a peer may not know yet that this node takes part again, and so not wait for it. */
+  private boolean isNewcomer(Author peer, long sentMono) {
+    return distances
+        .way(peer)
+        .flatMap(way -> node.engine.claimLink(way.link()))
+        .map(ClaimLink::catchUp)
+        .filter(
+            up -> up.unsure() || sentMono < up.endedMono() + distances.of(peer).roundTripMillis())
+        .isPresent();
+  }
+
+  /** A task may come over a slow link before anything is known about the nodes behind it. */
+  private long unknownCreatorMono(TaskView task, long sentMono) {
+    boolean known =
+        candidates.present().contains(task.creator()) && distances.way(task.creator()).isPresent();
+    return backlog
+        .origin(task.id().key())
+        .flatMap(BacklogGate.Origin::link)
+        .flatMap(node.engine::claimLink)
+        .filter(link -> link.limits().slow() && !known)
+        .map(
+            link ->
+                roundTripMono(
+                    new Distance(Distance.Reach.OTHER_SITE, link.delayMillis()), sentMono))
+        .orElse(sentMono);
+  }
+
+  /** On a busy radio, a claim and the steps of others wait in queues before they travel. */
+  private long roundTripMono(Distance distance, long sentMono) {
+    long settled = sentMono + distance.roundTripMillis();
+    if (distance.reach() == Distance.Reach.LOCAL || distance.equals(Distance.UNKNOWN)) {
+      return settled;
+    }
+    long queuedMono = settled;
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (link.up() && link.limits().radio()) {
+        unsentMono = link.hasUnsent() ? node.now.monoMillis() : unsentMono;
+        queuedMono = Math.max(queuedMono, unsentMono + distance.roundTripMillis());
+        queuedMono = Math.max(queuedMono, link.lastEntryMono() + link.delayMillis());
+      }
+    }
+    return Math.min(queuedMono, settled + CatchUp.RADIO_MILLIS_MAX);
+  }
+
+  /** Sends a receipt for a neighbour's claim if that neighbour waits for one from this node. */
+  void answer(TaskView task, Author claimer, ClaimLink link) {
+    if (link.limits().slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
+      return;
+    }
+    boolean competes =
+        new Labels(node.settings.labels()).lacking(task).isEmpty()
+            || node.settings.card().filter(card -> !card.partial()).isEmpty();
+    boolean awaited =
+        candidates.outranks(task, claimer).test(node.self)
+            || node.now.monoMillis()
+                < caughtUpMono.getOrDefault(claimer, Long.MIN_VALUE)
+                    + 2 * node.settings.leaseMillis()
+            || skippedFromMono.containsKey(claimer);
+    if ((competes && awaited) || isWitness(task, claimer)) {
+      link.sendReceipt(node.now.monoMillis());
+    }
+  }
+
+  /** Whether this node has the highest rank among the claimer's neighbours, as far as it knows. */
+  private boolean isWitness(TaskView task, Author claimer) {
+    return candidates.present().stream()
+        .filter(
+            other ->
+                !other.equals(claimer)
+                    && distances.fastLinkTo(other).equals(distances.fastLinkTo(claimer)))
+        .noneMatch(candidates.outranks(task, node.self));
+  }
+}

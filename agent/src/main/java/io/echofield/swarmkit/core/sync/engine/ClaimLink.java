@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
+
+/** What one link contributes to decisions about any-node tasks. One thread. */
+public final class ClaimLink {
+  /** Longest delay to a peer that may read only tails, which their writers renew within 10 s. */
+  public static final long METERED_DELAY_MILLIS = 15_000;
+
+  private final LinkSession link;
+
+  ClaimLink(LinkSession link) {
+    this.link = link;
+  }
+
+  public LinkName name() {
+    return link.name;
+  }
+
+  public boolean up() {
+    return link.up;
+  }
+
+  /** Returns the limits that it had when it was last up. */
+  public LinkLimits limits() {
+    return link.limits;
+  }
+
+  public CatchUp catchUp() {
+    return link.catchUp;
+  }
+
+  public ReachablePeers peers() {
+    return link.peers;
+  }
+
+  /** Returns the longest time that an entry is expected to need to or from a peer here. */
+  public long delayMillis() {
+    return link.delayMillis();
+  }
+
+  /** Returns when the last new entry arrived here. */
+  public long lastEntryMono() {
+    return link.lastEntryMono;
+  }
+
+  /** Whether entries wait for the link's share of its channel. */
+  public boolean hasUnsent() {
+    return link.outbox.hasNews();
+  }
+
+  /** Whether all peers here report each change immediately, also those of earlier releases. */
+  public boolean small() {
+    return link.small();
+  }
+
+  /** Whether a peer may count the group as large, so that it needs to know who answers claims. */
+  public boolean nearlyLarge() {
+    return link.peers.count() > LinkSession.SMALL_GROUP / 2;
+  }
+
+  /** Shows the peers soon what has arrived here. */
+  public void sendReceipt(long nowMono) {
+    link.head.receipt(nowMono);
+  }
+
+  /** Announces that this node's traits have changed. */
+  public void announce(long nowMono) {
+    if (link.limits.radio()) {
+      link.status.changed(nowMono);
+    } else {
+      link.beacon.news(nowMono);
+    }
+  }
+}
