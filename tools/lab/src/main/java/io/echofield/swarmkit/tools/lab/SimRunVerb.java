@@ -10,6 +10,7 @@ import io.echofield.swarmkit.tools.cli.ReportFile;
 import io.echofield.swarmkit.tools.sim.AlarmSchedule;
 import io.echofield.swarmkit.tools.sim.Campaign;
 import io.echofield.swarmkit.tools.sim.CellsRun;
+import io.echofield.swarmkit.tools.sim.ClaimSchedule;
 import io.echofield.swarmkit.tools.sim.HealingSchedule;
 import io.echofield.swarmkit.tools.sim.Picture;
 import io.echofield.swarmkit.tools.sim.Scenario;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "              [--jobs N] [--report FILE]",
       "       echofield sim run cells [--nodes N] [--cell N] [--shape SHAPE]",
       "              [--tasks N] [--seeds N] [--report FILE]",
-      "       echofield sim run healing|alarms [--seeds A..B] [--jobs N]"
+      "       echofield sim run healing|alarms|claims [--seeds A..B] [--jobs N]"
     },
     description = {
       "Runs a scenario or random schedules, and checks every invariant.",
@@ -53,12 +54,14 @@ import picocli.CommandLine.Parameters;
       "  echofield sim run --random --seeds 7..7 --report day.html",
       "  echofield sim run cells --nodes 1000 --shape tree",
       "  echofield sim run healing --seeds 1..1000     fleets that repair themselves",
-      "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent"
+      "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
+      "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks"
     })
 final class SimRunVerb implements Callable<Integer> {
   private static final String CELLS = "cells";
   private static final String HEALING = "healing";
   private static final String ALARMS = "alarms";
+  private static final String CLAIMS = "claims";
   private static final int CELLS_NODES = 1_000;
   private static final String HELP = "see echofield sim run --help";
 
@@ -127,6 +130,8 @@ final class SimRunVerb implements Callable<Integer> {
       return story("disruptive actions", HealingSchedule::run);
     } else if (ALARMS.equals(name)) {
       return story("messages", AlarmSchedule::run);
+    } else if (CLAIMS.equals(name)) {
+      return story("tasks", ClaimSchedule::run);
     }
     return CELLS.equals(name) ? cells() : seeds();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Formats the result of {@code sim run healing} and {@code sim run alarms}.
+ * Formats the result of {@code sim run healing}, {@code alarms} and {@code claims}.
  *
  * @param name of the story
  * @param deeds what {@link StoryCampaign.Summary#deeds} counts, in words

@@ -44,6 +44,20 @@ class StoryCampaignTest {
     assertThat(summary.deeds()).isGreaterThan(4L * schedules);
   }
 
+  @Test
+  void noAnyNodeTaskRunsTwiceAndEachRuns() throws Exception {
+    int schedules = Sizes.of("claim.schedules", 6, 300);
+    StoryCampaign.Summary summary =
+        StoryCampaign.run(
+            ClaimSchedule::run,
+            FIRST,
+            FIRST + schedules - 1,
+            Runtime.getRuntime().availableProcessors(),
+            (seed, passed) -> {});
+    assertThat(summary.failures()).isEmpty();
+    assertThat(summary.deeds()).isGreaterThan(4L * schedules);
+  }
+
   /**
    * Metered nodes lose the one that reports to them, or hear two of them, or brokers are joined.
    */

@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.meshtastic.Modem;
+import io.echofield.swarmkit.link.meshtastic.Pace;
+import io.echofield.swarmkit.tools.sim.air.Mesh;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+
+/**
+ * Draws a fleet for {@link ClaimSchedule}: a broker or a folder, and perhaps metered nodes, a
+ * second cell behind a gateway, a radio, and a second site behind that. Every link keeps the delays
+ * of C-16.
+ */
+final class ClaimFleet {
+  private static final long MAX_AGE_MILLIS = 900_000;
+  private static final LinkLimits FOLDER =
+      new LinkLimits(LinkLimits.LAN_FRAME_BYTES, true, 524_288, LinkLimits.Medium.FOLDER, 0);
+
+  /** The nodes that no other one needs to reach the rest. */
+  final List<VirtualNode> leaves = new ArrayList<>();
+
+  private final VirtualSwarm swarm;
+  private final SplittableRandom random;
+  private final List<String> parts = new ArrayList<>();
+
+  ClaimFleet(VirtualSwarm swarm, SplittableRandom random) {
+    this.swarm = swarm;
+    this.random = random;
+    int shape = random.nextInt(20);
+    if (shape == 0) {
+      VirtualCell radio = radio();
+      swarm.node(radio);
+      addLeaves(radio, random.nextInt(1, 4));
+    } else if (shape < 9) {
+      oneCell(shape);
+    } else {
+      cells(shape);
+    }
+    swarm.nodes().forEach(node -> node.maxAgeMillis = MAX_AGE_MILLIS);
+  }
+
+  /** Neighbours wait for receipts, so their link may be far slower than one behind a gateway. */
+  private void oneCell(int shape) {
+    VirtualCell cell = fast("a", shape < 3 ? 6_000 : 500);
+    swarm.node(cell);
+    addLeaves(cell, shape == 3 ? random.nextInt(11, 14) : random.nextInt(1, 5));
+    if (shape == 4 || shape == 5) {
+      cell.bytesPerSecond = 16_000;
+      parts.add("16 kB/s");
+    } else if (shape > 5) {
+      addMetered(cell);
+    }
+  }
+
+  private void cells(int shape) {
+    VirtualCell first = fast("a", 500);
+    VirtualCell second = shape < 13 ? fast("b", 500) : radio();
+    swarm.node(first, second);
+    addLeaves(first, random.nextInt(0, 3));
+    addLeaves(second, random.nextInt(1, 3));
+    if (shape > 17) {
+      VirtualCell third = fast("c", 500);
+      swarm.node(second, third);
+      addLeaves(third, random.nextInt(0, 3));
+    } else if (random.nextInt(3) == 0) {
+      addMetered(first);
+    }
+  }
+
+  /** {@code legMillisMax}: an entry takes two legs, to the broker and from it. */
+  private VirtualCell fast(String name, long legMillisMax) {
+    boolean folder = random.nextInt(3) == 0;
+    VirtualCell cell = swarm.cell(name, folder ? FOLDER : VirtualSwarm.LAN);
+    long longest =
+        random.nextBoolean() && !folder
+            ? 5
+            : random.nextLong(100, Math.max(legMillisMax, folder ? 2_500 : 0));
+    cell.quality = new LinkQuality(0, 0.02, 1 + longest / 2, longest);
+    cell.wills = !folder;
+    parts.add((folder ? "folder" : "broker") + " of " + 2 * longest + " ms");
+    return cell;
+  }
+
+  private VirtualCell radio() {
+    if (random.nextInt(3) > 0) {
+      int share = random.nextInt(100, 600);
+      VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, share));
+      cell.quality = new LinkQuality(0, 0.02, 500, 3_000);
+      parts.add("radio of " + share + " B/s");
+      return cell;
+    }
+    Pace pace = Pace.of(new Modem(250_000, 11, 5, false), 10.0, OptionalInt.empty());
+    VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, pace.share()));
+    cell.air = Optional.of(new Mesh(swarm, cell, pace));
+    parts.add("Meshtastic");
+    return cell;
+  }
+
+  private void addLeaves(VirtualCell cell, int count) {
+    for (int i = 0; i < count; i++) {
+      leaves.add(swarm.node(cell));
+    }
+  }
+
+  private void addMetered(VirtualCell cell) {
+    if (cell.limits().medium() == LinkLimits.Medium.LAN) {
+      for (int i = random.nextInt(1, 3); i > 0; i--) {
+        addLeaves(cell, 1);
+        leaves.get(leaves.size() - 1).metered = true;
+      }
+      parts.add("metered nodes");
+    }
+  }
+
+  boolean hasRadio() {
+    return swarm.cells().stream().anyMatch(cell -> cell.limits().radio());
+  }
+
+  @Override
+  public String toString() {
+    return String.join(", ", parts);
+  }
+}

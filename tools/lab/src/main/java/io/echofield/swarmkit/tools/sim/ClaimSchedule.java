@@ -1,0 +1,187 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.Event;
+import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.LeaseView;
+import io.echofield.swarmkit.core.node.Reply;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/**
+ * Simulates any-node tasks in a fleet that is drawn from a seed, while nodes join, leave and
+ * return. No task may run twice (V-19), and each must run in the end.
+ *
+ * <p>Nothing is partitioned: a node leaves only if it holds no task and the others have its log.
+ */
+public final class ClaimSchedule implements SwarmWatcher {
+  private static final long MINUTE = 60_000;
+  private static final long BEACON_MILLIS = 10_000;
+  private static final long HEALTH_MILLIS = 60_000;
+  private static final int STEPS = 12;
+
+  /** Longer than ten leases, for which a silent holder behind a gateway keeps its task. */
+  private static final long LONG_ACTION_MILLIS = 12 * MINUTE;
+
+  private static final String LABEL = "role=worker";
+
+  private final long seed;
+  private final SplittableRandom random;
+  private final VirtualSwarm swarm;
+  private final ClaimFleet fleet;
+  private final List<TaskId> tasks = new ArrayList<>();
+  private final Map<TaskId, String> runs = new HashMap<>();
+  private final List<String> violations = new ArrayList<>();
+
+  private ClaimSchedule(long seed) {
+    this.seed = seed;
+    this.random = new SplittableRandom(seed);
+    this.swarm =
+        new VirtualSwarm(
+            new VirtualSettings(
+                seed,
+                false,
+                VirtualSettings.toy(seed, false).keys(),
+                BEACON_MILLIS,
+                HEALTH_MILLIS,
+                true));
+    this.fleet = new ClaimFleet(swarm, random);
+  }
+
+  /** Runs one seed; its deeds are the tasks that ran. */
+  public static StoryCampaign.Result run(long seed) {
+    return new ClaimSchedule(seed).run();
+  }
+
+  private StoryCampaign.Result run() {
+    swarm.watch(this);
+    for (VirtualNode node : swarm.nodes()) {
+      if (random.nextBoolean() || node.number() == swarm.nodes().size() - 1) {
+        node.labels.put("role", "worker");
+      }
+      node.remedyMillis = random.nextInt(4) == 0 ? random.nextLong(20_000) : 50;
+      if (!fleet.leaves.contains(node) || random.nextInt(4) > 0) {
+        node.start();
+      }
+    }
+    swarm.run(fleet.hasRadio() ? 20 * MINUTE : random.nextLong(MINUTE));
+    for (int i = 0; i < STEPS; i++) {
+      step();
+      swarm.run(
+          random.nextLong(random.nextBoolean() ? 3_000 : fleet.hasRadio() ? 20 * MINUTE : MINUTE));
+    }
+    swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
+    awaitAll();
+    return new StoryCampaign.Result(seed, swarm.nodes().size(), runs.size(), violations);
+  }
+
+  private void step() {
+    VirtualNode leaf = fleet.leaves.get(random.nextInt(fleet.leaves.size()));
+    int kind = random.nextInt(20);
+    if (kind < 11) {
+      add(fleet.hasRadio() ? random.nextInt(1, 4) : kind == 0 ? 120 : random.nextInt(1, 12));
+    } else if (kind == 11) {
+      long usual = leaf.remedyMillis;
+      leaf.remedyMillis = LONG_ACTION_MILLIS;
+      swarm.plan(MINUTE, () -> leaf.remedyMillis = usual == LONG_ACTION_MILLIS ? 50 : usual);
+    } else if (!leaf.running()) {
+      leaf.start();
+    } else if (mayLeave(leaf) && random.nextBoolean()) {
+      leaf.leave();
+    } else if (mayLeave(leaf)) {
+      leaf.crash();
+    }
+  }
+
+  private void add(int count) {
+    List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
+    VirtualNode creator = running.get(random.nextInt(running.size()));
+    List<String> labels = random.nextInt(3) == 0 ? List.of(LABEL) : List.of();
+    for (int i = 0; i < count; i++) {
+      Command add =
+          new Command.AddTask(
+              new ActionName("noop"),
+              Optional.empty(),
+              labels,
+              Optional.empty(),
+              Spec.of(new TreeMap<>()),
+              false,
+              false,
+              Optional.empty());
+      tasks.add(((Reply.Accepted) creator.command(add).orElseThrow()).task().orElseThrow());
+      swarm.run(random.nextLong(50));
+    }
+  }
+
+  private boolean mayLeave(VirtualNode node) {
+    boolean holds =
+        tasks.stream()
+            .anyMatch(task -> node.core().lease(task.key()).filter(LeaseView::own).isPresent());
+    return !holds
+        && !node.core().busy()
+        && node.core().ledger().logs().values().stream()
+            .filter(log -> log.log().author().equals(node.author()))
+            .allMatch(
+                log ->
+                    swarm.nodes().stream()
+                        .filter(VirtualNode::running)
+                        .allMatch(
+                            other -> other.core().ledger().log(log.log()).count() == log.count()));
+  }
+
+  /** Waits until all tasks have run and all nodes know it. */
+  private void awaitAll() {
+    long patienceMillis = LONG_ACTION_MILLIS + (fleet.hasRadio() ? 240 * MINUTE : 5 * MINUTE);
+    long progressMillis = swarm.nowMillis();
+    int ran = runs.size();
+    while (runs.size() < tasks.size() || !swarm.nodes().stream().allMatch(this::knowsAllDone)) {
+      swarm.run(fleet.hasRadio() ? 5 * MINUTE : BEACON_MILLIS);
+      if (runs.size() > ran) {
+        ran = runs.size();
+        progressMillis = swarm.nowMillis();
+      } else if (swarm.nowMillis() - progressMillis > patienceMillis) {
+        violations.add(
+            Texts.format(
+                "%s of %s tasks ran, and some node does not know all as done (%s)",
+                ran, tasks.size(), fleet));
+        return;
+      }
+    }
+  }
+
+  private boolean knowsAllDone(VirtualNode node) {
+    return tasks.stream()
+        .allMatch(
+            task -> node.task(task).filter(view -> view.status() == TaskStatus.DONE).isPresent());
+  }
+
+  @Override
+  public void started(VirtualNode node, Job.RunRemedy job) {
+    String run = node + " at " + Times.text(swarm.nowMillis());
+    String first = runs.putIfAbsent(job.task(), run);
+    if (first != null) {
+      violations.add(
+          Texts.format(
+              "task %s ran on %s and on %s (%s)", job.task().key().brief(), first, run, fleet));
+    }
+  }
+
+  @Override
+  public void fell(VirtualNode node, Event event, RuntimeException why) {
+    violations.add(node + " failed: " + why);
+  }
+}
