@@ -116,6 +116,7 @@ final class MessageHandler {
         writer.keysMayHaveChanged(beacon.publicKey());
         Author sender = frame.sender().get();
         boolean goodbye = beacon.goodbye() && signed(sender);
+        boolean returns = beacon.manner().feeding().reads() && isMissing(sender);
         boolean newer =
             peers.heard(
                 sender, beacon, goodbye, card(sender, beacon), () -> signed(sender), received);
@@ -132,7 +133,8 @@ final class MessageHandler {
           // This node did not listen when it was sent.
           beacon.health().ifPresent(report -> reporter.heard(sender, report));
         }
-        if (beacon.manner().feeding() == Feeding.BEGINS && live) {
+        // A reader that was cut off has missed reports, even if its own link stayed up.
+        if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
           feeds.introduced(received.link());
         }
         far.spoke(received.link(), sender, beacon, node.now);
@@ -163,6 +165,13 @@ final class MessageHandler {
           other.health().ifPresent(report -> reporter.heard(other.author(), report));
         }
       }
+    }
+
+    private boolean isMissing(Author peer) {
+      return node.board
+          .view(peer, node.now.wallMillis())
+          .filter(view -> !view.state().isThere())
+          .isPresent();
     }
 
     /** Takes a live beacon: the leases in it are renewed from now on. */

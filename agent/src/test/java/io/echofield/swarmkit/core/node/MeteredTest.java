@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.lab.swarm.VirtualBridge;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
@@ -220,6 +221,31 @@ class MeteredTest {
       assertThat(van.executed).as("tasks").hasSize(added);
     }
     assertThat(feeder(site)).isEqualTo(feeder);
+  }
+
+  @Test
+  @Shows("X-49")
+  void aReaderThatWasCutOffBehindABridgeLearnsWhoWasLostMeanwhile() {
+    VirtualCell depot = swarm.cell("depot");
+    VirtualBridge bridge = swarm.bridge(cell, depot);
+    List<VirtualNode> site = new ArrayList<>(List.of(node(false), node(false), node(false)));
+    van = swarm.node(depot);
+    van.maxAgeMillis = 15 * MINUTE;
+    van.metered = true;
+    bridge.heal();
+    swarm.startAll();
+    swarm.run(2 * MINUTE);
+    site.remove(feeder(site));
+    bridge.cut();
+    swarm.run(MINUTE);
+    site.get(0).crash();
+    swarm.run(20 * MINUTE);
+
+    bridge.heal();
+    swarm.run(10 * MINUTE);
+
+    assertThat(seen(van, site.get(0)).isThere()).isFalse();
+    assertThat(seen(van, site.get(1))).isEqualTo(PeerState.OK);
   }
 
   private VirtualNode feeder(List<VirtualNode> site) {
