@@ -68,6 +68,7 @@ class StoryCampaignTest {
   }
 
   static LongStream meteredSeeds() {
-    return LongStream.of(56, 71, 84, 88, 282, 315, 509, 928).limit(Sizes.of("alarm.metered", 1, 8));
+    return LongStream.of(56, 71, 84, 88, 282, 315, 509, 511, 928, 2119)
+        .limit(Sizes.of("alarm.metered", 1, 10));
   }
 }
