@@ -75,7 +75,7 @@ final class Candidates {
    */
   Predicate<Author> precedes(TaskView task) {
     boolean remote = distances.isRemote();
-    boolean atHome = !remote && distances.isLocal(task.creator());
+    boolean atHome = isAtHome(task);
     Predicate<Author> outranks = outranks(task, node.self);
     return other -> {
       if (distances.way(other).isEmpty()) {
@@ -87,6 +87,11 @@ final class Candidates {
         case REMOTE -> remote && outranks.test(other);
       };
     };
+  }
+
+  /** Whether this node and the creator of a task are at the same site. */
+  boolean isAtHome(TaskView task) {
+    return !distances.isRemote() && distances.isLocal(task.creator());
   }
 
   /** Returns which nodes have a higher rank for a task than this one (M-6). */

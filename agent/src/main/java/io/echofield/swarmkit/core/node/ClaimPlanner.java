@@ -375,6 +375,7 @@ final class ClaimPlanner {
     boolean free = task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED;
     Optional<Body.Life> claim = free ? TaskSteps.claim(task) : TaskSteps.takeOver(task);
     claim.ifPresent(life -> leases.claimed(key, life.gen(), life.term(), hasRadio(), now));
+    node.engine.claimLinks().forEach(link -> link.claimed(now.monoMillis()));
     if (immediately) {
       withCreation.add(key);
     }

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Distance;
@@ -73,7 +75,7 @@ final class ClaimSettling {
     }
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
-    long settled = unknownCreatorMono(task, sentMono);
+    long settled = strangersMono(task, sentMono);
     List<Author> neighbours = new ArrayList<>();
     boolean witnessed = false;
     for (Author peer : candidates.present()) {
@@ -136,20 +138,38 @@ final class ClaimSettling {
         .isPresent();
   }
 
-  /** A task may come over a slow link before anything is known about the nodes behind it. */
-  private long unknownCreatorMono(TaskView task, long sentMono) {
-    boolean known =
-        candidates.present().contains(task.creator()) && distances.way(task.creator()).isPresent();
-    return backlog
-        .origin(task.id().key())
-        .flatMap(BacklogGate.Origin::link)
-        .flatMap(node.engine::claimLink)
-        .filter(link -> link.limits().slow() && !known)
-        .map(
-            link ->
-                roundTripMono(
-                    new Distance(Distance.Reach.OTHER_SITE, link.delayMillis()), sentMono))
-        .orElse(sentMono);
+  /** Returns until when to wait for candidates behind slow links of which too little is known. */
+  private long strangersMono(TaskView task, long sentMono) {
+    Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
+    long settled = sentMono;
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (link.up() && link.limits().slow() && !candidates.isAtHome(task)) {
+        boolean fromStranger =
+            cameOver.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
+        if (fromStranger || hasStrangers(link)) {
+          Distance across = new Distance(Distance.Reach.OTHER_SITE, link.delayMillis());
+          settled = Math.max(settled, roundTripMono(across, sentMono));
+        }
+      }
+    }
+    return settled;
+  }
+
+  private boolean hasStrangers(ClaimLink link) {
+    boolean justUp = link.catchUp().unsure() && !link.catchUp().compared();
+    boolean unreported =
+        link.limits().radio()
+            && link.peers().authors().stream()
+                .anyMatch(
+                    peer ->
+                        !isKnown(peer) && node.board.peer(peer).filter(Peer::hasLeft).isEmpty());
+    return unreported
+        || (distances.isRemote()
+            && (justUp || !candidates.present().stream().allMatch(this::isKnown)));
+  }
+
+  private boolean isKnown(Author peer) {
+    return distances.way(peer).isPresent() && candidates.present().contains(peer);
   }
 
   /** On a busy radio, a claim and the steps of others wait in queues before they travel. */
@@ -160,6 +180,9 @@ final class ClaimSettling {
     }
     long queuedMono = settled;
     for (ClaimLink link : node.engine.claimLinks()) {
+      if (link.up() && link.limits().slow() && link.mayMiss(sentMono, node.now.monoMillis())) {
+        queuedMono = Math.max(queuedMono, settled + CatchUp.giveUpMillis(node.settings.sync()));
+      }
       if (link.up() && link.limits().radio()) {
         unsentMono = link.hasUnsent() ? node.now.monoMillis() : unsentMono;
         queuedMono = Math.max(queuedMono, unsentMono + distance.roundTripMillis());

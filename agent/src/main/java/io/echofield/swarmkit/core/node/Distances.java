@@ -28,8 +28,8 @@ final class Distances {
   private final NodeContext node;
   private final SortedMap<Author, Way> ways = new TreeMap<>();
 
-  /** The peers that last said on a slow link that they have a fast one too. */
-  private final SortedSet<Author> withFastLink = new TreeSet<>();
+  /** The peers that last said that they have only slow links. By radio only a status says so. */
+  private final SortedSet<Author> remote = new TreeSet<>();
 
   Distances(NodeContext node) {
     this.node = node;
@@ -37,16 +37,16 @@ final class Distances {
 
   void resume(Distances earlier) {
     ways.putAll(earlier.ways);
-    withFastLink.addAll(earlier.withFastLink);
+    remote.addAll(earlier.remote);
   }
 
   /** Takes a peer's newest live beacon. */
   void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
     boolean mayTell = !link.limits().radio() || beacon.health().isPresent();
     if (beacon.manner().has(Message.Beacon.Trait.HAS_FAST_LINK)) {
-      withFastLink.add(sender);
+      remote.remove(sender);
     } else if (mayTell && isSlow(link, beacon)) {
-      withFastLink.remove(sender);
+      remote.add(sender);
     }
     offer(sender, new Way(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
   }
@@ -66,7 +66,7 @@ final class Distances {
       return new Distance(Distance.Reach.LOCAL, link.delayMillis());
     }
     boolean reads = beacon.manner().feeding().reads();
-    boolean site = withFastLink.contains(sender) || (link.limits().metered() && !reads);
+    boolean site = !remote.contains(sender) || (link.limits().metered() && !reads);
     long delay = Math.max(link.delayMillis(), reads ? ClaimLink.METERED_DELAY_MILLIS : 0);
     return new Distance(site ? Distance.Reach.OTHER_SITE : Distance.Reach.REMOTE, delay);
   }

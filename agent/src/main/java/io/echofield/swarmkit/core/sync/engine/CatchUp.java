@@ -169,7 +169,8 @@ public final class CatchUp {
     return link.limits.radio() ? Math.min(quietMono, sinceMono + RADIO_MILLIS_MAX) : quietMono;
   }
 
-  private boolean lacks() {
+  /** Whether peers have announced entries that are missing here. */
+  boolean lacks() {
     return missingEntries() > 0;
   }
 

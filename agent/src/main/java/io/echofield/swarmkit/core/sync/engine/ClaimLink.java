@@ -61,6 +61,21 @@ public final class ClaimLink {
     return link.peers.count() > LinkSession.SMALL_GROUP / 2;
   }
 
+  /** Notes a claim of this node, which needs to know whether a metered link still hears others. */
+  public void claimed(long nowMono) {
+    if (link.up && link.limits.metered()) {
+      link.listening.expectFeed(nowMono);
+    }
+  }
+
+  /**
+   * Whether something that others wrote before a time may be missing here, although it had time.
+   */
+  public boolean mayMiss(long mono, long nowMono) {
+    return link.catchUp.lacks()
+        || (link.limits.metered() && !link.listening.heardUpTo(mono, nowMono));
+  }
+
   /** Shows the peers soon what has arrived here. */
   public void sendReceipt(long nowMono) {
     link.head.receipt(nowMono);

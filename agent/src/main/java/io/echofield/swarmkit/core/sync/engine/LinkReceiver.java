@@ -297,9 +297,7 @@ public final class LinkReceiver {
         context.confirmed().forget(sender);
         link.outbox.forgetHandedOver();
         link.beacon.introduce(nowMono);
-        if (link.limits.onAir()) {
-          link.status.changed(nowMono); // or it waits 15 minutes to see this node
-        }
+        link.status.changed(nowMono); // or it waits 15 minutes to see this node by radio
       }
       case KNOWN -> {}
     }

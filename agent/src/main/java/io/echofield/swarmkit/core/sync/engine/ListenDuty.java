@@ -32,6 +32,8 @@ final class ListenDuty implements Duty {
   private boolean agreed;
   private boolean fed;
   private long dueMono = NEVER;
+  private long leftFeedMono;
+  private long feedBeaconMono = -NEVER;
 
   ListenDuty(LinkSession link) {
     this.link = link;
@@ -74,6 +76,7 @@ final class ListenDuty implements Duty {
     boolean turns = listening != Listening.FEED;
     if (dueMono != NEVER) {
       fed = true;
+      feedBeaconMono = pauseMillis > 0 ? nowMono : feedBeaconMono;
       turn(Listening.FEED, nowMono);
       dueMono = Math.max(dueMono, nowMono + Math.max(FEED_MILLIS, pauseMillis + LATE_MILLIS));
     }
@@ -94,6 +97,22 @@ final class ListenDuty implements Duty {
    */
   void attend(long nowMono) {
     attend(ANSWER_MILLIS, nowMono);
+  }
+
+  /** Listens to everything unless the feed shows soon that it works. */
+  void expectFeed(long nowMono) {
+    if (listening == Listening.FEED) {
+      attend(FEED_MILLIS, nowMono);
+    }
+  }
+
+  /**
+   * Whether what others wrote before a time has arrived or was announced. A feed may have ended.
+   */
+  boolean heardUpTo(long mono, long nowMono) {
+    return listening == Listening.FEED
+        ? feedBeaconMono > mono
+        : nowMono - leftFeedMono >= FEED_MILLIS;
   }
 
   /** Notes that the node that sent the feed is gone: another one takes its place soon, if any. */
@@ -142,6 +161,7 @@ final class ListenDuty implements Duty {
       sinceMono = nowMono;
       link.context.host().listen(link.name, to);
       if (alone) {
+        leftFeedMono = nowMono;
         // What the broker retains is now all that others may get of this node.
         link.head.now(nowMono);
         link.tail.now(nowMono);
