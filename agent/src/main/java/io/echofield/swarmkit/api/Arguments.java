@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.api;
 
-import java.time.ZonedDateTime;
-import java.time.ZoneId;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the time at which something ends, as people write it in commands and calls: {@code monday}, {@code fri 18:00},
- * {@code 2026-12-24}, {@code 3d}.
+ * Reads the time at which something ends, as people write it in commands and calls: {@code monday},
+ * {@code fri 18:00}, {@code 2026-12-24}, {@code 3d}.
  *
  * <p>A day without an hour lasts until 23:59. A weekday is the next one, but {@code fri 18:00} may
  * be today. An hour without a day is the next one too. A number needs a unit, because {@code 18}

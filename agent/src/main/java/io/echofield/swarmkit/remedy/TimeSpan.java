@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.remedy;
 
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.pause;
 
-import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ComingTime;
+import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.text.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**

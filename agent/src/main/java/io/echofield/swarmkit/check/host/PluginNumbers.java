@@ -130,7 +130,7 @@ final class PluginNumbers {
     if (!unreadable.isEmpty()) {
       causes.add("no number, or too large: " + firstOf(unreadable));
     }
-    long count = unreadable.size() + surplus.size();
+    long count = (long) unreadable.size() + surplus.size();
     Reading reading = add(otherName("left_out"), count * 1_000);
     reasons.putAll(NamedFindings.why(reading, String.join("; ", causes)));
   }

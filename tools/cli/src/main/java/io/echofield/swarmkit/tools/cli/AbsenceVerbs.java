@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.tools.show.NoticePages;
 import java.time.Duration;
 import java.time.Instant;

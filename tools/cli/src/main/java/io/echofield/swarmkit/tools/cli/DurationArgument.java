@@ -21,7 +21,10 @@ final class DurationArgument {
               .orElseThrow(
                   () ->
                       new TypeConversionException(
-                          "\"" + text + "\" is not a time; " + TimeSpan.advice(text).orElse(FORMS))));
+                          "\""
+                              + text
+                              + "\" is not a time; "
+                              + TimeSpan.advice(text).orElse(FORMS))));
     }
   }
 

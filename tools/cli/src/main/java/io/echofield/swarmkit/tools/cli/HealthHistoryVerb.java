@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Paint;
 import io.echofield.swarmkit.tools.show.Doc;
-import java.util.List;
 import io.echofield.swarmkit.tools.show.HistoryPage;
+import io.echofield.swarmkit.tools.show.Paint;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,7 +38,8 @@ final class HealthHistoryVerb extends Subcommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "start of the period: so long ago, such as 6h or 7d (default: 1d; with --on 14d)")
+      description =
+          "start of the period: so long ago, such as 6h or 7d (default: 1d; with --on 14d)")
   private Duration since;
 
   @Option(
@@ -61,9 +62,7 @@ final class HealthHistoryVerb extends Subcommand {
         .withIf(reading != null && globals.format() == Format.TABLE, "points", TERMINAL_POINTS)
         .effort(new Effort(wait.plus(Effort.USUAL.timeout()), false))
         .intent(fetch && on != null ? "fetch the health history of " + on : "")
-        .print(
-            reading == null ? "periods" : "points",
-            (doc, paint, now) -> lines(doc, paint));
+        .print(reading == null ? "periods" : "points", (doc, paint, now) -> lines(doc, paint));
   }
 
   private List<String> lines(Doc answer, Paint paint) {

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.api.ComingTime;
+import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.time.Duration;
 import java.time.Instant;

@@ -48,7 +48,13 @@ class TimeOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1ms, 1, 1 s", "500ms, 1, 1 s", "1.5, 2, 2 s", "6m, 360, 6 min", "1H30M, 5400, 90 min"})
+  @CsvSource({
+    "1ms, 1, 1 s",
+    "500ms, 1, 1 s",
+    "1.5, 2, 2 s",
+    "6m, 360, 6 min",
+    "1H30M, 5400, 90 min"
+  })
   void callsGetWholeSecondsRoundedUp(String typed, long seconds, String said) throws IOException {
     agent.answers("task.add", "{\"id\":\"0123\"}");
     assertThat(run("task add notify --expires " + typed)).isZero();
