@@ -4,8 +4,11 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -35,13 +38,28 @@ final class Candidates {
     this.distances = distances;
   }
 
-  /** Returns the peers that are present (C-15), as they were at most a second ago. */
+  /** Returns the peers that are present (C-15) or just starting, as at most a second ago. */
   List<Author> present() {
-    if (node.now.monoMillis() >= freshUntilMono) {
-      present = node.board.present(node.now.wallMillis());
-      freshUntilMono = node.now.monoMillis() + FRESH_MILLIS;
+    long mono = node.now.monoMillis();
+    if (mono >= freshUntilMono) {
+      SortedSet<Author> all = new TreeSet<>(node.board.present(node.now.wallMillis()));
+      for (ClaimLink link : node.engine.claimLinks()) {
+        if (!link.limits().radio()) {
+          node.engine.heard(link.name(), mono).stream().filter(this::isStarting).forEach(all::add);
+        }
+      }
+      present = List.copyOf(all);
+      freshUntilMono = mono + FRESH_MILLIS;
     }
     return present;
+  }
+
+  /** A node may claim tasks before its first health report. */
+  private boolean isStarting(Author author) {
+    return node.board
+        .peer(author)
+        .filter(peer -> !peer.goodbye() && (peer.report().isEmpty() || peer.hasLeft()))
+        .isPresent();
   }
 
   /** Call when a peer has appeared. */

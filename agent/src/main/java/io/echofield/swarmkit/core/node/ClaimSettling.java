@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -32,8 +30,11 @@ final class ClaimSettling {
   private final Candidates candidates;
   private final BacklogGate backlog;
 
-  /** Neighbours that let a claim time out. Nobody waits for them until they are heard again. */
-  private final SortedSet<Author> silent = new TreeSet<>();
+  /**
+   * Neighbours that let a claim time out, with that claim. Nobody waits for them until they have
+   * received it: one with a full disk sends beacons, but stores nothing.
+   */
+  private final SortedMap<Author, StoredEntry> silent = new TreeMap<>();
 
   /** From when on nobody waits for each neighbour that is catching up. */
   private final SortedMap<Author, Long> skippedFromMono = new TreeMap<>();
@@ -53,14 +54,12 @@ final class ClaimSettling {
 
   /** Takes a peer's newest live beacon. */
   void heard(ClaimLink link, Author peer, Message.Beacon beacon) {
-    silent.remove(peer);
     if (beacon.manner().has(Trait.CATCHING_UP)) {
       // A claim that it sent before may still be on its way.
       skippedFromMono.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
-    } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()) {
-      if (skippedFromMono.remove(peer) != null) {
-        caughtUpMono.put(peer, node.now.monoMillis());
-      }
+    } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()
+        && skippedFromMono.remove(peer) != null) {
+      caughtUpMono.put(peer, node.now.monoMillis());
     }
   }
 
@@ -73,6 +72,7 @@ final class ClaimSettling {
     if (!backlog.hasRivals()) {
       return sentMono;
     }
+    silent.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
     long settled = strangersMono(task, sentMono);
@@ -100,7 +100,7 @@ final class ClaimSettling {
       if (!witnessed || (competes && (skips || precedes.test(peer)))) {
         settled = Math.max(settled, timeoutMono);
         if (node.now.monoMillis() >= timeoutMono) {
-          silent.add(peer);
+          silent.put(peer, claim);
         }
       } else if (competes && isNewcomer(peer, sentMono)) {
         settled = Math.max(settled, roundTripMono(distances.of(peer), sentMono));
@@ -123,7 +123,7 @@ final class ClaimSettling {
             && link.peers().has(peer, Trait.CATCHING_UP)
             && !backlog.wasSkipped(link, sentMono);
     return !skipped
-        && !silent.contains(peer)
+        && !silent.containsKey(peer)
         && (link.small() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
   }
 

@@ -138,6 +138,21 @@ class ClaimSettlingTest {
 
   @Test
   @Shows("C-17")
+  void aNeighbourWithAFullDiskDelaysOthersOnlyOnce() {
+    VirtualCell lan = swarm.cell("lan");
+    VirtualNode creator = swarm.node(lan);
+    VirtualNode full = swarm.node(lan);
+    start();
+    full.diskFull = true;
+    assertThat(millisUntilStart(creator)).isBetween(500L, NodeSettings.LEASE_MILLIS + 1_000);
+    for (int i = 0; i < 5; i++) {
+      swarm.run(MINUTE);
+      assertThat(millisUntilStart(creator)).isBetween(500L, 1_000L);
+    }
+  }
+
+  @Test
+  @Shows("C-17")
   void inALargeGroupReceiptsComeAsQuicklyAsInASmallOne() {
     VirtualCell lan = swarm.cell("lan");
     VirtualNode able = swarm.node(lan);
