@@ -76,7 +76,7 @@ final class MessageFromProto {
     long next = Integer.toUnsignedLong(proto.getNextSeconds());
     List<Message.Beacon.Trait> traits =
         Stream.of(Message.Beacon.Trait.values())
-            .filter(trait -> (proto.getTraits() & (1 << trait.ordinal())) != 0)
+            .filter(trait -> (proto.getTraits() & trait.bit()) != 0)
             .toList();
     return new Message.Beacon.Manner(next > NEXT_SECONDS_MAX ? 0 : (int) next, feeding, traits);
   }

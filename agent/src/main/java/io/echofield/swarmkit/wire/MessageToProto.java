@@ -51,8 +51,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setVersion(beacon.version())
             .setNextSeconds(beacon.manner().nextSeconds())
             .setFeeding(proto(beacon.manner().feeding()))
-            .setTraits(
-                beacon.manner().traits().stream().mapToInt(trait -> 1 << trait.ordinal()).sum());
+            .setTraits(beacon.manner().traits().stream().mapToInt(Message.Beacon.Trait::bit).sum());
     for (Message.Beacon.Lease lease : beacon.leases()) {
       proto.addLeases(Lease.newBuilder().setTask(lease.task()).setTerm(lease.term()));
     }

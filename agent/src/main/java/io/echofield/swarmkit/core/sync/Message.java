@@ -153,16 +153,27 @@ public sealed interface Message {
       }
     }
 
-    /** What other candidates for any-node tasks must know; in the order of the bits on the wire. */
+    /** What other candidates for any-node tasks must know. */
     public enum Trait {
       /** It has a fast link too. Said only on radio and metered links. */
-      HAS_FAST_LINK,
+      HAS_FAST_LINK(1),
       /** It is catching up on this link, so nobody needs to wait for its claims. */
-      CATCHING_UP,
+      CATCHING_UP(2),
       /** It forwards a backlog that it has not received completely. */
-      FORWARDS_BACKLOG,
+      FORWARDS_BACKLOG(4),
       /** It answers claims in a large group too. */
-      ANSWERS_CLAIMS
+      ANSWERS_CLAIMS(8);
+
+      private final int bit;
+
+      Trait(int bit) {
+        this.bit = bit;
+      }
+
+      /** Returns its value on the wire. */
+      public int bit() {
+        return bit;
+      }
     }
 
     /** What a node has to do with the feed on a link. */
