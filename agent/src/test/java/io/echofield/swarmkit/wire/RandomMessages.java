@@ -125,7 +125,8 @@ public final class RandomMessages {
         version(),
         random.nextBoolean(),
         random.nextBoolean(),
-        new Distance(Distance.Reach.values()[random.nextInt(3)], random.nextInt(600) * 1_000L));
+        new Distance(
+            List.of(Distance.Reach.values()).get(random.nextInt(3)), random.nextInt(600) * 1_000L));
   }
 
   private Message.Heads heads() {

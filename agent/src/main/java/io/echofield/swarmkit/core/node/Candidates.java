@@ -45,7 +45,8 @@ final class Candidates {
       SortedSet<Author> all = new TreeSet<>(node.board.present(node.now.wallMillis()));
       for (ClaimLink link : node.engine.claimLinks()) {
         if (!link.limits().radio()) {
-          node.engine.heard(link.name(), mono).stream().filter(this::isStarting).forEach(all::add);
+          all.addAll(
+              node.engine.heard(link.name(), mono).stream().filter(this::isStarting).toList());
         }
       }
       present = List.copyOf(all);
