@@ -228,12 +228,12 @@ final class BacklogGate {
     List<Trait> news = news(link);
     List<Trait> before = announced.getOrDefault(link.name(), news);
     // A node that became remote waits for all others, whatever they assume.
-    return link.limits().slow() ? !before.containsAll(news) : !before.equals(news);
+    return link.slow() ? !before.containsAll(news) : !before.equals(news);
   }
 
   /** Returns the traits whose change is worth a beacon. */
   private List<Trait> news(ClaimLink link) {
-    if (link.limits().slow()) {
+    if (link.slow()) {
       return distances.isRemote() ? List.of() : List.of(Trait.HAS_FAST_LINK);
     } else if (origins.isEmpty()) {
       return List.of();
@@ -277,7 +277,7 @@ final class BacklogGate {
   List<Trait> traits(ClaimLink link) {
     List<Trait> traits = new ArrayList<>(news(link));
     announces(link, List.copyOf(traits));
-    if (!link.limits().slow() && link.nearlyLarge()) {
+    if (!link.slow() && link.nearlyLarge()) {
       traits.add(Trait.ANSWERS_CLAIMS);
     }
     return traits;

@@ -143,7 +143,7 @@ final class ClaimSettling {
     Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
     long settled = sentMono;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (link.up() && link.limits().slow() && !candidates.isAtHome(task)) {
+      if (link.up() && link.slow() && !candidates.isAtHome(task)) {
         boolean fromStranger =
             cameOver.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
         if (fromStranger || hasStrangers(link)) {
@@ -180,7 +180,7 @@ final class ClaimSettling {
     }
     long queuedMono = settled;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (link.up() && link.limits().slow() && link.mayMiss(sentMono, node.now.monoMillis())) {
+      if (link.up() && link.slow() && link.mayMiss(sentMono, node.now.monoMillis())) {
         queuedMono = Math.max(queuedMono, settled + CatchUp.giveUpMillis(node.settings.sync()));
       }
       if (link.up() && link.limits().radio()) {
@@ -194,7 +194,7 @@ final class ClaimSettling {
 
   /** Sends a receipt for a neighbour's claim if that neighbour waits for one from this node. */
   void answer(TaskView task, Author claimer, ClaimLink link) {
-    if (link.limits().slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
+    if (link.slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
       return;
     }
     boolean competes =

@@ -58,7 +58,7 @@ final class Distances {
   }
 
   private static boolean isSlow(ClaimLink link, Message.Beacon beacon) {
-    return link.limits().slow() || beacon.manner().feeding().reads();
+    return link.slow() || beacon.manner().feeding().reads();
   }
 
   private Distance hop(ClaimLink link, Author sender, Message.Beacon beacon) {
@@ -115,6 +115,6 @@ final class Distances {
   /** Whether links are up, and all of them are slow. */
   boolean isRemote() {
     List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::up).toList();
-    return !up.isEmpty() && up.stream().allMatch(link -> link.limits().slow());
+    return !up.isEmpty() && up.stream().allMatch(link -> link.slow());
   }
 }

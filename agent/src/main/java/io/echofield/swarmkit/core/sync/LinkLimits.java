@@ -130,11 +130,6 @@ public record LinkLimits(
     return air.isPresent();
   }
 
-  /** Whether this is a radio or a metered link. */
-  public boolean slow() {
-    return radio() || metered();
-  }
-
   public boolean metered() {
     return medium == Medium.METERED;
   }

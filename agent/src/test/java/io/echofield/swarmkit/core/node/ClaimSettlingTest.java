@@ -57,7 +57,7 @@ class ClaimSettlingTest {
 
   @ParameterizedTest(name = "{0} ms")
   @ValueSource(longs = {1_000, 7_000})
-  @Shows({"C-17", "V-19"})
+  @Shows("C-17")
   void overAFolderNoTaskRunsTwice(long legMillis) {
     VirtualCell folder = swarm.cell("folder", FOLDER);
     folder.quality = new LinkQuality(0, 0, legMillis / 2, legMillis);

@@ -28,6 +28,11 @@ public final class ClaimLink {
     return link.limits;
   }
 
+  /** Whether this is a radio or a metered link. */
+  public boolean slow() {
+    return link.limits.radio() || link.limits.metered();
+  }
+
   public CatchUp catchUp() {
     return link.catchUp;
   }
