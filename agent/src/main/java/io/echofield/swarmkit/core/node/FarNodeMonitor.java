@@ -177,6 +177,7 @@ final class FarNodeMonitor {
     LastReport last = audience.reports().get(peer.author());
     return isLacking(link, last, peer, now)
         && (last == null
+            || last.reporter() == Reporter.ITSELF // its peers there take it for lost
             || !last.news().equals(News.of(peer, board.isLost(peer, now.wallMillis()))));
   }
 

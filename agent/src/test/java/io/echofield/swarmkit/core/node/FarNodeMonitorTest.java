@@ -55,6 +55,21 @@ class FarNodeMonitorTest {
   }
 
   @Test
+  void aNodeThatReturnsBehindAGatewayIsNotShownAsLost() {
+    VirtualNode rover = swarm.node("rover", base, road);
+    base.wills = true;
+    swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
+    swarm.startAll();
+    swarm.run(MINUTE);
+    rover.crash();
+    rover.cut(base);
+    rover.start();
+    van.restart();
+    swarm.run(30 * SECOND);
+    assertThat(view(office, rover).state()).isEqualTo(PeerState.OK);
+  }
+
+  @Test
   void changesOfFarNodesAreReportedWithinSeconds() {
     swarm.startAll();
     swarm.run(5 * MINUTE);
