@@ -29,7 +29,8 @@ final class PluginNumbers {
   private static final Pattern PART =
       Pattern.compile(
           "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))?"
-              + "=([+-]?(?:[0-9]++(?:[.,][0-9]++)?|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?)?");
+              + "=([+-]?(?:[0-9]++(?:[.,][0-9]++)?+|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?+"
+              + "(?![.,:][0-9]|[xX][0-9a-fA-F]))?"); // not the beginning of 1.2.3, 12:30 or 0x10
 
   private static final int NUMBER_CHARACTERS_MAX = 400;
   private static final double HIGHEST = 9e15;
@@ -56,7 +57,10 @@ final class PluginNumbers {
         } else if (readings.size() >= NUMBERS_MAX) {
           surplus.add(value.label());
         } else if (isFree(usualName(value.label()))) {
-          add(usualName(value.label()), value.milli().get());
+          Reading reading = add(usualName(value.label()), value.milli().get());
+          if (legal(value.label()).isEmpty()) {
+            reasons.putAll(NamedFindings.why(reading, "label " + value.label()));
+          }
         } else {
           unnamed.add(value);
         }

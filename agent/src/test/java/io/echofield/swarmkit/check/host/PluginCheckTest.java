@@ -79,6 +79,13 @@ class PluginCheckTest {
   }
 
   @Test
+  void aValueThatOnlyBeginsLikeANumberIsLeftOut() {
+    assertThat(numbers("d", "OK | g=0x10 h=1.2.3 t=12:30 a=1.5,b=2"))
+        .extracting(Reading::text)
+        .containsExactly("d_a 1.5 ok", "d_b 2 ok", "d_left_out 3 ok");
+  }
+
+  @Test
   void aFloodOfNumbersIsBounded() {
     StringBuilder output = new StringBuilder("OK|");
     for (int i = 0; i < 10_000; i++) {
