@@ -58,7 +58,7 @@ public final class Arguments {
               + " to "
               + max
               + " but was "
-              + value);
+              + (value instanceof String ? "the string \"" + value + "\"" : value));
     }
     // Up, because 0 often means "no limit".
     return number.doubleValue() > number.longValue() ? number.longValue() + 1 : number.longValue();

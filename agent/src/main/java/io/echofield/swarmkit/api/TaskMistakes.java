@@ -23,15 +23,26 @@ final class TaskMistakes {
   /** Words that people try in place of an argument's name. */
   private static final Map<String, String> MEANT =
       Map.of(
-          "target", "on",
-          "node", "on",
-          "parameter", "params",
-          "parameters", "params",
-          "args", "params",
-          "name", "action",
-          "expires", "expires_s",
-          "expires_in", "expires_s",
-          "expires_at", "expires_s");
+          "target",
+          "on",
+          "node",
+          "on",
+          "parameter",
+          "params",
+          "parameters",
+          "params",
+          "args",
+          "params",
+          "name",
+          "action",
+          "expires",
+          "expires_s",
+          "expires_in",
+          "expires_s",
+          "expires_at",
+          "expires_s",
+          "depends_on",
+          "after");
 
   /** A shorter word is one letter away from too many others. */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
