@@ -229,7 +229,9 @@ final class TaskReasons {
   }
 
   private Reason forAny(TaskView task, Optional<Reason> here) {
-    Reason open = about(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels());
+    Reason open =
+        withAble(
+            task, about(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()), here);
     boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isThere());
     Reason reason = isAlone ? open.with("peers", 0) : open;
     Reason known = here.map(why -> reason.with("here", why)).orElse(reason);
@@ -238,6 +240,24 @@ final class TaskReasons {
         .filter(StoredFailure::needsNewTask)
         .map(failure -> known.with("cause", failure))
         .orElse(known);
+  }
+
+  /** Adds a reachable peer that has a task's labels, or the fact that no known node has them. */
+  private Reason withAble(TaskView task, Reason open, Optional<Reason> here) {
+    if (here.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
+      return open;
+    }
+    List<PeerView> able =
+        peers.stream()
+            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
+            .toList();
+    return able.isEmpty()
+        ? open.with("unlabelled", task.body().labels())
+        : able.stream()
+            .filter(view -> view.state().isThere())
+            .findFirst()
+            .map(view -> open.with("able", view.label()))
+            .orElse(open);
   }
 
   private Reason held(TaskView task, Author holder) {

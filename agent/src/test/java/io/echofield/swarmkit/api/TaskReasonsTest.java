@@ -105,9 +105,11 @@ class TaskReasonsTest {
     TaskId unknown = add("unheard-of", List.of(), Optional.empty(), false);
     swarm.run(5_000);
     assertThat(reason(first, anywhere, TaskCode.TASK_UNCLAIMED))
-        .containsEntry("here", Map.of("code", "wait-other-action"));
+        .containsEntry("here", Map.of("code", "wait-other-action"))
+        .doesNotContainKey("unlabelled");
     assertThat(reason(first, north, TaskCode.TASK_UNCLAIMED))
         .containsEntry("labels", List.of("role=a", "site=north"))
+        .containsKey("unlabelled")
         .containsEntry("here", Map.of("code", "wait-label", "label", "role=a"));
     assertThat(reason(first, unknown, TaskCode.TASK_UNCLAIMED))
         .containsEntry("here", Map.of("code", "wait-refused", "text", "unsupported"));

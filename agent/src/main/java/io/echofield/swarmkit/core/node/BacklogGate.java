@@ -27,6 +27,9 @@ final class BacklogGate {
 
   private static final long NEVER = Long.MAX_VALUE;
 
+  /** A link that has cut off peers, and when. */
+  private record Outage(LinkName link, long mono) {}
+
   /** From where a task, or the newest entry of another node about it, came. */
   enum Kind {
     /** This process created it. */
@@ -54,6 +57,7 @@ final class BacklogGate {
   /** The gateways that forward a backlog, and when each last said so. */
   private final SortedMap<Author, Long> forwarding = new TreeMap<>();
 
+  private Optional<Outage> outage = Optional.empty();
   private long startedMono = NEVER;
   private boolean compared;
   private long fileUntilMono = Long.MIN_VALUE;
@@ -71,6 +75,7 @@ final class BacklogGate {
     forwarding.putAll(earlier.forwarding);
     startedMono = earlier.startedMono;
     compared = earlier.compared;
+    outage = earlier.outage;
     fileUntilMono = earlier.fileUntilMono;
   }
 
@@ -140,6 +145,56 @@ final class BacklogGate {
     return origin.kind() == Kind.FOUND && awaitsComparison()
         ? Optional.of(WaitCode.WAIT_FIRST_SYNC.reason().withSpan("limit", giveUpMillis()))
         : Optional.empty();
+  }
+
+  /** Call when a link has broken, and peers are no longer reachable without it. */
+  void cutOff(LinkName link) {
+    long mono = node.now.monoMillis();
+    // A link that keeps breaking must leave time for work.
+    if (outage.filter(last -> mono < last.mono() + 2 * outageMillis()).isEmpty()) {
+      outage = Optional.of(new Outage(link, mono));
+    }
+  }
+
+  /**
+   * Returns why a task that the peers know is neither claimed nor settled now: a link has just
+   * broken, and a restart of its broker should not count as a partition.
+   */
+  Optional<Reason> awaitsLink(TaskView task) {
+    return currentOutage()
+        .filter(
+            now ->
+                hasRivals()
+                    && origin(task.id().key())
+                        .filter(origin -> origin.mono() < now.mono())
+                        .isPresent())
+        .map(
+            now ->
+                WaitCode.WAIT_LINK_BACK
+                    .reason()
+                    .with("link", now.link().text())
+                    .withSpan("limit", outageMillis()));
+  }
+
+  /** Whether {@link #awaitsLink} holds the tasks that were known before a link broke. */
+  boolean hasOutage() {
+    return currentOutage().isPresent();
+  }
+
+  private Optional<Outage> currentOutage() {
+    return outage
+        .filter(last -> node.now.monoMillis() < last.mono() + outageMillis())
+        .filter(
+            last ->
+                node.engine
+                    .claimLink(last.link())
+                    .filter(link -> !link.catchUp().compared() || !link.up())
+                    .isPresent());
+  }
+
+  /** Short enough for a claim to outlast it without a renewal. */
+  private long outageMillis() {
+    return node.settings.leaseMillis() / 2;
   }
 
   /** Whether the end of a task may be part of what is arriving on a link. */
@@ -213,6 +268,7 @@ final class BacklogGate {
                 .toList(),
             forwarding.isEmpty(),
             readsFile(),
+            hasOutage(),
             awaitsComparison());
     return !state.equals(before);
   }
@@ -289,6 +345,7 @@ final class BacklogGate {
       return NEVER;
     }
     List<Long> times = new ArrayList<>(List.of(fileUntilMono));
+    outage.ifPresent(last -> times.add(last.mono() + outageMillis()));
     if (!compared) {
       times.add(comparedByMono());
     }

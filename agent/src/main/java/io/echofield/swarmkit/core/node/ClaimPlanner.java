@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -180,7 +181,8 @@ final class ClaimPlanner {
 
   /** Whether a further claim is allowed. */
   boolean room() {
-    return leases.notStarted().size() < CLAIMS_MAX;
+    // Claims that wait for a broken link must leave room for new tasks.
+    return leases.notStarted().size() < (backlog.hasOutage() ? 2 : 1) * CLAIMS_MAX;
   }
 
   /**
@@ -238,11 +240,9 @@ final class ClaimPlanner {
     }
     LeaseBook.Held claim = held.get();
     if (!claim.isSettled()) {
-      long shortestMono = claim.claimedMono() + SLOT_MILLIS;
-      long settledMono = now.monoMillis() < shortestMono ? shortestMono : settledMono(task, claim);
-      if (now.monoMillis() < settledMono) {
-        long lookMono = Math.min(settledMono, now.monoMillis() + LOOK_AGAIN_MILLIS);
-        return new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_CLAIMS.reason(), lookMono);
+      Optional<NextStep> waits = settles(task, claim, now);
+      if (waits.isPresent()) {
+        return waits.get();
       }
       claim = leases.settled(task.id().key(), now.monoMillis());
     }
@@ -272,20 +272,48 @@ final class ClaimPlanner {
     return release(task);
   }
 
-  private long settledMono(TaskView task, LeaseBook.Held claim) {
-    if (withCreation.remove(task.id().key())) {
-      return claim.claimedMono();
+  /** Returns what a claim waits for; empty if it has settled. */
+  private Optional<NextStep> settles(TaskView task, LeaseBook.Held claim, Now now) {
+    Reason reason = WaitCode.WAIT_OTHER_CLAIMS.reason();
+    long mono = now.monoMillis();
+    if (mono < claim.claimedMono() + SLOT_MILLIS) {
+      return Optional.of(new NextStep.WaitsUntil(reason, claim.claimedMono() + SLOT_MILLIS));
+    } else if (withCreation.remove(task.id().key())) {
+      return Optional.empty();
     }
+    Optional<Reason> cutOff = backlog.awaitsLink(task);
+    if (cutOff.isPresent()) {
+      return Optional.of(new NextStep.WaitsUntil(cutOff.get(), mono + LOOK_AGAIN_MILLIS));
+    }
+    ClaimSettling.Wait wait =
+        entryOf(task, claim)
+            .map(stored -> settling.waitOf(task, stored, claim.claimedMono()))
+            .orElseGet(
+                () ->
+                    new ClaimSettling.Wait(
+                        claim.claimedMono() + node.settings.leaseMillis(), Optional.empty()));
+    if (mono >= wait.untilMono()) {
+      return Optional.empty();
+    }
+    Reason timed = reason.withSpan("left", wait.untilMono() - mono);
+    Reason named =
+        wait.peer()
+            .flatMap(node.board::peer)
+            .map(peer -> timed.with("peer", node.board.label(peer)))
+            .orElse(timed);
+    return Optional.of(
+        new NextStep.WaitsUntil(named, Math.min(wait.untilMono(), mono + LOOK_AGAIN_MILLIS)));
+  }
+
+  /** Returns the entry of a claim; empty if the node has begun another log epoch since. */
+  private Optional<StoredEntry> entryOf(TaskView task, LeaseBook.Held claim) {
     return node.ledger.reader().live(task.id().key()).stream()
         .filter(stored -> stored.entry().log().equals(node.own.id()))
         .filter(
             stored ->
                 stored.entry().body() instanceof Body.Life life
                     && claim.is(life.gen(), life.term()))
-        .findFirst()
-        .map(stored -> settling.settledMono(task, stored, claim.claimedMono()))
-        .orElse(
-            claim.claimedMono() + node.settings.leaseMillis()); // written in an earlier log epoch
+        .findFirst();
   }
 
   private NextStep release(TaskView task) {
@@ -356,7 +384,7 @@ final class ClaimPlanner {
     } else if (verdict instanceof ExecutionGate.Wait wait) {
       return new NextStep.Waits(wait.reason());
     }
-    Optional<Reason> catchingUp = backlog.holds(task);
+    Optional<Reason> catchingUp = backlog.holds(task).or(() -> backlog.awaitsLink(task));
     if (catchingUp.isPresent()) {
       watches.put(key, watch.biddingMono() > now.monoMillis() ? watch : watch.bidding(NOT_BIDDING));
       return new NextStep.Waits(catchingUp.get());

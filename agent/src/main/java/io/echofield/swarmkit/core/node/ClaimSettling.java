@@ -24,6 +24,13 @@ import java.util.function.Predicate;
  * milliseconds.
  */
 final class ClaimSettling {
+  /** Until when a claim waits, and for which peer it waits longest. */
+  record Wait(long untilMono, Optional<Author> peer) {
+    Wait orLater(long mono, Author other) {
+      return mono > untilMono ? new Wait(mono, Optional.of(other)) : this;
+    }
+  }
+
   // fixed
   private final NodeContext node;
   private final Distances distances;
@@ -64,18 +71,18 @@ final class ClaimSettling {
   }
 
   /**
-   * Returns when a claim has settled if no further receipt arrives.
+   * Returns how long a claim waits if no further receipt arrives.
    *
    * @param sentMono when it was handed to the links
    */
-  long settledMono(TaskView task, StoredEntry claim, long sentMono) {
+  Wait waitOf(TaskView task, StoredEntry claim, long sentMono) {
     if (!backlog.hasRivals()) {
-      return sentMono;
+      return new Wait(sentMono, Optional.empty());
     }
     silent.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
-    long settled = strangersMono(task, sentMono);
+    Wait wait = new Wait(strangersMono(task, sentMono), Optional.empty());
     List<Author> neighbours = new ArrayList<>();
     boolean witnessed = false;
     for (Author peer : candidates.present()) {
@@ -86,7 +93,7 @@ final class ClaimSettling {
         boolean awaited =
             precedes.test(peer) || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
         if (awaited && candidates.mayRun(peer, task)) {
-          settled = Math.max(settled, roundTripMono(distances.of(peer), sentMono));
+          wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
         }
       } else if (answers(fast.get(), peer, sentMono)) {
         neighbours.add(peer);
@@ -98,15 +105,15 @@ final class ClaimSettling {
       boolean competes = candidates.mayRun(peer, task);
       // Any receipt also proves that this node's own inbox does not lag.
       if (!witnessed || (competes && (skips || precedes.test(peer)))) {
-        settled = Math.max(settled, timeoutMono);
+        wait = wait.orLater(timeoutMono, peer);
         if (node.now.monoMillis() >= timeoutMono) {
           silent.put(peer, claim);
         }
       } else if (competes && isNewcomer(peer, sentMono)) {
-        settled = Math.max(settled, roundTripMono(distances.of(peer), sentMono));
+        wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
       }
     }
-    return settled;
+    return wait;
   }
 
   private boolean hasReceived(Author peer, StoredEntry claim) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Utf8;
@@ -7,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import java.util.List;
 import java.util.Optional;
 
 /** Passes each event to the parts of the node that it concerns. One thread. */
@@ -36,7 +38,13 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void linkDown(Event.LinkDown linkDown) {
+    long mono = node.now.monoMillis();
+    List<Author> peers = node.engine.heard(linkDown.link(), mono);
     node.engine.linkDown(linkDown.link());
+    if (peers.stream().anyMatch(peer -> !node.engine.hears(peer, mono))
+        && !core.gateway.isRadio(linkDown.link())) {
+      core.writer.runner().claims().backlog().cutOff(linkDown.link());
+    }
     core.gateway.linkDown(linkDown.link());
     core.far.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.PendingEntries;
@@ -259,6 +260,11 @@ public final class SwarmNode {
   /** Returns a node's labels, mode and actions; empty if it has not reported them. */
   public Optional<Card> card(Author author) {
     return author.equals(self()) ? core.card.get() : node.board.peer(author).flatMap(Peer::card);
+  }
+
+  /** Whether a peer's card shows all labels of a task. */
+  public boolean hasLabelsOf(Peer peer, TaskView task) {
+    return Labels.of(peer).filter(labels -> labels.lacking(task).isEmpty()).isPresent();
   }
 
   public long session() {

@@ -51,7 +51,8 @@ final class TaskRunner {
           WaitCode.WAIT_CATCH_UP,
           WaitCode.WAIT_GATEWAY,
           WaitCode.WAIT_REST_OF_FILE,
-          WaitCode.WAIT_FIRST_SYNC);
+          WaitCode.WAIT_FIRST_SYNC,
+          WaitCode.WAIT_LINK_BACK);
 
   /** The attempt whose action runs. */
   private record Run(TaskKey task, int gen, int term, boolean order) {}

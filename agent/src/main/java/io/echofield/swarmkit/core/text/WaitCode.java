@@ -31,6 +31,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_GATEWAY,
   WAIT_REST_OF_FILE,
   WAIT_FIRST_SYNC,
+  WAIT_LINK_BACK,
   WAIT_BUSY,
   WAIT_TURN,
   WAIT_OTHER_CLAIMS,

@@ -130,7 +130,11 @@ class ClaimSettlingTest {
     VirtualNode frozen = swarm.node(lan);
     start();
     frozen.suspend();
-    assertThat(millisUntilStart(creator))
+    TaskId first = addAny(creator, "noop");
+    swarm.run(5_000);
+    assertThat(creator.core().waitingFor(first.key()).orElseThrow().text("peer"))
+        .isEqualTo(creator.core().nameOf(frozen.author()));
+    assertThat(5_000 + swarm.runUntil(() -> runs(creator, first) > 0, 10 * MINUTE))
         .isBetween(NodeSettings.LEASE_MILLIS, NodeSettings.LEASE_MILLIS + 1_000);
     swarm.run(1_000);
     assertThat(millisUntilStart(creator)).isBetween(500L, 1_000L);
@@ -149,6 +153,26 @@ class ClaimSettlingTest {
       swarm.run(MINUTE);
       assertThat(millisUntilStart(creator)).isBetween(500L, 1_000L);
     }
+  }
+
+  @Test
+  @Shows("C-18")
+  void aRestartOfTheBrokerIsNoPartition() {
+    VirtualSwarm fleet = VirtualSwarm.ofOneCell(1, 3);
+    fleet.run(MINUTE);
+    List<TaskId> tasks = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      tasks.add(addAny(fleet.node(0), "noop"));
+    }
+    fleet.run(100);
+    fleet.cell(0).vanish();
+    fleet.run(20_000);
+    TaskId meanwhile = addAny(fleet.node(1), "noop");
+    fleet.run(1_000);
+    assertThat(runs(fleet, meanwhile)).as("a new task does not wait").isEqualTo(1);
+    fleet.cell(0).appear();
+    fleet.run(MINUTE);
+    assertThat(tasks).allSatisfy(task -> assertThat(runs(fleet, task)).isEqualTo(1));
   }
 
   @Test
