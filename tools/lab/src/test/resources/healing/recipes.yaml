@@ -11,14 +11,16 @@ a web server hangs:
   node: near
   false alarms:
     it is slow, but so is the machine: |
-      touch /run/web-is-slow
+      touch /run/machine-is-busy
       # On each CPU, also if the test may use only some of them.
       for cpu in $(lscpu --online --parse=CPU | grep -v '^#'); do
         for _ in 1 2 3 4 5; do
-          taskset -c "$cpu" chrt --idle 0 timeout 600 sh -c 'while [ -e /run/web-is-slow ]; do :; done' &
+          taskset -c "$cpu" chrt --idle 0 timeout 600 sh -c 'while [ -e /run/machine-is-busy ]; do :; done' &
         done
       done
-    somebody stopped it: {do: rm /run/web-is-slow; systemctl stop web, seen: web_stopped}
+      # The server is slow only while the machine is busy, however long these commands take.
+      touch /run/web-is-slow
+    somebody stopped it: {do: systemctl stop web; rm /run/web-is-slow /run/machine-is-busy, seen: web_stopped}
   over: systemctl start web
   fault: systemctl kill -s STOP web
   repair: [started web]
