@@ -93,7 +93,7 @@ public final class ClaimSchedule implements SwarmWatcher {
     VirtualNode leaf = fleet.leaves.get(random.nextInt(fleet.leaves.size()));
     int kind = random.nextInt(20);
     if (kind < 11) {
-      add(fleet.hasRadio() ? random.nextInt(1, 4) : kind == 0 ? 120 : random.nextInt(1, 12));
+      add(fleet.hasRadio() ? random.nextInt(1, 4) : kind == 0 ? 80 : random.nextInt(1, 12));
     } else if (kind == 11) {
       long usual = leaf.remedyMillis;
       leaf.remedyMillis = LONG_ACTION_MILLIS;
