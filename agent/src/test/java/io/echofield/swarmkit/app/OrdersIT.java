@@ -36,6 +36,13 @@ class OrdersIT {
       try (Agent van = start("van", "{}")) {
         join(van, base);
         until(() -> !base.api().call("task.actions", Map.of("node", "van")).isError());
+        // Its card may come before its first health report; until then it counts as away.
+        until(
+            () ->
+                ok(base, "node.list", Map.of()).rows("nodes").stream()
+                    .anyMatch(
+                        row ->
+                            row.get("node").equals("van") && !row.get("state").equals("silent")));
         assertThat(checked(base, "update-maps").text("next")).contains("actions.d/update-maps");
         assertThat(checked(base, "reboot").text("next")).contains("accept: {orders: true}");
         assertThat(cause(base, add(base, "reboot"))).isEqualTo("failed-no-orders");
