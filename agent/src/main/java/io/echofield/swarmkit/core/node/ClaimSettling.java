@@ -150,7 +150,15 @@ final class ClaimSettling {
     Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
     long settled = sentMono;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (link.up() && link.slow() && !candidates.isAtHome(task)) {
+      if (!link.up() || candidates.isAtHome(task)) {
+        continue;
+      }
+      // Until then a gateway may not have reported the other sites, nor every radio peer spoken.
+      long introducedMono = link.catchUp().upMono() + 2 * link.delayMillis();
+      if (!link.limits().metered()) {
+        settled = Math.max(settled, introducedMono);
+      }
+      if (link.slow()) {
         boolean fromStranger =
             cameOver.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
         if (fromStranger || hasStrangers(link)) {

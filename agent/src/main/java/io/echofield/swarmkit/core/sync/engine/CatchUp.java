@@ -42,6 +42,7 @@ public final class CatchUp {
   private boolean heardLive;
   private boolean compared;
   private long announcedLive;
+  private long upMono;
   private long sinceMono;
   private long progressMono;
   private long longestPauseMillis;
@@ -55,6 +56,7 @@ public final class CatchUp {
 
   void linkUp(long nowMono) {
     // A backlog that a lost connection interrupted is still incomplete.
+    upMono = nowMono;
     heardLive = false;
     compared = false;
     announcedLive = behind ? announcedLive : 0;
@@ -88,6 +90,11 @@ public final class CatchUp {
   /** Whether a comparison with a reachable peer has ended since the link came up. */
   public boolean compared() {
     return compared;
+  }
+
+  /** Returns when the link came up. */
+  public long upMono() {
+    return upMono;
   }
 
   /** Returns since when {@link #unsure} holds. */

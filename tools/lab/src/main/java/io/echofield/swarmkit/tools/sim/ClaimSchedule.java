@@ -37,6 +37,9 @@ public final class ClaimSchedule implements SwarmWatcher {
   /** Longer than ten leases, for which a silent holder behind a gateway keeps its task. */
   private static final long LONG_ACTION_MILLIS = 12 * MINUTE;
 
+  /** The delay of C-16 on LongFast in EU_868. */
+  private static final long AIR_DELAY_MILLIS = 366_000;
+
   private static final String LABEL = "role=worker";
 
   private final long seed;
@@ -45,6 +48,8 @@ public final class ClaimSchedule implements SwarmWatcher {
   private final ClaimFleet fleet;
   private final List<TaskId> tasks = new ArrayList<>();
   private final Map<TaskId, String> runs = new HashMap<>();
+  private final Map<TaskId, Long> firstRunMillis = new HashMap<>();
+  private final Map<VirtualNode, Long> beganMillis = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
   private ClaimSchedule(long seed) {
@@ -173,11 +178,27 @@ public final class ClaimSchedule implements SwarmWatcher {
   public void started(VirtualNode node, Job.RunRemedy job) {
     String run = node + " at " + Times.text(swarm.nowMillis());
     String first = runs.putIfAbsent(job.task(), run);
-    if (first != null) {
+    long firstMillis = firstRunMillis.computeIfAbsent(job.task(), task -> swarm.nowMillis());
+    if (first != null && !wasLost(node, firstMillis)) {
       violations.add(
           Texts.format(
               "task %s ran on %s and on %s (%s)", job.task().key().brief(), first, run, fleet));
     }
+  }
+
+  @Override
+  public void began(VirtualNode node) {
+    beganMillis.put(node, swarm.nowMillis());
+  }
+
+  /**
+   * Whether entries of this time have not reached a running node within twice the delay of C-16.
+   * Only a Meshtastic channel loses frames here.
+   */
+  private boolean wasLost(VirtualNode node, long writtenMillis) {
+    return swarm.cells().stream().anyMatch(cell -> cell.air.isPresent())
+        && beganMillis.get(node) < writtenMillis
+        && swarm.nowMillis() - writtenMillis > 2 * AIR_DELAY_MILLIS;
   }
 
   @Override

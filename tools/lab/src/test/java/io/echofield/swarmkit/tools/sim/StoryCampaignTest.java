@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @io.echofield.swarmkit.testing.Campaign
 class StoryCampaignTest {
@@ -56,6 +57,13 @@ class StoryCampaignTest {
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.deeds()).isGreaterThan(4L * schedules);
+  }
+
+  /** A node starts beside a radio and gets a task before it knows who is behind that. */
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1280, 1615, 1622})
+  void aNodeThatHasJustStartedAllowsForUnknownCandidates(long seed) {
+    assertThat(ClaimSchedule.run(seed).violations()).isEmpty();
   }
 
   /**
