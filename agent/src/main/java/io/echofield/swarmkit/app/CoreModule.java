@@ -16,6 +16,7 @@ import io.echofield.swarmkit.app.membership.roster.RosterWatch;
 import io.echofield.swarmkit.check.host.Reach;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -35,7 +36,9 @@ import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
 import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.security.AheadVerifier;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.ContinuityKeeper;
@@ -46,6 +49,7 @@ import io.echofield.swarmkit.wire.HistoryWire;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -134,8 +138,22 @@ public final class CoreModule extends AbstractModule {
             settings.remediation().repairs().verifyMillis(),
             ProcessMark.bootMark(),
             outward(settings),
-            settings.remediation().repairs().all()),
+            settings.remediation().repairs().all(),
+            alerts(settings)),
         Optional.of(card));
+  }
+
+  /** Returns the texts of the {@code notify} actions that have no address of their own. */
+  private static SortedMap<ActionName, String> alerts(Settings settings) {
+    SortedMap<ActionName, String> alerts = new TreeMap<>();
+    for (Action action : settings.remediation().actions()) {
+      if (settings.notices().rules() && action.handler().equals(NotifyHandler.NAME)) {
+        ActionCatalog.check(action, Map.of())
+            .fold(NotifyHandler::textWithoutAddress, reason -> Optional.<String>empty())
+            .ifPresent(text -> alerts.put(action.name(), text));
+      }
+    }
+    return alerts;
   }
 
   private static List<String> outward(Settings settings) {

@@ -11,15 +11,28 @@ import java.util.Optional;
  * @param silentAfterMillis how long a machine is silent before that is one; 10,000 to 604,800,000
  * @param alive the URL that is called while all is well, or {@code file:PATH} with it
  * @param comesAndGoes whether this machine may be away without notice
+ * @param rules whether a rule's {@code notify} without an address is an alert
+ * @param repairs whether this node sends an alert for each repair that helped
  */
 public record NoticeSetting(
-    List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
+    List<Destination> to,
+    long silentAfterMillis,
+    Optional<String> alive,
+    boolean comesAndGoes,
+    boolean rules,
+    boolean repairs) {
   /** Ten minutes of silence, and nobody who is told. */
   public static final NoticeSetting USUAL =
       new NoticeSetting(List.of(), 600_000, Optional.empty(), false);
 
   public NoticeSetting {
     to = List.copyOf(to);
+  }
+
+  /** With the usual choice of what is an alert. */
+  public NoticeSetting(
+      List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
+    this(to, silentAfterMillis, alive, comesAndGoes, true, false);
   }
 
   /** Without secrets. */
@@ -33,6 +46,10 @@ public record NoticeSetting(
         + alive.map(url -> Destination.of(Destination.Kind.URL, url))
         + ", comesAndGoes="
         + comesAndGoes
+        + ", rules="
+        + rules
+        + ", repairs="
+        + repairs
         + "]";
   }
 }

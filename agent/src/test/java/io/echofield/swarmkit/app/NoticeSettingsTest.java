@@ -36,6 +36,15 @@ class NoticeSettingsTest {
   }
 
   @Test
+  void textsOfRulesAreAlertsAndRepairsAreNotUnlessTheFileSaysSo() {
+    assertThat(read("").rules()).isTrue();
+    assertThat(read("").repairs()).isFalse();
+    NoticeSetting other = read("notices: {rules: false, repairs: true}");
+    assertThat(other.rules()).isFalse();
+    assertThat(other.repairs()).isTrue();
+  }
+
+  @Test
   void oneAddressIsEnough() {
     NoticeSetting notices = read("notices: {to: ntfy://ntfy.example.org/north-sea}");
     assertThat(notices.to())

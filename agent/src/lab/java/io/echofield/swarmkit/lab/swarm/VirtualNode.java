@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Continuity;
 import io.echofield.swarmkit.core.node.ContinuityFound;
 import io.echofield.swarmkit.core.node.Event;
+import io.echofield.swarmkit.core.node.HealingSettings;
 import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.Restored;
@@ -90,6 +91,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public VirtualMachine machine = VirtualMachine.WELL;
 
   public List<Rule> rules = List.of();
+  public HealingSettings healing = HealingSettings.USUAL;
   public String version = "";
 
   /** The rarely changing facts that it reports to peers; empty: none. */

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Signer;
-import io.echofield.swarmkit.core.node.HealingSettings;
 import io.echofield.swarmkit.core.node.NodeParts;
 import io.echofield.swarmkit.core.node.NodeSettings;
 import io.echofield.swarmkit.core.sync.SyncSettings;
@@ -39,7 +38,7 @@ final class VirtualParts {
         node.labels,
         NodeSettings.usualLeaseMillis(swarm.settings().beaconMillis()),
         node.version,
-        HealingSettings.USUAL,
+        node.healing,
         node.card);
   }
 

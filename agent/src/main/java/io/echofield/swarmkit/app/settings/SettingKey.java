@@ -104,6 +104,9 @@ public class SettingKey<T> {
           NoticeSetting.USUAL.silentAfterMillis(),
           Bounds.SILENT_MILLIS_MIN,
           Bounds.SILENT_MILLIS_MAX);
+  static final Value<Boolean> NOTICES_RULES = truth("notices.rules", NoticeSetting.USUAL.rules());
+  static final Value<Boolean> NOTICES_REPAIRS =
+      truth("notices.repairs", NoticeSetting.USUAL.repairs());
   public static final Value<String> ALIVE =
       add("notices.alive", UrlReader::alive, Optional.empty(), UrlReader::name);
   static final Value<Presence> PRESENCE =

@@ -241,7 +241,9 @@ public final class SettingsChoice {
         to,
         choose(SettingKey.SILENT_AFTER),
         ifGiven(SettingKey.ALIVE),
-        choose(SettingKey.PRESENCE) == SettingKey.Presence.SOMETIMES);
+        choose(SettingKey.PRESENCE) == SettingKey.Presence.SOMETIMES,
+        choose(SettingKey.NOTICES_RULES),
+        choose(SettingKey.NOTICES_REPAIRS));
   }
 
   private ProxySetting proxy() {

@@ -70,9 +70,14 @@ final class Patience {
    * @param reporter the node that reported the incident; empty if none did
    */
   boolean may(Scene scene, String key, Machine machine, Optional<Author> reporter) {
+    return may(scene.node(), key, machine, reporter);
+  }
+
+  /** The same for a message that needs no view of the machines. */
+  boolean may(SwarmNode node, String key, Machine machine, Optional<Author> reporter) {
     long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
-    long wait = order.waitMillis(scene.node(), machine, reporter, now.wallMillis());
-    boolean alone = !order.hasOthers(scene.node(), now.wallMillis());
+    long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
+    boolean alone = !order.hasOthers(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < SETTLE_MILLIS;
     long settle = alone ? 0 : SETTLE_MILLIS;
     boolean may =

@@ -4,8 +4,10 @@ import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,6 +38,8 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   private static final String CURED = "cured: ";
   private static final String BACK = "came back: ";
 
+  private static final String RAN = "already ran for this fault: ";
+
   private static final Pattern TEXT =
       Pattern.compile("rule (.{1,400}) -> ([a-z0-9, -]{1,300}): (([a-z][a-z0-9_]{0,31}) .*)");
 
@@ -57,6 +61,27 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /** Returns the note on a trouble that returned soon after the repair. */
   static String back(String seen) {
     return BACK + seen;
+  }
+
+  /** Returns the note that an action ran for an earlier task, whose repair did not hold. */
+  static String ranBefore(ActionName action) {
+    return RAN + action.text();
+  }
+
+  /** Whether an action ran to its end for the fault of a task, also for an earlier task of it. */
+  static boolean hasRun(TaskView task, ActionName action) {
+    return notes(task).anyMatch(ranBefore(action)::equals)
+        || results(task)
+            .map(Body.Result::text)
+            .anyMatch(
+                text -> text.startsWith(of(action, "")) && !text.startsWith(of(action, DRY_RUN)));
+  }
+
+  private static Stream<Body.Result> results(TaskView task) {
+    return task.remarks().stream()
+        .flatMap(
+            remark ->
+                remark.body() instanceof Body.Result result ? Stream.of(result) : Stream.of());
   }
 
   /** Reads why a task's rule fired; empty if no rule created the task. */
@@ -112,6 +137,36 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return last(task, CURED);
   }
 
+  /** Whether a note says that a repair helped. */
+  public static boolean isCure(Body.Note note) {
+    return note.text().startsWith(CURED);
+  }
+
+  /** Returns when a repair helped; empty if none did, or if the trouble returned. */
+  public static Optional<HybridTime> curedAt(TaskView task) {
+    return task.remarks().stream()
+        .filter(remark -> remark.author().equals(task.creator()))
+        .filter(remark -> remark.body() instanceof Body.Note note && isCure(note))
+        .map(Entry::hlc)
+        .findFirst()
+        .filter(at -> cured(task).isPresent());
+  }
+
+  /** Returns the first term of the condition, without how long it must hold: {@code web down}. */
+  public String fault() {
+    return condition.split(" for | and ", 2)[0];
+  }
+
+  /** Returns the action of the task's last attempt; empty if the ledger does not name it. */
+  public Optional<String> lastAction(TaskView task) {
+    return steps.size() == 1
+        ? Optional.of(steps.get(0))
+        : results(task)
+            .filter(result -> result.gen() == task.gen() && result.term() == task.term())
+            .flatMap(result -> outcome(result.text()).action().stream())
+            .findFirst();
+  }
+
   /** Returns the reading when the trouble returned soon after the repair; empty if it did not. */
   public static Optional<String> back(TaskView task) {
     return last(task, BACK);
@@ -128,9 +183,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
 
   /** Returns what the action would have done, if it was a dry run. */
   public static Optional<String> wouldDo(TaskView task) {
-    return task.remarks().stream()
-        .flatMap(
-            remark -> remark.body() instanceof Body.Result result ? Stream.of(result) : Stream.of())
+    return results(task)
         .map(Body.Result::text)
         .reduce((first, second) -> second)
         .filter(text -> text.startsWith(DRY_RUN))

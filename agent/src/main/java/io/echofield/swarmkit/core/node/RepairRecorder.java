@@ -207,6 +207,27 @@ final class RepairRecorder {
     }
     String since = again ? "; the last repair did not hold" : "";
     note(task.key(), RepairNote.fired(episode.rule(), seen(episode) + since), writer);
+    if (again) {
+      before
+          .flatMap(node.ledger::task)
+          .ifPresent(earlier -> carryAlerts(earlier, task.key(), episode, writer));
+    }
+  }
+
+  /** A trouble that returns soon after its repair is the same fault, of which people know. */
+  private void carryAlerts(TaskView earlier, TaskKey task, Episode episode, LedgerWriter writer) {
+    episode.rule().steps().stream()
+        .filter(node.settings.healing().alerts()::containsKey)
+        .filter(step -> RepairNote.hasRun(earlier, step))
+        .forEach(step -> note(task, RepairNote.ranBefore(step), writer));
+  }
+
+  /** Raises the alert of an action, unless the rule has come by it before for the same fault. */
+  private void alert(TaskView task, ActionName action, LedgerWriter writer) {
+    String text = node.settings.healing().alerts().get(action);
+    if (text != null && !RepairNote.hasRun(task, action)) {
+      writer.recordTask(new RuleText(text, action.text()).record());
+    }
   }
 
   /** Whether any other task for this node already runs the same action. */
@@ -330,6 +351,9 @@ final class RepairRecorder {
                 ? healer.passed(episode.get(), run(now))
                 : healer.ended(episode.get(), done, dryRun, run(now));
     save(now);
+    if (done && !dryRun) {
+      alert(task.get(), action, writer);
+    }
     if (ended == Healer.Ended.DONE) {
       return false;
     }

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -70,6 +71,12 @@ public final class NotifyHandler implements RemediationHandler {
   /** Returns the handler for one action: a notice that waits tells whether its trouble is over. */
   public NotifyHandler of(String name) {
     return new NotifyHandler(file.getParent(), clock, node, desk, name);
+  }
+
+  /** Returns the text of an action that names no address; empty if it names one. */
+  public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
+    return Optional.ofNullable(parameters.get("text"))
+        .filter(text -> WAYS.stream().noneMatch(parameters::containsKey));
   }
 
   @Override

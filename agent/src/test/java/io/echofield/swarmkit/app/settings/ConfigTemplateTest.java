@@ -113,6 +113,8 @@ class ConfigTemplateTest {
             "broker.in_process",
             "notices.to",
             "notices.silent_after",
+            "notices.rules",
+            "notices.repairs",
             "presence",
             "remediation.hold",
             "remediation.limits",

@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The text of a rule's {@code notify} without an address, as the ledger has it for the nodes that
+ * send alerts. Pure.
+ *
+ * @param via the name of the rule's action
+ */
+public record RuleText(String text, String via) {
+  /** The action of the finished task that carries a text. */
+  public static final ActionName ACTION = new ActionName("swarm-notify");
+
+  /** No alert is longer. */
+  private static final int TEXT_BYTES_MAX = 400;
+
+  Command.RecordTask record() {
+    return new Command.RecordTask(
+        ACTION, new TreeMap<>(Map.of("text", Utf8.clip(text, TEXT_BYTES_MAX), "via", via)));
+  }
+
+  /** Reads the text of a task as its creator wrote it; empty if it carries none. */
+  public static Optional<RuleText> of(TaskView task) {
+    Map<String, String> facts = task.body().spec().parameters();
+    boolean isRecord =
+        task.body().action().equals(ACTION) && task.target().equals(Optional.of(task.creator()));
+    return Optional.ofNullable(facts.get("text"))
+        .filter(text -> isRecord)
+        .map(text -> new RuleText(text, facts.getOrDefault("via", "")));
+  }
+}
