@@ -30,6 +30,7 @@ import io.echofield.swarmkit.app.membership.JoinResponder;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.notices.AlarmDuty;
+import io.echofield.swarmkit.app.notices.AliveDuty;
 import io.echofield.swarmkit.app.notices.NoticeOffice;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.app.pause.Pauses;
@@ -80,6 +81,7 @@ public final class AgentNode implements AutoCloseable {
   private Optional<HubHost> hub = Optional.empty();
   private Optional<EventBook> events = Optional.empty();
   private Optional<NoticeOffice> notices = Optional.empty();
+  private Optional<AliveDuty> alive = Optional.empty();
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private volatile Optional<TrafficCounter> traffic = Optional.empty();
   private Optional<SharedDuty> shared = Optional.empty();
@@ -184,6 +186,8 @@ public final class AgentNode implements AutoCloseable {
       AlarmDuty alarms =
           AlarmDuty.start(
               settings, folder.notices(), node.driver, parts.notices(), earlier.lastLinks());
+      node.alive = AliveDuty.start(settings, parts.notices(), alarms);
+      node.alive.ifPresent(duty -> node.closers.add(duty::close));
       node.closers.add(alarms::close);
       if (identity.closed().isPresent()) {
         Pauses pauses = new Pauses(settings.dataDir());
@@ -344,6 +348,11 @@ public final class AgentNode implements AutoCloseable {
     return notices;
   }
 
+  /** Returns what calls the dead man's switch; empty without one, or if the node does not run. */
+  public Optional<AliveDuty> alive() {
+    return alive;
+  }
+
   /** Calls about carried files. */
   public CarryCalls carry() {
     return carry;
@@ -465,6 +474,7 @@ public final class AgentNode implements AutoCloseable {
     shared.map(SharedDuty::problems).ifPresent(problems::addAll);
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);
     notices.map(NoticeOffice::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
+    alive.map(AliveDuty::row).flatMap(NoticeReport::aliveProblem).ifPresent(problems::add);
     return problems;
   }
 

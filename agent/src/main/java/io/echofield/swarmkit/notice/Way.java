@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.notice;
 
-/** A way by which notices reach people. Any thread; one call at a time. */
+/** A way by which notices reach people. Any thread; one {@link #send} at a time. */
 public interface Way {
   /**
    * Returns what people know it by, without any secret: {@code ntfy at ntfy.example.org}. At most
@@ -25,5 +25,10 @@ public interface Way {
    */
   default boolean isOpen(long deadlineNanos) {
     return true;
+  }
+
+  /** Returns the way to one of the receivers that {@link WayException#deferred} named. */
+  default Way only(String receiver) {
+    return this;
   }
 }

@@ -1,10 +1,29 @@
 package io.echofield.swarmkit.notice;
 
+import java.time.Duration;
+import java.util.List;
+
 /** A notice was not accepted. The message gives the reason in one line, without secrets. */
 public final class WayException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final boolean lasting;
+  /** What became of the notice. */
+  public enum Outcome {
+    /** Nobody has it; a retry may succeed. */
+    TEMPORARY,
+    /** Nobody has it, and a person has to correct something, such as a wrong password. */
+    LASTING,
+    /** It left this machine, and no answer came. People may have it. */
+    UNKNOWN,
+    /** Some receivers of a mail have it, and the others are {@link #deferred}. */
+    PARTLY_DEFERRED,
+    /** As {@link #PARTLY_DEFERRED}, but at least one receiver is refused permanently. */
+    PARTLY_REFUSED
+  }
+
+  private final Outcome outcome;
+  private final Duration retryAfter;
+  private final String[] deferred;
 
   /** A fault that may pass: the notice is sent again later. */
   public WayException(String message, Throwable cause) {
@@ -17,11 +36,61 @@ public final class WayException extends Exception {
    * @param lasting whether a person has to correct something, such as a wrong password
    */
   public WayException(String message, boolean lasting, Throwable cause) {
+    this(message, lasting ? Outcome.LASTING : Outcome.TEMPORARY, Duration.ZERO, List.of(), cause);
+  }
+
+  private WayException(
+      String message,
+      Outcome outcome,
+      Duration retryAfter,
+      List<String> deferred,
+      Throwable cause) {
     super(message, cause);
-    this.lasting = lasting;
+    this.outcome = outcome;
+    this.retryAfter = retryAfter;
+    this.deferred = deferred.toArray(String[]::new);
+  }
+
+  /** The notice may have arrived. */
+  public static WayException unknown(String message, Throwable cause) {
+    return new WayException(message, Outcome.UNKNOWN, Duration.ZERO, List.of(), cause);
+  }
+
+  /** The service wants no request for this long. */
+  public static WayException busy(String message, Duration retryAfter) {
+    return new WayException(message, Outcome.TEMPORARY, retryAfter, List.of(), null);
+  }
+
+  /**
+   * Only some receivers have the notice.
+   *
+   * @param refused whether a receiver is refused permanently
+   */
+  public static WayException partly(String message, List<String> deferred, boolean refused) {
+    Outcome outcome = refused ? Outcome.PARTLY_REFUSED : Outcome.PARTLY_DEFERRED;
+    return new WayException(message, outcome, Duration.ZERO, deferred, null);
+  }
+
+  public Outcome outcome() {
+    return outcome;
   }
 
   public boolean isLasting() {
-    return lasting;
+    return outcome == Outcome.LASTING;
+  }
+
+  /** Whether some receivers have the notice, so that it must not go to all of them again. */
+  public boolean isPartial() {
+    return outcome == Outcome.PARTLY_DEFERRED || outcome == Outcome.PARTLY_REFUSED;
+  }
+
+  /** Returns how long the service wants no request; zero if it did not say. */
+  public Duration retryAfter() {
+    return retryAfter;
+  }
+
+  /** Returns the receivers for which a retry may succeed, see {@link Way#only}. */
+  public List<String> deferred() {
+    return List.of(deferred);
   }
 }

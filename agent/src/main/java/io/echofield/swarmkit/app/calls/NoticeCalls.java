@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.notices.AliveDuty;
 import io.echofield.swarmkit.app.notices.NoticeOffice;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.link.proxy.Proxies;
@@ -19,6 +20,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells where notices go, and tests whether they arrive. */
 final class NoticeCalls {
@@ -35,38 +38,48 @@ final class NoticeCalls {
   Map<String, Object> list(Arguments arguments) {
     AgentNode node = agent.node();
     List<Map<String, Object>> rows = office(node).rows();
-    for (Map<String, Object> row : rows) {
-      if (row.containsKey("fault")) {
-        row.put("next", NoticeReport.next(row));
-      }
-    }
+    rows.forEach(row -> advise(row, "notices.to"));
+    Optional<Map<String, Object>> alive = node.alive().map(AliveDuty::row);
+    alive.ifPresent(row -> advise(row, "notices.alive"));
     List<String> speakers = speakers(node.api().call("overview", Map.of()));
     return Documents.of("notices.list")
         .with("node", node.settings().nodeId().text())
         .with("running", node.notices().isPresent())
         .with("destinations", rows)
+        .with("alive", alive)
         .with("waiting", NoticeReport.waiting(rows))
         .with("speakers", speakers)
         .with("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
   }
 
-  /** Answers {@code notices.test}: sends a message to each destination. */
+  private static void advise(Map<String, Object> row, String setting) {
+    if (row.containsKey("fault")) {
+      row.put("next", NoticeReport.next(row, setting));
+    }
+  }
+
+  /** Answers {@code notices.test}: sends a message to each destination, and the alive call. */
   Map<String, Object> test(Arguments arguments) throws AgentException {
     AgentNode node = agent.node();
     String name = node.settings().nodeId().text();
     if (node.notices().isEmpty()) {
       throw new AgentException(
           Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run");
-    } else if (!node.notices().get().hasReceivers()) {
+    } else if (!node.notices().get().hasReceivers() && node.alive().isEmpty()) {
       throw new AgentException(
           Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
     }
     List<Map<String, Object>> rows =
         node.notices().get().test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
+    Optional<Map<String, Object>> alive = node.alive().map(AliveDuty::test);
     return Documents.of("notices.test")
         .with("node", name)
-        .with("accepted", rows.stream().allMatch(row -> row.get("accepted").equals(true)))
-        .with("destinations", rows);
+        .with(
+            "accepted",
+            Stream.concat(rows.stream(), alive.stream())
+                .allMatch(row -> row.get("accepted").equals(true)))
+        .with("destinations", rows)
+        .with("alive", alive);
   }
 
   /** Adds where notices go to a {@code status} or {@code overview}. */

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.notices;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
 import io.echofield.swarmkit.core.alarm.Declarations;
 import io.echofield.swarmkit.core.alarm.Speech;
@@ -21,8 +20,6 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeText;
-import io.echofield.swarmkit.notice.WayException;
-import io.echofield.swarmkit.notice.host.AliveCall;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +48,10 @@ public final class AlarmDuty implements AutoCloseable {
   private static final long LOOK_MILLIS = 5_000;
   private static final long ANSWER_SECONDS_MAX = 10;
   private static final long CLOSE_SECONDS_MAX = 3;
-  private static final long ALIVE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  /** A slower destination is asked for its result at the next look. */
+  private static final long TELL_SECONDS_MAX = 2;
 
   /** More statements than this, or any that waited longer than a week, become one message. */
   private static final int SINGLY_MAX = 5;
@@ -66,7 +67,6 @@ public final class AlarmDuty implements AutoCloseable {
   private final AlarmTexts texts = new AlarmTexts(times);
   private final WaitingFile file;
   private final AlarmWatch watch;
-  private final AliveCall alive;
   private final ScheduledExecutorService thread = Daemons.timer("notices");
 
   /** When each message was tried first. */
@@ -78,12 +78,17 @@ public final class AlarmDuty implements AutoCloseable {
   /** Empty once everything is declared. */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
-  private long aliveNanos = System.nanoTime() - ALIVE_NANOS;
+  /** The message that is on its way; no other one begins before its result is known. */
+  private Optional<Telling> telling = Optional.empty();
+
+  private volatile long workedNanos = System.nanoTime();
+
+  /** A message, what it says, and whether a destination accepted it. */
+  private record Telling(List<Statement> statements, Notice notice, Future<Boolean> accepted) {}
 
   private AlarmDuty(Settings all, Path folder, NodeDriver driver, NoticeOffice office) {
     this.settings = all.notices();
     this.node = all.nodeId().text();
-    this.alive = new AliveCall(LinkModule.proxies(all.proxy()));
     this.driver = driver;
     this.office = office;
     this.file = new WaitingFile(folder);
@@ -117,7 +122,7 @@ public final class AlarmDuty implements AutoCloseable {
         alarm();
       }
       office.deliver(this::isOver);
-      stayAlive();
+      workedNanos = System.nanoTime();
     } catch (TimeoutException | ExecutionException | RuntimeException e) {
       // The store is down or the node is stopping: the next look continues here.
       LOG.debug("notices=wait reason=\"{}\"", e.toString());
@@ -174,6 +179,7 @@ public final class AlarmDuty implements AutoCloseable {
   }
 
   private void alarm() throws InterruptedException, ExecutionException, TimeoutException {
+    settle();
     OptionalLong open = office.openSinceNanos();
     Speech speech =
         askUntilReady(
@@ -188,7 +194,7 @@ public final class AlarmDuty implements AutoCloseable {
         watch.recorded(record.getKey());
       }
     }
-    if (!speech.statements().isEmpty() && office.isReady()) {
+    if (!speech.statements().isEmpty() && telling.isEmpty() && office.isReady()) {
       say(speech.statements(), now);
     } else if (speech.waits()) {
       office.look();
@@ -226,21 +232,44 @@ public final class AlarmDuty implements AutoCloseable {
             .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
     if (statements.size() > SINGLY_MAX || (old && statements.size() > 1)) {
       Statement first = statements.get(0);
-      Notice summary = notice(first, texts.summary(statements, now), now);
-      if (office.tell(summary)) {
-        for (Statement each : statements) {
-          told(each, summary);
-        }
-      }
+      tell(statements, notice(first, texts.summary(statements, now), now));
       return;
     }
     for (Statement each : statements) {
-      Notice notice = notice(each, texts.of(each, now), now);
-      if (!office.tell(notice)) {
+      if (!tell(List.of(each), notice(each, texts.of(each, now), now))) {
         return;
       }
-      told(each, notice);
     }
+  }
+
+  /** Sends a message; returns whether a destination has accepted it by now. */
+  @CanIgnoreReturnValue
+  private boolean tell(List<Statement> statements, Notice notice)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    telling = Optional.of(new Telling(statements, notice, office.tell(notice)));
+    return settle();
+  }
+
+  /** Records the message that is on its way if it was accepted; returns whether it was. */
+  @CanIgnoreReturnValue
+  private boolean settle() throws InterruptedException, ExecutionException, TimeoutException {
+    if (telling.isEmpty()) {
+      return false;
+    }
+    Telling message = telling.get();
+    boolean accepted;
+    try {
+      accepted = message.accepted().get(TELL_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      return false;
+    }
+    telling = Optional.empty();
+    if (accepted) {
+      for (Statement each : message.statements()) {
+        told(each, message.notice());
+      }
+    }
+    return accepted;
   }
 
   private Notice notice(Statement statement, String text, Instant now) {
@@ -289,28 +318,30 @@ public final class AlarmDuty implements AutoCloseable {
             .allMatch(each -> each.phase() == Phase.CALM || !each.trouble().orElse(true));
   }
 
-  /** Calls the service that raises an alarm when these calls end. */
-  private void stayAlive() {
-    if (settings.alive().isEmpty() || System.nanoTime() - aliveNanos < ALIVE_NANOS) {
-      return;
-    }
-    aliveNanos = System.nanoTime();
-    office.look();
-    if (office.hasReceivers() && !office.isHeard()) {
-      LOG.info("alive=not-called reason=\"no message can leave this node\"");
-      return;
-    }
+  /** Whether a look at the swarm succeeded lately. Any thread. */
+  public boolean isWorking() {
+    return System.nanoTime() - workedNanos < WORKING_NANOS;
+  }
+
+  private void finish() {
     try {
-      alive.call(
-          settings.alive().get(), System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS_MAX));
-    } catch (WayException e) {
-      LOG.info("alive=not-called reason=\"{}\"", e.getMessage());
+      if (telling.filter(message -> message.accepted().isDone()).isPresent()) {
+        settle();
+      }
+    } catch (TimeoutException | ExecutionException e) {
+      LOG.debug("notices=not-recorded reason=\"{}\"", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
   /** Lets a message that is on its way be recorded, so that nobody repeats it. */
   @Override
   public void close() {
+    office.close();
+    if (!thread.isShutdown()) {
+      thread.execute(this::finish);
+    }
     thread.shutdown();
     try {
       if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {

@@ -15,8 +15,32 @@ import java.util.TreeMap;
  * A notice that waits for its way.
  *
  * @param action the action of a rule that wrote it; empty if none did
+ * @param receiver the only receiver of a mail that still lacks it; empty: all
  */
-record Letter(Destination to, Notice notice, String action) {
+record Letter(Destination to, Notice notice, String action, String receiver) {
+  /** Where letters go, one after the other: a destination, or one receiver of its mails. */
+  record Route(Destination to, String receiver) {
+    static Route of(Destination to) {
+      return new Route(to, "");
+    }
+  }
+
+  Letter(Destination to, Notice notice, String action) {
+    this(to, notice, action, "");
+  }
+
+  Route route() {
+    return new Route(to, receiver);
+  }
+
+  Letter with(Notice other) {
+    return new Letter(to, other, action, receiver);
+  }
+
+  Letter only(String one) {
+    return new Letter(to, notice, action, one);
+  }
+
   Map<String, Object> document() {
     return new Row()
         .with("kind", to.kind().name().toLowerCase(Locale.ROOT))
@@ -29,7 +53,8 @@ record Letter(Destination to, Notice notice, String action) {
         .with("incident", notice.incident())
         .with("time", notice.time().toString())
         .with("urgent", notice.urgent())
-        .with("action", action);
+        .with("action", action)
+        .withSaid("receiver", receiver);
   }
 
   /** Reads a document; empty if it is none. */
@@ -53,7 +78,8 @@ record Letter(Destination to, Notice notice, String action) {
               text(document, "incident"),
               Instant.parse(text(document, "time")),
               Boolean.TRUE.equals(document.get("urgent")));
-      return Optional.of(new Letter(to, notice, text(document, "action")));
+      return Optional.of(
+          new Letter(to, notice, text(document, "action"), text(document, "receiver")));
     } catch (IllegalArgumentException | DateTimeParseException e) {
       return Optional.empty();
     }

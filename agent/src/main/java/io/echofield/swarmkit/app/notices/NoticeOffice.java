@@ -1,9 +1,14 @@
 package io.echofield.swarmkit.app.notices;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.notices.Letter.Route;
+import io.echofield.swarmkit.app.notices.LetterQueue.Entry;
+import io.echofield.swarmkit.app.notices.LetterQueue.Offer;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeDesk;
+import io.echofield.swarmkit.notice.Way;
 import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.notice.Ways;
 import java.nio.file.Path;
@@ -11,8 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +25,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -30,47 +39,59 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends notices to their destinations, and keeps those that cannot leave yet, also over a restart.
- * Any thread.
+ * Each call has a thread of its own, so a slow destination holds up nothing else. Any thread.
  */
-public final class NoticeOffice implements NoticeDesk {
+public final class NoticeOffice implements NoticeDesk, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NoticeOffice.class);
-
-  /** With more notices than this for one destination, the oldest are dropped. */
-  static final int LETTERS_MAX = 200;
-
-  /** More notices than this become a summary. */
-  private static final int SINGLY_MAX = 5;
-
-  /** Notices that waited longer become a summary. */
-  private static final Duration LONG = Duration.ofDays(7);
 
   /** A notice that waited longer says when it was written. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
-  private static final long CALL_SECONDS_MAX = 20;
+  /** How long an action waits for the answer; the call continues without it. */
+  private static final long ACTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
+  /** The same for a person who tests the destinations. */
+  private static final long TEST_MINUTES_MAX = 2;
+
+  private static final long CLOSE_SECONDS_MAX = 3;
+
+  /** One message, and the letters that it delivers. */
+  private record Message(List<Entry> entries, Notice notice) {}
+
+  // fixed
   private final Ways ways;
   private final List<Destination> everybody;
-  private final LetterFile file;
 
   /** The incidents that no destination has accepted yet. */
   private final WaitingFile unreported;
 
   private final InstantSource clock;
   private final LongSupplier nanos;
-  private final Map<Destination, Outlet> outlets = new LinkedHashMap<>();
-
-  /** Oldest first; guarded by this object's monitor, which is never held during a call. */
-  private final List<Letter> letters = new ArrayList<>();
-
+  private final ExecutorService threads;
   private final NoticeTimes times = new NoticeTimes();
+
+  // guarded by this object's monitor, which is never held during a call
+  private final Map<Route, Outlet> outlets = new LinkedHashMap<>();
+  private final LetterQueue queue;
+  private final Set<Route> busy = new HashSet<>();
+
+  /** Messages that may have arrived. They are resent unchanged, so that services recognise them. */
+  private final Map<Route, Message> unanswered = new HashMap<>();
+
+  private volatile Predicate<String> isOver = action -> false;
 
   /**
    * @param everybody where notices go that are for people in general
    * @param folder for the notices that wait
    */
   public NoticeOffice(Ways ways, List<Destination> everybody, Path folder, InstantSource clock) {
-    this(ways, everybody, folder, clock, System::nanoTime);
+    this(
+        ways,
+        everybody,
+        folder,
+        clock,
+        System::nanoTime,
+        Executors.newCachedThreadPool(Daemons.named("notice-call")));
   }
 
   NoticeOffice(
@@ -78,19 +99,19 @@ public final class NoticeOffice implements NoticeDesk {
       List<Destination> everybody,
       Path folder,
       InstantSource clock,
-      LongSupplier nanos) {
+      LongSupplier nanos,
+      ExecutorService threads) {
     this.nanos = nanos;
     this.ways = ways;
     this.everybody = List.copyOf(everybody);
-    this.file = new LetterFile(folder.resolve("waiting.json"));
     this.unreported = new WaitingFile(folder);
     this.clock = clock;
-    file.read().stream()
-        .map(Letter::read)
-        .flatMap(Optional::stream)
-        // What was for an address that somebody removed since went to the others.
-        .filter(letter -> !letter.action().isEmpty() || everybody.contains(letter.to()))
-        .forEach(letters::add);
+    this.threads = threads;
+    this.queue =
+        new LetterQueue(
+            new LetterFile(folder.resolve("waiting.json")),
+            // What was for an address that somebody removed since went to the others.
+            letter -> !letter.action().isEmpty() || everybody.contains(letter.to()));
   }
 
   /** Whether there is anybody to tell. */
@@ -98,130 +119,182 @@ public final class NoticeOffice implements NoticeDesk {
     return !everybody.isEmpty();
   }
 
-  private static long deadline() {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(CALL_SECONDS_MAX);
+  private synchronized Outlet outlet(Route route) {
+    return outlets.computeIfAbsent(route, each -> new Outlet(way(each), nanos));
   }
 
-  private synchronized Outlet outlet(Destination to) {
-    return outlets.computeIfAbsent(to, each -> new Outlet(ways.to(each), nanos));
+  private Way way(Route route) {
+    Way way = ways.to(route.to());
+    return route.receiver().isEmpty() ? way : way.only(route.receiver());
   }
 
   private List<Outlet> everywhere() {
-    return everybody.stream().map(this::outlet).toList();
+    return everybody.stream().map(Route::of).map(this::outlet).toList();
   }
 
   /**
-   * Tells everybody. If at least one destination accepts the notice, it is kept for the others.
+   * Begins to tell everybody. If at least one destination accepts the notice, it is kept for the
+   * others.
    *
-   * @return whether any destination accepted it; if not, it is not kept
+   * @return whether any destination accepted it, which may take minutes; if not, it is not kept
    */
-  public boolean tell(Notice notice) {
-    List<Letter> rest = new ArrayList<>();
-    for (Destination to : everybody) {
-      Outlet outlet = outlet(to);
-      if (!outlet.isReady() || !accepts(outlet, notice)) {
-        rest.add(new Letter(to, notice, ""));
-      }
-    }
-    if (rest.size() == everybody.size()) {
-      return false;
-    }
-    rest.forEach(this::keep);
-    return true;
-  }
-
-  private static boolean accepts(Outlet outlet, Notice notice) {
-    try {
-      outlet.send(notice, deadline());
-      return true;
-    } catch (WayException e) {
-      LOG.info("notice=waits to=\"{}\" reason=\"{}\"", outlet.name(), e.getMessage());
-      return false;
-    }
+  public Future<Boolean> tell(Notice notice) {
+    return offer(everybody.stream().map(to -> new Letter(to, notice, "")).toList(), false).accepted;
   }
 
   @Override
   public Optional<String> send(Destination to, Notice notice, String action, long deadlineNanos)
       throws WayException {
-    Outlet outlet = outlet(to);
-    Optional<String> why = Optional.of("more than " + Outlet.HOUR_MAX + " notices in an hour");
-    if (outlet.isReady() || outlet.fault().isPresent()) {
-      try {
-        outlet.send(notice, Math.min(deadlineNanos, deadline()));
-        return Optional.empty();
-      } catch (WayException e) {
-        if (e.isLasting()) {
-          throw e;
-        }
-        why = Optional.of(e.getMessage());
+    Outlet outlet = outlet(Route.of(to));
+    outlet.endBackoff();
+    Offer offer = offer(List.of(new Letter(to, notice, action)), true);
+    Optional<Boolean> accepted =
+        result(offer.accepted, Math.min(deadlineNanos - System.nanoTime(), ACTION_NANOS_MAX));
+    if (accepted.isEmpty()) {
+      return Optional.of(outlet.name() + " has not answered yet");
+    } else if (accepted.get()) {
+      return Optional.empty();
+    }
+    String why = outlet.fault().orElse("more than " + Outlet.HOUR_MAX + " notices in an hour");
+    if (outlet.refuses()) {
+      synchronized (this) {
+        queue.withdraw(offer);
       }
+      throw new WayException(why, true, null);
     }
-    keep(new Letter(to, notice, action));
-    return why;
+    return Optional.of(why);
   }
 
-  private synchronized void keep(Letter letter) {
-    letters.add(letter);
-    List<Letter> same = letters.stream().filter(each -> each.to().equals(letter.to())).toList();
-    if (same.size() > LETTERS_MAX) {
-      letters.remove(same.get(0));
+  private Offer offer(List<Letter> letters, boolean kept) {
+    Offer offer;
+    synchronized (this) {
+      offer = queue.add(letters, kept);
     }
-    save();
+    dispatch();
+    return offer;
   }
 
-  private void save() {
-    file.write(letters.stream().map(Letter::document).toList());
+  /** Returns the result; empty if it takes longer. */
+  private static <T> Optional<T> result(Future<T> future, long waitNanos) {
+    try {
+      return Optional.of(future.get(waitNanos, TimeUnit.NANOSECONDS));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("an outlet reports every failure", e.getCause());
+    }
   }
 
   /**
-   * Sends what waits and can leave now.
+   * Begins to send what waits and can leave now.
    *
-   * @param isOver whether the trouble is over for which an action of a rule wrote a notice
+   * @param isOver whether the trouble is over for which an action of a rule wrote a notice; called
+   *     on any thread
    */
   public void deliver(Predicate<String> isOver) {
-    Map<Destination, List<Letter>> byPlace = new LinkedHashMap<>();
-    synchronized (this) {
-      letters.forEach(
-          each -> byPlace.computeIfAbsent(each.to(), to -> new ArrayList<>()).add(each));
-    }
-    byPlace.forEach((to, all) -> deliver(outlet(to), all, isOver));
+    this.isOver = isOver;
+    dispatch();
   }
 
-  private void deliver(Outlet outlet, List<Letter> all, Predicate<String> isOver) {
-    Instant now = clock.instant();
-    boolean old = all.get(0).notice().time().isBefore(now.minus(LONG));
-    if (all.size() > 1 && (old || all.size() > SINGLY_MAX)) {
-      List<Notice> notices = all.stream().map(Letter::notice).toList();
-      if (outlet.isReady() && accepts(outlet, times.summary(notices, now))) {
-        remove(all);
+  /** Starts a call on each route that is free and has letters. */
+  private void dispatch() {
+    Map<Route, List<Entry>> calls = new LinkedHashMap<>();
+    synchronized (this) {
+      for (Route route : queue.routes()) {
+        Outlet outlet = outlet(route);
+        if (!threads.isShutdown() && outlet.isReady() && busy.add(route)) {
+          calls.put(route, next(route, outlet));
+        }
       }
-      return;
+      queue.giveUp(busy);
     }
-    for (Letter letter : all) {
-      if (!outlet.isReady() || !accepts(outlet, late(letter, isOver, now))) {
+    calls.forEach((route, entries) -> start(() -> call(route, entries)));
+  }
+
+  private List<Entry> next(Route route, Outlet outlet) {
+    Message again = unanswered.get(route);
+    return again != null && queue.of(route).containsAll(again.entries())
+        ? again.entries()
+        : queue.next(route, outlet.refuses(), clock.instant());
+  }
+
+  private void start(Runnable work) {
+    try {
+      threads.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("notice=waits reason=\"the node stops\"");
+    }
+  }
+
+  private void call(Route route, List<Entry> entries) {
+    try {
+      send(route, message(route, entries));
+    } finally {
+      synchronized (this) {
+        busy.remove(route);
+      }
+    }
+    dispatch();
+  }
+
+  private void send(Route route, Message message) {
+    Outlet outlet = outlet(route);
+    List<String> deferred = List.of();
+    try {
+      outlet.send(message.notice(), Outlet.deadline());
+    } catch (WayException e) {
+      LOG.info("notice=waits to=\"{}\" reason=\"{}\"", outlet.name(), e.getMessage());
+      if (!e.isPartial()) {
+        failed(route, message, e);
         return;
       }
-      remove(List.of(letter));
+      deferred = e.deferred();
+      deferred.forEach(receiver -> outlet(new Route(route.to(), receiver)).defer(e.getMessage()));
+    }
+    synchronized (this) {
+      unanswered.remove(route);
+      queue.delivered(message.entries(), message.notice(), deferred);
     }
   }
 
-  private Notice late(Letter letter, Predicate<String> isOver, Instant now) {
+  private synchronized void failed(Route route, Message message, WayException e) {
+    if (e.outcome() == WayException.Outcome.UNKNOWN) {
+      unanswered.put(route, message);
+    } else if (e.isLasting()) {
+      unanswered.remove(route);
+    }
+  }
+
+  private Message message(Route route, List<Entry> entries) {
+    synchronized (this) {
+      Message again = unanswered.get(route);
+      if (again != null && again.entries().equals(entries)) {
+        return again;
+      }
+    }
+    Instant now = clock.instant();
+    Entry first = entries.get(0);
+    if (entries.size() > 1) {
+      List<Notice> all = entries.stream().map(each -> each.letter.notice()).toList();
+      return new Message(entries, times.summary(all, now));
+    }
+    return new Message(entries, first.isFresh() ? first.letter.notice() : late(first.letter, now));
+  }
+
+  private Notice late(Letter letter, Instant now) {
     Notice notice = letter.notice();
     boolean over = !letter.action().isEmpty() && isOver.test(letter.action());
     return notice.time().isAfter(now.minus(SOON)) && !over ? notice : times.late(notice, over, now);
   }
 
-  private synchronized void remove(List<Letter> sent) {
-    // Two notices may be equal.
-    Set<Letter> gone = Collections.newSetFromMap(new IdentityHashMap<>());
-    gone.addAll(sent);
-    letters.removeIf(gone::contains);
-    save();
-  }
-
-  /** Finds out whether notices to everybody can leave this machine. */
+  /** Begins to find out whether notices to everybody can leave this machine. */
   public void look() {
-    everywhere().forEach(outlet -> outlet.look(deadline()));
+    everywhere().stream()
+        .filter(Outlet::isDue)
+        .forEach(outlet -> start(() -> outlet.look(Outlet.deadline())));
   }
 
   /**
@@ -235,10 +308,15 @@ public final class NoticeOffice implements NoticeDesk {
         .min();
   }
 
-  /** Whether a notice would probably be accepted now. */
-  public boolean isHeard() {
-    return everywhere().stream()
-        .anyMatch(outlet -> outlet.openNanos().isPresent() && !outlet.refuses());
+  /** Finds out whether a notice to everybody would probably be accepted now. May take a minute. */
+  boolean isHeard() {
+    for (Outlet outlet : everywhere()) {
+      outlet.look(Outlet.deadline());
+      if (outlet.isWorking()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether notices to everybody may leave now, as far as is known. */
@@ -252,28 +330,29 @@ public final class NoticeOffice implements NoticeDesk {
    * @return a row for each destination: {@code to}, {@code accepted} and {@code answer}
    */
   public List<Map<String, Object>> test(Notice notice) {
-    // Together, because each may take until the deadline.
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try {
-      return everywhere().stream()
-          .map(outlet -> CompletableFuture.supplyAsync(() -> tested(outlet, notice), threads))
-          .toList()
-          .stream()
-          .map(CompletableFuture::join)
-          .toList();
-    } finally {
-      threads.shutdown();
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(TEST_MINUTES_MAX);
+    List<Outlet> all = everywhere();
+    List<CompletableFuture<Map<String, Object>>> answers =
+        all.stream()
+            .map(outlet -> CompletableFuture.supplyAsync(() -> tested(outlet, notice), threads))
+            .toList();
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      String name = all.get(i).name();
+      String slow =
+          name + " has not answered within " + TEST_MINUTES_MAX + " min; the test may still arrive";
+      rows.add(
+          result(answers.get(i), end - System.nanoTime())
+              .orElse(NoticeReport.tested(name, false, slow)));
     }
+    return rows;
   }
 
   private static Map<String, Object> tested(Outlet outlet, Notice notice) {
-    Row row = new Row().with("to", outlet.name());
     try {
-      return row.with("accepted", true).with("answer", outlet.send(notice, deadline()));
+      return NoticeReport.tested(outlet.name(), true, outlet.send(notice, Outlet.deadline()));
     } catch (WayException e) {
-      row.put("accepted", false);
-      row.put("answer", e.getMessage());
-      return row;
+      return NoticeReport.tested(outlet.name(), false, e.getMessage());
     }
   }
 
@@ -285,21 +364,43 @@ public final class NoticeOffice implements NoticeDesk {
    */
   public List<Map<String, Object>> rows() {
     long incidents = everybody.isEmpty() ? 0 : unreported.unsent();
-    List<Map<String, Object>> rows = new ArrayList<>();
-    for (Destination to : everybody) {
-      Outlet outlet = outlet(to);
-      rows.add(
-          new Row()
-              .with("to", outlet.name())
-              .with("waiting", waiting(to) + incidents)
-              .with("fault", outlet.fault())
-              .with("refuses", outlet.refuses())
-              .with("needs_you", outlet.needsSomebody()));
-    }
-    return rows;
+    return everybody.stream().map(to -> row(to, incidents)).toList();
   }
 
-  private synchronized long waiting(Destination to) {
-    return letters.stream().filter(each -> each.to().equals(to)).count();
+  private Map<String, Object> row(Destination to, long incidents) {
+    Outlet all = outlet(Route.of(to));
+    List<Outlet> parts = new ArrayList<>(List.of(all));
+    long waiting = 0;
+    synchronized (this) {
+      for (Route route : queue.routes()) {
+        if (route.to().equals(to) && !route.receiver().isEmpty()) {
+          parts.add(outlet(route));
+          waiting = Math.max(waiting, queue.waiting(route));
+        }
+      }
+      waiting += queue.waiting(Route.of(to));
+    }
+    Optional<String> refused = all.fault().isEmpty() ? all.refusedReceiver() : Optional.empty();
+    Outlet worst = parts.stream().filter(each -> each.fault().isPresent()).findFirst().orElse(all);
+    return new Row()
+        .with("to", all.name())
+        .with("waiting", waiting + incidents)
+        .with("fault", refused.or(worst::fault))
+        .with("refuses", refused.isPresent() || worst.refuses())
+        .with("needs_you", refused.isPresent() || worst.needsSomebody());
+  }
+
+  /** Gives calls that are under way a moment to end, and breaks off the others. */
+  @Override
+  public void close() {
+    threads.shutdown();
+    try {
+      if (!threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+        threads.shutdownNow();
+      }
+    } catch (InterruptedException e) {
+      threads.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
   }
 }

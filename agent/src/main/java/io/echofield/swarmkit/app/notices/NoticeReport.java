@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.app.notices;
 
 import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Explains in sentences where notices go, and what keeps them. Pure. */
 public final class NoticeReport {
@@ -58,10 +60,23 @@ public final class NoticeReport {
     return waiting == 0 ? reason : reason.with("count", waiting);
   }
 
+  /** Returns the problem of the dead man's switch, if a person has to look after it. */
+  public static Optional<Reason> aliveProblem(Map<String, Object> row) {
+    ProblemCode code =
+        row.get("refuses").equals(true) ? ProblemCode.ALIVE_REFUSED : ProblemCode.ALIVE_MISSED;
+    return Optional.of(code.reason().with("cause", String.valueOf(row.get("fault"))))
+        .filter(reason -> row.get("needs_you").equals(true));
+  }
+
+  /** Returns a row of {@code notices test}. */
+  static Map<String, Object> tested(String to, boolean accepted, String answer) {
+    return new Row().with("to", to).with("accepted", accepted).with("answer", answer);
+  }
+
   /** Returns what a person does about a fault, with the command that shows whether it helped. */
-  public static String next(Map<String, Object> row) {
+  public static String next(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
-        ? "correct notices.to in the configuration, restart the node, then test it" + TEST
+        ? "correct " + setting + " in the configuration, restart the node, then test it" + TEST
         : "check the network of this machine, then test it" + TEST;
   }
 }

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.app.notices;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.Way;
 import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.WayException.Outcome;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Outlet {
   private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
 
-  /** Most messages in an hour; what comes then waits for a summary. */
+  /** Most messages in an hour that may have arrived; what comes then waits for a summary. */
   static final int HOUR_MAX = 20;
 
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -32,14 +34,17 @@ final class Outlet {
 
   private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-  /** While a message waits, the next failure comes sooner. */
-  private static final long TRYING_NANOS = 3 * PAUSE_NANOS_MAX;
+  /** While a message waits, the next attempt comes sooner after the backoff. */
+  private static final long TRYING_NANOS = 2 * PAUSE_NANOS_MAX;
+
+  /** Ends a call whatever happens; each way has shorter timeouts for its steps. */
+  private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
   // fixed
   private final Way way;
   private final LongSupplier nanos;
 
-  /** Held during a call, which may take many seconds. */
+  /** Held during a call, which may take many minutes. */
   private final Lock calls = new ReentrantLock();
 
   // guarded by this object's monitor
@@ -54,6 +59,13 @@ final class Outlet {
   private long failedNanos;
   private int failures;
   private long againNanos;
+
+  /** Until when the other side wants no request. */
+  private long quietNanos;
+
+  private boolean sending;
+  private boolean looking;
+  private Optional<String> refusedReceiver = Optional.empty();
   private long lookedNanos;
   private OptionalLong openNanos = OptionalLong.empty();
 
@@ -61,6 +73,12 @@ final class Outlet {
     this.way = way;
     this.nanos = nanos;
     this.againNanos = nanos.getAsLong();
+    this.quietNanos = againNanos;
+  }
+
+  /** Returns the deadline for a call that begins now. */
+  static long deadline() {
+    return System.nanoTime() + CALL_NANOS_MAX;
   }
 
   String name() {
@@ -77,8 +95,23 @@ final class Outlet {
    * reached for an hour.
    */
   synchronized boolean needsSomebody() {
-    boolean tries = nanos.getAsLong() - failedNanos < TRYING_NANOS;
-    return refuses() || (fault.isPresent() && tries && failedNanos - failingNanos >= HOUR_NANOS);
+    long until = quietNanos - failedNanos > 0 ? quietNanos : failedNanos;
+    return refuses() || (isFailing() && until - failingNanos >= HOUR_NANOS);
+  }
+
+  /** Whether the last attempt failed, and further ones follow. */
+  private synchronized boolean isFailing() {
+    return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < TRYING_NANOS);
+  }
+
+  /** Whether a message would probably be accepted now. */
+  synchronized boolean isWorking() {
+    return openNanos.isPresent() && !refuses() && !isFailing();
+  }
+
+  /** Returns the reason if the last mail was accepted, but permanently refused for a receiver. */
+  synchronized Optional<String> refusedReceiver() {
+    return refusedReceiver;
   }
 
   /** Returns whether the other side refuses messages until a person corrects something. */
@@ -102,49 +135,103 @@ final class Outlet {
     return now - againNanos >= 0 && sent.size() < HOUR_MAX;
   }
 
+  /** Allows the next attempt now, unless the other side asked for time. */
+  synchronized void endBackoff() {
+    long now = nanos.getAsLong();
+    againNanos = quietNanos - now > 0 ? quietNanos : now;
+  }
+
+  /** Begins the backoff for a receiver that a mail server deferred on another route. */
+  synchronized void defer(String reason) {
+    if (!isFailing()) {
+      fails(reason, false, false);
+    }
+  }
+
   /**
-   * Sends a notice.
+   * Sends a notice, unless the other side asked for time.
    *
    * @return what the other side answered
    */
   String send(Notice notice, long deadlineNanos) throws WayException {
     calls.lock();
     try {
+      begin();
+      return call(notice, deadlineNanos);
+    } finally {
+      end();
+      calls.unlock();
+    }
+  }
+
+  private synchronized void begin() throws WayException {
+    long left = quietNanos - nanos.getAsLong();
+    if (left > 0) {
+      throw WayException.busy(fault.orElse(""), Duration.ofNanos(left));
+    }
+    sending = true;
+  }
+
+  private synchronized void end() {
+    sending = false;
+  }
+
+  private String call(Notice notice, long deadlineNanos) throws WayException {
+    try {
       String answer = way.send(notice, deadlineNanos);
-      works();
+      works(Optional.empty());
       return answer;
     } catch (WayException e) {
-      fails(e.getMessage(), e.isLasting(), false);
+      ended(e);
       throw e;
     } catch (RuntimeException e) {
       // A fault of a way must not keep the others from the message.
       LOG.warn("notice=failed to=\"{}\"", way.name(), e);
       fails(way.name() + " cannot be used: see the log", true, false);
       throw new WayException(way.name() + " cannot be used: see the log", true, e);
-    } finally {
-      calls.unlock();
     }
+  }
+
+  private synchronized void ended(WayException e) {
+    if (e.isPartial()) {
+      works(Optional.of(e.getMessage()).filter(why -> e.outcome() == Outcome.PARTLY_REFUSED));
+      return;
+    }
+    fails(e.getMessage(), e.isLasting(), false);
+    if (e.outcome() == Outcome.UNKNOWN) {
+      sent.addLast(failedNanos);
+    }
+    quietNanos = failedNanos + e.retryAfter().toNanos();
+    againNanos = quietNanos - againNanos > 0 ? quietNanos : againNanos;
   }
 
   /** Finds out whether the other side can be reached, if it is time to. */
   void look(long deadlineNanos) {
-    calls.lock();
-    try {
+    synchronized (this) {
       if (!isDue()) {
         return;
-      } else if (way.isOpen(deadlineNanos)) {
+      }
+      looking = true;
+    }
+    try {
+      if (way.isOpen(deadlineNanos)) {
         looksOpen();
       } else {
         cannotBeReached();
       }
     } finally {
-      calls.unlock();
+      synchronized (this) {
+        looking = false;
+      }
     }
   }
 
-  private synchronized boolean isDue() {
+  /** Whether it is time to {@link #look}. */
+  synchronized boolean isDue() {
     long now = nanos.getAsLong();
-    return now - againNanos >= 0 && (openNanos.isEmpty() || now - lookedNanos >= LOOK_NANOS);
+    return !looking
+        && now - againNanos >= 0
+        && (openNanos.isEmpty() || now - lookedNanos >= LOOK_NANOS);
   }
 
   private synchronized void looksOpen() {
@@ -159,7 +246,8 @@ final class Outlet {
     openNanos = openNanos.isEmpty() ? OptionalLong.of(nanos.getAsLong()) : openNanos;
   }
 
-  private synchronized void works() {
+  private synchronized void works(Optional<String> refused) {
+    refusedReceiver = refused;
     sent.addLast(nanos.getAsLong());
     fault = Optional.empty();
     unreachable = false;
@@ -169,8 +257,11 @@ final class Outlet {
   }
 
   private synchronized void cannotBeReached() {
+    if (sending || quietNanos - nanos.getAsLong() > 0) {
+      return; // A message knows better: its call may use the server's only connection.
+    }
     boolean only = unreachable || fault.isEmpty();
-    fails(fault.orElseGet(() -> way.name() + " cannot be reached"), lasting, only);
+    fails(fault.orElseGet(() -> way.name() + " cannot be reached"), refuses(), only);
   }
 
   private synchronized void fails(String reason, boolean isLasting, boolean isUnreachable) {

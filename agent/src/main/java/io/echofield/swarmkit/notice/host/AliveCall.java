@@ -4,6 +4,7 @@ import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.WayException;
 import java.util.Map;
 
@@ -19,19 +20,28 @@ public final class AliveCall {
     this.web = new Web(Tls.system(), new ClientProxies(proxies));
   }
 
+  /** Returns what people know the service by, without any secret. */
+  public static String name(String url) {
+    try {
+      return AddressWay.address(url).name();
+    } catch (WayException e) {
+      return Destination.of(Destination.Kind.URL, url).name();
+    }
+  }
+
   /**
    * Calls once.
    *
    * @param url as in the configuration, so it may be {@code file:PATH}
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
+   * @return what the service answered, in a few words without secrets
    * @throws WayException if the service did not accept the call; without the URL
    */
-  public void call(String url, long deadlineNanos) throws WayException {
+  public String call(String url, long deadlineNanos) throws WayException {
     Address to = AddressWay.address(url);
-    String unused =
-        InTime.call(
-            to.name(),
-            deadlineNanos,
-            () -> web.call(to, WebhookWay.target(to, Template.EMPTY), "GET", Map.of(), ""));
+    return InTime.call(
+        to.name(),
+        deadlineNanos,
+        () -> web.call(to, WebhookWay.target(to, Template.EMPTY), "GET", Map.of(), ""));
   }
 }

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.app.notices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.MoreExecutors;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.Way;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +33,7 @@ class NoticeOfficeTest {
   private final Set<String> refusing = new HashSet<>();
   private final List<String> arrived = new ArrayList<>();
   private Instant now = Instant.parse("2026-12-21T02:10:00Z");
+  private final ExecutorService threads = MoreExecutors.newDirectExecutorService();
   private NoticeOffice office;
 
   private static Destination topic(String name) {
@@ -44,7 +48,12 @@ class NoticeOfficeTest {
   private void open(Destination... everybody) {
     office =
         new NoticeOffice(
-            this::way, List.of(everybody), folder, () -> now, () -> now.toEpochMilli() * 1_000_000);
+            this::way,
+            List.of(everybody),
+            folder,
+            () -> now,
+            () -> now.toEpochMilli() * 1_000_000,
+            threads);
   }
 
   private void pass(Duration time) {
@@ -76,6 +85,10 @@ class NoticeOfficeTest {
         return !closed.contains(to.address());
       }
     };
+  }
+
+  private boolean tell(String text) {
+    return Futures.getUnchecked(office.tell(notice(text)));
   }
 
   private Notice notice(String text) {
@@ -114,7 +127,7 @@ class NoticeOfficeTest {
   @Test
   void oneDestinationIsEnoughAndTheOthersFollow() {
     closed.add("mail");
-    assertThat(office.tell(notice("a"))).isTrue();
+    assertThat(tell("a")).isTrue();
     assertThat(arrived).containsExactly("phone: a");
     closed.clear();
     pass(Duration.ofSeconds(30));
@@ -125,7 +138,7 @@ class NoticeOfficeTest {
   @Test
   void withoutAReachableDestinationNothingIsQueuedAsTheCallerRetries() {
     closed.addAll(List.of("phone", "mail"));
-    assertThat(office.tell(notice("a"))).isFalse();
+    assertThat(tell("a")).isFalse();
     closed.clear();
     pass(Duration.ofHours(1));
     office.deliver(action -> false);
@@ -166,7 +179,7 @@ class NoticeOfficeTest {
   @Test
   void aFailingDestinationDoesNotBlockTheOthers() {
     open(PHONE, topic("broken"));
-    assertThat(office.tell(notice("a"))).isTrue();
+    assertThat(tell("a")).isTrue();
     pass(Duration.ofMinutes(10));
     office.deliver(action -> false);
     assertThat(arrived).containsExactly("phone: a");
@@ -175,7 +188,7 @@ class NoticeOfficeTest {
   @Test
   void nothingGoesToAnAddressThatWasRemoved() {
     closed.add("mail");
-    assertThat(office.tell(notice("a"))).isTrue();
+    assertThat(tell("a")).isTrue();
     closed.clear();
     open(PHONE);
     pass(Duration.ofMinutes(10));
@@ -197,7 +210,7 @@ class NoticeOfficeTest {
   void aDamagedFileIsNoObstacle() throws Exception {
     Files.writeString(folder.resolve("waiting.json"), "[{\"kind\":\"none\"},7,{}");
     open();
-    assertThat(office.tell(notice("a"))).isTrue();
+    assertThat(tell("a")).isTrue();
   }
 
   @Test

@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
 
 /** Commands about the messages that people get. */
 final class NoticeVerbs {
-  /** Each destination may take 20 s, and may be in use for as long. */
-  private static final Effort TEST = new Effort(Duration.ofSeconds(45), false, true);
+  /** The agent waits 2 minutes for the destinations, and 1 for the dead man's switch. */
+  private static final Effort TEST = new Effort(Duration.ofSeconds(200), false, true);
 
   private NoticeVerbs() {}
 
@@ -43,6 +43,7 @@ final class NoticeVerbs {
       customSynopsis = "echofield notices test [-o json]",
       description = {
         "Sends a message to each destination and shows the answers.",
+        "Also calls notices.alive. Waits up to 2 minutes for a slow destination.",
         "The running agent sends it, so that its own way to the outside is tested."
       },
       footerHeading =

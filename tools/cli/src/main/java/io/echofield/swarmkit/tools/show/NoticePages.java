@@ -18,7 +18,7 @@ public final class NoticePages {
   public static List<String> list(Doc answer, Paint paint) {
     List<Doc> rows = answer.docs("destinations");
     if (rows.isEmpty()) {
-      return Paragraph.fit(nobody(answer), paint);
+      return new Lines().all(nobody(answer)).all(alive(answer)).fit(paint);
     }
     Table table = new Table(paint, "NOTICES GO TO", ">WAITING", "STATE");
     for (Doc row : rows) {
@@ -27,8 +27,25 @@ public final class NoticePages {
     Lines lines = new Lines().all(table.lines());
     rows.forEach(
         row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
+    lines.all(alive(answer));
     String stopped = "{node} does not run, so nothing is sent; start it: echofield agent run";
     return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(paint);
+  }
+
+  private static List<String> alive(Doc answer) {
+    if (!answer.has("alive")) {
+      return List.of();
+    }
+    Doc alive = answer.doc("alive");
+    if (alive.has("fault")) {
+      return List.of(
+          "", alive.fill("The dead man's switch fails: {fault}"), alive.fill("  next: {next}"));
+    }
+    String state =
+        alive.flag("held_back")
+            ? "gets no calls while this node cannot send alerts"
+            : "is called every 5 min";
+    return List.of("", alive.fill("The dead man's switch, a {to}, " + state + "."));
   }
 
   private static String state(Doc row, Doc answer) {
@@ -58,6 +75,13 @@ public final class NoticePages {
           row.flag("accepted")
               ? row.fill("sent    {to} {answer}")
               : paint.red("failed") + row.fill("  {answer}"));
+    }
+    if (answer.has("alive")) {
+      Doc alive = answer.doc("alive");
+      lines.painted(
+          alive.flag("accepted")
+              ? alive.fill("called  dead man's switch: {to} {answer}")
+              : paint.red("failed") + alive.fill("  dead man's switch: {answer}"));
     }
     return lines.fit(paint);
   }
