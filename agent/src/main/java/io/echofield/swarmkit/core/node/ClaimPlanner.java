@@ -18,9 +18,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait
@@ -116,7 +114,6 @@ final class ClaimPlanner {
   private final EarlierClaims earlier;
   // while the process runs
   private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
-  private final SortedSet<TaskKey> withCreation = new TreeSet<>();
 
   ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseBook leases) {
     this.node = node;
@@ -227,7 +224,6 @@ final class ClaimPlanner {
   /** Forgets a task that no longer concerns this node. */
   void drop(TaskKey key) {
     watches.remove(key);
-    withCreation.remove(key);
     backlog.drop(key);
     leases.drop(key);
   }
@@ -278,7 +274,7 @@ final class ClaimPlanner {
     long mono = now.monoMillis();
     if (mono < claim.claimedMono() + SLOT_MILLIS) {
       return Optional.of(new NextStep.WaitsUntil(reason, claim.claimedMono() + SLOT_MILLIS));
-    } else if (withCreation.remove(task.id().key())) {
+    } else if (claim.withCreation()) {
       return Optional.empty();
     }
     Optional<Reason> cutOff = backlog.awaitsLink(task);
@@ -402,11 +398,9 @@ final class ClaimPlanner {
     }
     boolean free = task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED;
     Optional<Body.Life> claim = free ? TaskSteps.claim(task) : TaskSteps.takeOver(task);
-    claim.ifPresent(life -> leases.claimed(key, life.gen(), life.term(), hasRadio(), now));
+    claim.ifPresent(
+        life -> leases.claimed(key, life.gen(), life.term(), hasRadio(), immediately, now));
     node.engine.claimLinks().forEach(link -> link.claimed(now.monoMillis()));
-    if (immediately) {
-      withCreation.add(key);
-    }
     return claim
         .<NextStep>map(NextStep.Writes::new)
         .orElseGet(() -> new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason()));

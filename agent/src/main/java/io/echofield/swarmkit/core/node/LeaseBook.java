@@ -41,6 +41,7 @@ final class LeaseBook {
    * @param renewed the time of the claim or of the last renewal
    * @param settledMono when it was known to win
    * @param leaseMillis how long it lasts without a renewal
+   * @param withCreation whether it was written with the task, so that no peer saw that free
    * @param started whether its action runs
    */
   record Held(
@@ -50,6 +51,7 @@ final class LeaseBook {
       long settledMono,
       long leaseMillis,
       Now renewed,
+      boolean withCreation,
       boolean started) {
     boolean is(int otherGen, int otherTerm) {
       return gen == otherGen && term == otherTerm;
@@ -60,15 +62,16 @@ final class LeaseBook {
     }
 
     private Held renewed(Now now) {
-      return new Held(gen, term, claimedMono, settledMono, leaseMillis, now, started);
+      return new Held(gen, term, claimedMono, settledMono, leaseMillis, now, withCreation, started);
     }
 
     private Held times(long claimed, long settled) {
-      return new Held(gen, term, claimed, settled, leaseMillis, renewed, started);
+      return new Held(gen, term, claimed, settled, leaseMillis, renewed, withCreation, started);
     }
 
     private Held started(boolean runs) {
-      return new Held(gen, term, claimedMono, settledMono, leaseMillis, renewed, runs);
+      return new Held(
+          gen, term, claimedMono, settledMono, leaseMillis, renewed, withCreation, runs);
     }
   }
 
@@ -83,9 +86,10 @@ final class LeaseBook {
   }
 
   /** {@code byRadio}: whether a radio is up, on which renewals are rare. */
-  void claimed(TaskKey key, int gen, int term, boolean byRadio, Now now) {
+  void claimed(TaskKey key, int gen, int term, boolean byRadio, boolean withCreation, Now now) {
     long lease = byRadio ? Math.max(leaseMillis, RADIO_MILLIS) : leaseMillis;
-    held.put(key, new Held(gen, term, now.monoMillis(), UNSETTLED, lease, now, false));
+    held.put(
+        key, new Held(gen, term, now.monoMillis(), UNSETTLED, lease, now, withCreation, false));
     notSent.add(key);
   }
 

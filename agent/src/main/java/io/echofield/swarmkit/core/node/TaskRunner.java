@@ -367,7 +367,7 @@ final class TaskRunner {
     }
     running.add(new Run(key, job.gen(), job.term(), job.order()));
     if (task.get().target().isEmpty()) {
-      leases.claimed(key, job.gen(), job.term(), claims.hasRadio(), now);
+      leases.claimed(key, job.gen(), job.term(), claims.hasRadio(), false, now);
       leases.started(key);
     }
     node.out.job(job);

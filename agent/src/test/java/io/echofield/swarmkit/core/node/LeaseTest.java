@@ -122,7 +122,7 @@ class LeaseTest {
   void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
     LeaseBook leases = new LeaseBook(MINUTE);
     TaskKey task = LeaseBook.key(1);
-    leases.claimed(task, 0, 1, false, new Now(0, 0));
+    leases.claimed(task, 0, 1, false, false, new Now(0, 0));
     leases.sent(new Now(800, 800));
     leases.sent(new Now(900, 900));
     assertThat(leases.held(task).orElseThrow().claimedMono()).isEqualTo(800);
