@@ -38,6 +38,9 @@ record KnownPeer(
 
   /** Adds a newer message; fields that it leaves out keep their values. */
   KnownPeer with(Peer news, long maxAgeMillis) {
+    // A shutdown notice says nothing about the next session.
+    Optional<HealthReport> last =
+        peer.report().filter(any -> news.session() == peer.session() || !peer.hasLeft());
     Peer merged =
         new Peer(
             news.author(),
@@ -45,8 +48,9 @@ record KnownPeer(
             news.publicKey().isEmpty() ? peer.publicKey() : news.publicKey(),
             news.session(),
             news.counter(),
-            news.report().or(peer::report),
-            news.heardWallMillis(),
+            news.report().or(() -> last),
+            // A retained beacon without a report has no time.
+            news.heardWallMillis() == 0 ? peer.heardWallMillis() : news.heardWallMillis(),
             news.goodbye(),
             news.version().isEmpty() ? peer.version() : news.version(),
             peer.cardAfter(news));

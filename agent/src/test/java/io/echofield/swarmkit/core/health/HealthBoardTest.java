@@ -43,6 +43,18 @@ class HealthBoardTest {
   }
 
   @Test
+  void aPeerThatStartsAgainHasNotLeftEvenBeforeItsFirstReport() {
+    offer(1, 1, 1, T, HealthState.OFFLINE);
+
+    Peer retained = board.offer(peer(1, 2, 1, 0, Optional.empty())).orElseThrow();
+    Peer live = board.offer(peer(1, 2, 2, T + 9, Optional.empty())).orElseThrow();
+
+    assertThat(retained.heardWallMillis()).isEqualTo(T);
+    assertThat(live.hasLeft()).isFalse();
+    assertThat(view(1, T + 10).reason()).contains("has not reported its health yet");
+  }
+
+  @Test
   @Shows("F-8")
   void olderStampsAreIgnoredWheneverTheyArrive() {
     offer(1, 2, 1, T, HealthState.CRITICAL);

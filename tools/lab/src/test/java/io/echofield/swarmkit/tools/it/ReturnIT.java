@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A van returns and leaves again, beside a node of the first release. */
@@ -47,8 +48,10 @@ class ReturnIT extends InLab {
 
     van = start("van");
     String key = van.ask("status", Map.of()).text("key");
-    Path wanted = lab.data("base").resolve("health-history/others/" + key + "/wanted");
-    await("the base notices", Lab.START_MAX).until(() -> Files.exists(wanted));
+    Path copy = lab.data("base").resolve("health-history/others/" + key);
+    Path wanted = copy.resolve("wanted");
+    // That file exists only until the history is fetched.
+    await("the base notices", Lab.START_MAX).until(() -> hasAbsence(copy));
     base.kill9();
     Lab.Node again = start("base");
     try (PageBrowser browser = new PageBrowser(folder)) {
@@ -94,6 +97,12 @@ class ReturnIT extends InLab {
             new Findings(readings, List.of(), new TreeMap<>(Map.of("web_up", HOSTILE))));
       }
     }
+  }
+
+  private static boolean hasAbsence(Path copy) {
+    return Stream.ofNullable(copy.toFile().list())
+        .flatMap(Stream::of)
+        .anyMatch(name -> name.startsWith("away-"));
   }
 
   private static boolean isThere(Lab.Node node, String peer) {
