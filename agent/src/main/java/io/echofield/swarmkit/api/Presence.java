@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Tells which machines are expected to be away. Called on the node's thread. */
 record Presence(AlarmBook book, long nowMillis) {
-  /** A machine that is silent for longer, such as a ship at sea, is away and needs nobody. */
+  /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 
   /** More announced absences than this are only counted. */
@@ -41,7 +41,9 @@ record Presence(AlarmBook book, long nowMillis) {
 
   /** Returns whether a machine is missing and nobody needs to look for it. */
   boolean isAway(PeerView view) {
-    boolean longGone = view.peer().isPresent() && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
+    boolean longGone =
+        view.peer().filter(peer -> !book.isMissed(peer.author())).isPresent()
+            && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
     boolean expected =
         view.author().filter(id -> awayUntil(id).isPresent() || book.comesAndGoes(id)).isPresent();
     return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);

@@ -61,6 +61,10 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final Listeners listeners = new Listeners();
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
+
+  /** Whether a {@code stop} call ends the agent. After any other end its peers expect it back. */
+  private volatile boolean askedToStop;
+
   private final List<AutoCloseable> beside = new ArrayList<>();
   private Optional<FolderLock> hold = Optional.empty();
   private Optional<HttpDoors> doors = Optional.empty();
@@ -201,6 +205,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   /** Completes on another thread: the owner may close the agent in it, which waits for answers. */
   private void endSoon() {
+    askedToStop = true;
     CompletableFuture<Optional<Throwable>> unused = ended.completeAsync(Optional::empty);
   }
 
@@ -226,7 +231,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
     changing = true;
     try {
-      node.close();
+      node.close(true);
       try {
         return change.make();
       } finally {
@@ -410,7 +415,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     listeners.close();
     synchronized (this) {
       if (node != null) {
-        node.close();
+        node.close(askedToStop);
       }
     }
     hold.ifPresent(beside::add);

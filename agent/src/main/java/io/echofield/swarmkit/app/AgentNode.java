@@ -76,7 +76,7 @@ public final class AgentNode implements AutoCloseable {
   /** Closes the parts that nobody asks for and that are independent of each other. */
   private final List<Runnable> closers = new ArrayList<>();
 
-  private Optional<BrokerHost> broker = Optional.empty();
+  private volatile Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
   private Optional<EventBook> events = Optional.empty();
@@ -112,6 +112,7 @@ public final class AgentNode implements AutoCloseable {
             settings.topicRoot(),
             settings.dataDir(),
             live,
+            AlarmDuty.settings(settings.notices()),
             this::brokerText,
             this::problems,
             link -> traffic.flatMap(counter -> counter.use(link)));
@@ -185,7 +186,12 @@ public final class AgentNode implements AutoCloseable {
       node.notices = Optional.of(parts.notices());
       AlarmDuty alarms =
           AlarmDuty.start(
-              settings, folder.notices(), node.driver, parts.notices(), earlier.lastLinks());
+              settings,
+              folder.notices(),
+              node.driver,
+              parts.notices(),
+              earlier.lastLinks(),
+              node::waitsForBroker);
       node.alive = AliveDuty.start(settings, parts.notices(), alarms);
       node.alive.ifPresent(duty -> node.closers.add(duty::close));
       node.closers.add(alarms::close);
@@ -372,6 +378,11 @@ public final class AgentNode implements AutoCloseable {
   /** Sends the shutdown notice, flushes and releases everything. Idempotent. */
   @Override
   public void close() {
+    close(false);
+  }
+
+  /** Stops the node. Unless that is {@code planned}, its peers expect it back. */
+  void close(boolean planned) {
     shared.ifPresent(SharedDuty::close);
     events.ifPresent(EventBook::close);
     closers.forEach(Runnable::run);
@@ -383,7 +394,7 @@ public final class AgentNode implements AutoCloseable {
     // Before the node stops: it computes which entries a stick lacks.
     inboxes.finish(STOP_GRACE_MILLIS);
     if (running) {
-      driver.stop(STOP_GRACE_MILLIS);
+      driver.stop(STOP_GRACE_MILLIS, planned || !settings.notices().shutdowns());
     }
     // After the links: they sent a last notice.
     traffic.ifPresent(TrafficCounter::close);
@@ -476,6 +487,10 @@ public final class AgentNode implements AutoCloseable {
     notices.map(NoticeOffice::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
     alive.map(AliveDuty::row).flatMap(NoticeReport::aliveProblem).ifPresent(problems::add);
     return problems;
+  }
+
+  private boolean waitsForBroker() {
+    return broker.filter(BrokerHost::isStarting).isPresent();
   }
 
   private String brokerText() {

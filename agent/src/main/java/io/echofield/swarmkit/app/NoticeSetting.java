@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param silentAfterMillis how long a machine is silent before that is one; 10,000 to 604,800,000
  * @param alive the URL that is called while all is well, or {@code file:PATH} with it
  * @param comesAndGoes whether this machine may be away without notice
+ * @param shutdowns whether a machine that shuts down unasked and stays away is an alert
  * @param rules whether a rule's {@code notify} without an address is an alert
  * @param repairs whether this node sends an alert for each repair that helped
  */
@@ -19,6 +20,7 @@ public record NoticeSetting(
     long silentAfterMillis,
     Optional<String> alive,
     boolean comesAndGoes,
+    boolean shutdowns,
     boolean rules,
     boolean repairs) {
   /** Ten minutes of silence, and nobody who is told. */
@@ -32,7 +34,7 @@ public record NoticeSetting(
   /** With the usual choice of what is an alert. */
   public NoticeSetting(
       List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
-    this(to, silentAfterMillis, alive, comesAndGoes, true, false);
+    this(to, silentAfterMillis, alive, comesAndGoes, true, true, false);
   }
 
   /** Without secrets. */
@@ -46,6 +48,8 @@ public record NoticeSetting(
         + alive.map(url -> Destination.of(Destination.Kind.URL, url))
         + ", comesAndGoes="
         + comesAndGoes
+        + ", shutdowns="
+        + shutdowns
         + ", rules="
         + rules
         + ", repairs="

@@ -257,10 +257,12 @@ public final class NodeDriver {
   /**
    * Sends a shutdown notice on all links, flushes them, closes the store, and returns when that is
    * done. Idempotent. A node that ended by a fault sends no notice.
+   *
+   * @param planned whether a person asked for it; otherwise its peers expect the node back
    */
-  public void stop(long graceMillis) {
+  public void stop(long graceMillis, boolean planned) {
     try {
-      command(new Command.Goodbye()).get(graceMillis, TimeUnit.MILLISECONDS);
+      command(new Command.Goodbye(planned)).get(graceMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       LOG.info(
           "shutdown_notice=not-sent reason=\"{}\"",
@@ -276,6 +278,11 @@ public final class NodeDriver {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Stops as planned; see {@link #stop(long, boolean)}. */
+  public void stop(long graceMillis) {
+    stop(graceMillis, true);
   }
 
   private void run() {

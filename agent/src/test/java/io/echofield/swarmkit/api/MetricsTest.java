@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -32,6 +33,7 @@ class MetricsTest {
           "swarm",
           Path.of("/data"),
           true,
+          AlarmSettings.USUAL,
           () -> "",
           List::of,
           link -> Optional.empty());

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -28,7 +29,14 @@ class OverviewDocumentTest {
     swarm.run(6 * MINUTE);
     AgentInfo info =
         new AgentInfo(
-            van.id(), "swarm", Path.of("/"), true, () -> "", List::of, any -> Optional.empty());
+            van.id(),
+            "swarm",
+            Path.of("/"),
+            true,
+            AlarmSettings.USUAL,
+            () -> "",
+            List::of,
+            any -> Optional.empty());
     Sight sight = Sight.of(van.core(), info, List.of(), new FleetMemory(), van.wallMillis());
 
     Map<?, ?> headline = (Map<?, ?>) OverviewDocument.of(sight, List.of()).get("headline");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
 import io.echofield.swarmkit.core.alarm.Known;
 import io.echofield.swarmkit.core.heal.Hold;
@@ -115,7 +116,14 @@ class ProblemsTest {
   private List<Map<String, Object>> rows() {
     AgentInfo info =
         new AgentInfo(
-            base.id(), "swarm", Path.of("/"), true, () -> "", List::of, any -> Optional.empty());
+            base.id(),
+            "swarm",
+            Path.of("/"),
+            true,
+            AlarmSettings.USUAL,
+            () -> "",
+            List::of,
+            any -> Optional.empty());
     while (!base.core().ledger().listNext() || !memory.book().follow(base.core())) {
       swarm.run(1);
     }

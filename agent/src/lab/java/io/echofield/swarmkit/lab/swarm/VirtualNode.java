@@ -257,11 +257,20 @@ public final class VirtualNode implements Comparable<VirtualNode> {
    * again.
    */
   public void resume() {
+    resume(true);
+  }
+
+  /** Resumes the process as after SIGSTOP, during which the monotonic clock runs on. */
+  public void thaw() {
+    resume(false);
+  }
+
+  private void resume(boolean monoStood) {
     if (!suspended()) {
       return;
     }
     VirtualProcess resumed = process;
-    if (resumed.resume() > KEEP_ALIVE_MILLIS) {
+    if (resumed.resume(monoStood) > KEEP_ALIVE_MILLIS) {
       links.reconnect(resumed);
     }
   }
@@ -343,7 +352,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   public void goodbye() {
-    command(new Command.Goodbye());
+    command(new Command.Goodbye(true));
+  }
+
+  /** Sends the shutdown notice of a node that a signal ends. */
+  public void terminated() {
+    command(new Command.Goodbye(false));
   }
 
   /** Creates a task for a node; it is acknowledged on return, unless the node crashed meanwhile. */

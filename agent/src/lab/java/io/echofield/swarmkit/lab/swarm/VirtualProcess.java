@@ -98,10 +98,10 @@ final class VirtualProcess {
   }
 
   /** Resumes the process; returns how many milliseconds it was suspended. */
-  long resume() {
+  long resume(boolean monoStood) {
     suspended = false;
     long sleptMillis = swarm.nowMillis() - suspendedAtMillis;
-    node.clock.stood(sleptMillis);
+    node.clock.stood(monoStood ? sleptMillis : 0);
     List<Runnable> late = List.copyOf(afterSuspend);
     afterSuspend.clear();
     plannedMillis = NEVER;

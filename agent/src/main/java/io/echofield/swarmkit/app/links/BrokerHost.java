@@ -191,6 +191,11 @@ public final class BrokerHost implements AutoCloseable {
     return runner.firstStart();
   }
 
+  /** Whether the broker is starting, for the first time or again. */
+  public boolean isStarting() {
+    return !runner.firstStart().isDone() || runner.isRestarting();
+  }
+
   /** Returns why the last start failed; empty while the broker starts or runs. */
   public Optional<Exception> failure() {
     return runner.failure();

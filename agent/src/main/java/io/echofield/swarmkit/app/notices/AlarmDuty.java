@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.notices;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
 import io.echofield.swarmkit.core.alarm.Declarations;
 import io.echofield.swarmkit.core.alarm.Speech;
@@ -35,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,7 @@ public final class AlarmDuty implements AutoCloseable {
   private final NoticeSetting settings;
   private final String node;
   private final NodeDriver driver;
+  private final BooleanSupplier waitsForBroker;
   private final NoticeOffice office;
   private final NoticeTimes times = new NoticeTimes();
   private final AlarmTexts texts = new AlarmTexts(times);
@@ -86,13 +89,19 @@ public final class AlarmDuty implements AutoCloseable {
   /** A message, what it says, and whether a destination accepted it. */
   private record Telling(List<Statement> statements, Notice notice, Future<Boolean> accepted) {}
 
-  private AlarmDuty(Settings all, Path folder, NodeDriver driver, NoticeOffice office) {
+  private AlarmDuty(
+      Settings all,
+      Path folder,
+      NodeDriver driver,
+      NoticeOffice office,
+      BooleanSupplier waitsForBroker) {
+    this.waitsForBroker = waitsForBroker;
     this.settings = all.notices();
     this.node = all.nodeId().text();
     this.driver = driver;
     this.office = office;
     this.file = new WaitingFile(folder);
-    this.watch = new AlarmWatch(settings.silentAfterMillis(), file.read());
+    this.watch = new AlarmWatch(settings(settings), file.read());
   }
 
   /**
@@ -100,19 +109,26 @@ public final class AlarmDuty implements AutoCloseable {
    *
    * @param folder for what nobody could be told yet
    * @param lastLinks of the machines, as an earlier process knew them
+   * @param waitsForBroker whether the node's own broker is starting
    */
   public static AlarmDuty start(
       Settings settings,
       Path folder,
       NodeDriver driver,
       NoticeOffice office,
-      Map<Author, LinkName> lastLinks) {
-    AlarmDuty duty = new AlarmDuty(settings, folder, driver, office);
+      Map<Author, LinkName> lastLinks,
+      BooleanSupplier waitsForBroker) {
+    AlarmDuty duty = new AlarmDuty(settings, folder, driver, office, waitsForBroker);
     duty.watch.recall(lastLinks);
     ScheduledFuture<?> unused =
         duty.thread.scheduleWithFixedDelay(
             duty::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     return duty;
+  }
+
+  /** Returns the part of the settings that decides what an incident is. */
+  public static AlarmSettings settings(NoticeSetting notices) {
+    return new AlarmSettings(notices.silentAfterMillis(), !notices.shutdowns());
   }
 
   private void work() {
@@ -211,6 +227,7 @@ public final class AlarmDuty implements AutoCloseable {
     return watch.look(
         swarmNode,
         link -> isBroken(link, now.toEpochMilli()),
+        waitsForBroker.getAsBoolean(),
         openMono,
         // If the clock was set a moment ago, the node does not know yet.
         new Now(swarmNode.now().wallMillis(), mono));

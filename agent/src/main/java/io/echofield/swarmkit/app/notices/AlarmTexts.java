@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.notices;
 
 import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.alarm.Incident;
 import io.echofield.swarmkit.core.alarm.Kind;
 import io.echofield.swarmkit.core.alarm.Machine;
 import io.echofield.swarmkit.core.alarm.Statement;
@@ -10,11 +11,10 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes messages about machines: the main fact first, and the incident's number last. */
@@ -26,6 +26,11 @@ final class AlarmTexts {
 
   /** From this number of incidents a day on, the message says that the machine comes and goes. */
   private static final int OFTEN = 4;
+
+  /** Leaves room for the incident's number, so that a command at the end is never cut. */
+  private static final int TEXT_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 6;
+
+  private static final int REASON_CHARACTERS_MAX = 60;
 
   private final NoticeTimes times;
 
@@ -56,8 +61,8 @@ final class AlarmTexts {
                     + (never ? " never been reachable, expected since " : " been silent since ")
                     + since;
             String where =
-                !statement.link().isEmpty()
-                    ? "The link " + statement.link() + " is down: " + silent
+                !statement.subject().isEmpty()
+                    ? "The link " + statement.subject() + " is down: " + silent
                     : silent
                         + (statement.over().isEmpty()
                             ? ""
@@ -70,19 +75,18 @@ final class AlarmTexts {
                   + " switched itself off at "
                   + since
                   + battery(statement.machines().get(0), ", battery ");
+          case SHUTDOWN ->
+              names
+                  + " shut down at "
+                  + since
+                  + (one ? " and has not come back" : " and have not come back")
+                  + (one ? battery(statement.machines().get(0), "; its battery was at ") : "");
           case LATE ->
               names + " should be back since " + since + ", and nothing has been heard of it";
           case CRITICAL ->
               critical(statement)
-                  + ", since "
-                  + since
-                  + statement
-                      .machines()
-                      .get(0)
-                      .stalled()
-                      .map(AlarmTexts::wish)
-                      .map("; "::concat)
-                      .orElse("");
+                  + (statement.machines().get(0).flaps() ? ", on and off since " : ", since ")
+                  + since;
           case STUCK ->
               names
                   + ": "
@@ -98,7 +102,17 @@ final class AlarmTexts {
             ? "; this happened " + statement.times() + " times within a day"
             : "";
     String others = statement.others().isEmpty() ? "" : "; back: " + names(statement.others());
-    return text + often + others;
+    String wish =
+        statement.kind() == Kind.CRITICAL
+            ? statement
+                .machines()
+                .get(0)
+                .stalled()
+                .map(AlarmTexts::wish)
+                .map("; "::concat)
+                .orElse("")
+            : "";
+    return clipped(text + often + others, TEXT_CHARACTERS_MAX - wish.length()) + wish;
   }
 
   /** Returns what a machine waits for, and what to type. */
@@ -116,30 +130,61 @@ final class AlarmTexts {
           "the task "
               + stalled.action()
               + " has failed"
-              + (stalled.reason().isEmpty() ? "" : ", " + stalled.reason())
+              + (stalled.reason().isEmpty()
+                  ? ""
+                  : ", " + clipped(stalled.reason(), REASON_CHARACTERS_MAX))
               + ": echofield why task "
               + task;
     };
   }
 
+  private static String clipped(String text, int characters) {
+    return text.length() <= characters
+        ? text
+        : text.substring(0, characters - 1).strip() + "\u2026";
+  }
+
   private static String critical(Statement statement) {
     List<Machine> machines = statement.machines();
     Machine first = machines.get(0);
+    List<Reading> faults = faults(first, Incident.readings(statement.subject()));
     String what =
-        worst(first)
-            .map(reading -> Words.of(ReadingReasons.of(first.name(), reading)))
-            .orElse(first.name() + " is unwell.");
-    return what.replaceFirst("\\.$", "")
+        faults.isEmpty()
+            ? first.name() + " is unwell" + checks(statement)
+            : Words.of(ReadingReasons.of(first.name(), faults.get(0))).replaceFirst("\\.$", "");
+    return what
+        + (faults.size() <= 1
+            ? ""
+            : "; also critical: " + checks(faults.stream().skip(1).map(Reading::name).toList()))
         + (machines.size() == 1
             ? ""
             : "; the same on " + names(machines.subList(1, machines.size())));
   }
 
-  private static Optional<Reading> worst(Machine machine) {
-    return machine.report().stream()
-        .flatMap(report -> report.readings().stream())
-        .filter(reading -> reading.state() != HealthState.OK)
-        .max(Comparator.comparing(Reading::state));
+  /** Returns the critical readings of an incident; of a missing machine, from its last report. */
+  private static List<Reading> faults(Machine machine, List<String> names) {
+    return !machine.faults().isEmpty()
+        ? machine.faults()
+        : machine.report().stream()
+            .flatMap(report -> report.readings().stream())
+            .filter(reading -> reading.state() == HealthState.CRITICAL)
+            .filter(reading -> names.isEmpty() || names.contains(reading.name()))
+            .toList();
+  }
+
+  /** Returns the checks of an incident in brackets; empty if it names none. */
+  private static String checks(Statement statement) {
+    return statement.kind() != Kind.CRITICAL || statement.subject().isEmpty()
+        ? ""
+        : " (" + checks(Incident.readings(statement.subject())) + ")";
+  }
+
+  private static String checks(List<String> readings) {
+    return NoticeReport.joined(
+        readings.stream()
+            .map(name -> name.replaceFirst("_(up|pct|c)$", "").replace('_', ' '))
+            .distinct()
+            .toList());
   }
 
   private String over(Statement statement, Instant now) {
@@ -149,7 +194,12 @@ final class AlarmTexts {
     String until = times.of(Instant.ofEpochMilli(statement.untilMillis()), now);
     return names
         + (one ? " was " : " were ")
-        + (statement.kind() == Kind.CRITICAL ? "in trouble" : "silent")
+        + switch (statement.kind()) {
+          case CRITICAL, STUCK -> "in trouble" + checks(statement);
+          case OFF, SHUTDOWN -> "down";
+          case LATE -> "overdue";
+          case SILENT -> "silent";
+        }
         + " from "
         + since(statement, now)
         + " to "
@@ -166,8 +216,9 @@ final class AlarmTexts {
         switch (statement.kind()) {
           case SILENT -> "silent";
           case OFF -> "off";
+          case SHUTDOWN -> "down";
           case LATE -> "missing";
-          case CRITICAL -> "in trouble";
+          case CRITICAL -> "in trouble" + checks(statement);
           case STUCK -> "waiting for you";
         };
     return names + (one ? " is" : " are") + " still " + what + ", since " + since(statement, now);
@@ -177,14 +228,31 @@ final class AlarmTexts {
     String names = names(statement.machines());
     boolean one = statement.machines().size() == 1;
     String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
-    String what =
-        statement.machines().stream().allMatch(Machine::hasLeft)
-            ? (one ? " was" : " were") + " shut down properly after "
-            : (one ? " is" : " are")
-                + (statement.kind() == Kind.CRITICAL ? " well again after " : " back after ");
-    String others =
-        statement.others().isEmpty() ? "" : "; still missing: " + names(statement.others());
-    return names + what + span + others;
+    String are = one ? " is" : " are";
+    String still = statement.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
+    String others = statement.others().isEmpty() ? "" : still + names(statement.others());
+    if (statement.machines().stream().allMatch(Machine::hasLeft)) {
+      return names + (one ? " was" : " were") + " shut down properly after " + span + others;
+    } else if (statement.kind() == Kind.LATE) {
+      return names + are + " back, " + span + " later than expected" + others;
+    } else if (statement.kind() != Kind.CRITICAL) {
+      return names + are + " back after " + span + others;
+    }
+    List<String> critical =
+        statement.machines().stream()
+            .flatMap(machine -> machine.report().stream())
+            .flatMap(report -> report.critical().stream())
+            .toList();
+    return critical.isEmpty() || statement.subject().isEmpty()
+        ? names + are + " well again after " + span + checks(statement) + others
+        : names
+            + ": "
+            + checks(Incident.readings(statement.subject()))
+            + " recovered after "
+            + span
+            + "; still critical: "
+            + checks(critical)
+            + others;
   }
 
   /** Returns one message for many: first who is still missing. */

@@ -38,7 +38,7 @@ final class WaitingFile {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("number", each.number());
     document.put("kind", each.kind().name());
-    document.put("link", each.link());
+    document.put("link", each.subject());
     document.put("since", each.sinceMillis());
     document.put("noticed", each.noticedMillis());
     document.put("sent", each.sent());

@@ -104,6 +104,8 @@ public class SettingKey<T> {
           NoticeSetting.USUAL.silentAfterMillis(),
           Bounds.SILENT_MILLIS_MIN,
           Bounds.SILENT_MILLIS_MAX);
+  static final Value<Boolean> NOTICES_SHUTDOWNS =
+      truth("notices.shutdowns", NoticeSetting.USUAL.shutdowns());
   static final Value<Boolean> NOTICES_RULES = truth("notices.rules", NoticeSetting.USUAL.rules());
   static final Value<Boolean> NOTICES_REPAIRS =
       truth("notices.repairs", NoticeSetting.USUAL.repairs());

@@ -242,6 +242,7 @@ public final class SettingsChoice {
         choose(SettingKey.SILENT_AFTER),
         ifGiven(SettingKey.ALIVE),
         choose(SettingKey.PRESENCE) == SettingKey.Presence.SOMETIMES,
+        choose(SettingKey.NOTICES_SHUTDOWNS),
         choose(SettingKey.NOTICES_RULES),
         choose(SettingKey.NOTICES_REPAIRS));
   }

@@ -37,8 +37,8 @@ public final class AlarmBook {
   /** Incidents that ended longer ago are forgotten. */
   private static final long KEPT_MILLIS = 8 * 86_400_000L;
 
-  /** Tasks of each action that are read at the start, the newest first. */
-  private static final int TASKS_MAX = 2_000;
+  /** Tasks that one call lists. */
+  private static final int PAGE_TASKS = 2_000;
 
   /** With more new entries than this, the lists of tasks tell sooner what has changed. */
   private static final int ENTRIES_MAX = 500;
@@ -62,7 +62,17 @@ public final class AlarmBook {
   // The book changes only once all changed tasks are read, so that nobody sees a part of it.
   private final Deque<TaskKey> unread = new ArrayDeque<>();
   private final List<TaskView> read = new ArrayList<>();
-  private boolean anew;
+
+  /** Takes the tasks in place of {@link #read} while all are read again, which may be very many. */
+  private Optional<AlarmBook> draft = Optional.empty();
+
+  /** The actions whose tasks are still to be listed, and how far the first one is. */
+  private final Deque<ActionName> unlisted = new ArrayDeque<>();
+
+  private Optional<TaskPlace> listed = Optional.empty();
+
+  /** Listed tasks are read if they changed after this arrival number. */
+  private long listedAfter;
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
   private long arrival = -1;
@@ -73,32 +83,43 @@ public final class AlarmBook {
 
   /** Reads what is new. Returns false if more is left than one call may read. */
   public boolean follow(SwarmNode node) {
-    if (unread.isEmpty() && !findChanged(node)) {
-      return false;
+    if (unread.isEmpty() && unlisted.isEmpty()) {
+      findChanged(node);
+    }
+    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().listNext()) {
+      list(node);
     }
     for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
-      node.ledger().task(unread.removeFirst()).ifPresent(read::add);
+      node.ledger()
+          .task(unread.removeFirst())
+          .ifPresent(
+              task -> draft.ifPresentOrElse(all -> all.take(node, task), () -> read.add(task)));
     }
-    if (unread.isEmpty()) {
-      takeRead(node);
+    if (!unread.isEmpty() || !unlisted.isEmpty()) {
+      return false;
     }
-    return unread.isEmpty();
-  }
-
-  private void takeRead(SwarmNode node) {
-    if (anew) {
-      anew = false;
-      incidents.clear();
-      speakers.clear();
-      announced.clear();
-      known.clear();
-    }
+    draft.ifPresent(this::replaceWith);
+    draft = Optional.empty();
     read.forEach(task -> take(node, task));
     read.clear();
+    return true;
   }
 
-  /** Notes the tasks to read; returns false if the lists of tasks are not ready for that. */
-  private boolean findChanged(SwarmNode node) {
+  private void replaceWith(AlarmBook other) {
+    replace(incidents, other.incidents);
+    replace(speakers, other.speakers);
+    replace(announced, other.announced);
+    replace(known, other.known);
+    unfinished.addAll(other.unfinished);
+  }
+
+  private static <K, V> void replace(Map<K, V> old, Map<K, V> next) {
+    old.clear();
+    old.putAll(next);
+  }
+
+  /** Notes the tasks to read, or that they must be listed. */
+  private void findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a fault of the store, there may also be fewer entries than before.
@@ -106,10 +127,10 @@ public final class AlarmBook {
       arrival = -1;
     }
     if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
-      if (!ledger.listNext()) {
-        return false;
-      }
-      findInLists(node);
+      draft = arrival < 0 ? Optional.of(new AlarmBook()) : Optional.empty();
+      rosterVersion = node.roster().version();
+      listedAfter = arrival;
+      unlisted.addAll(AlarmTasks.ACTIONS);
     } else if (newest > arrival) {
       NavigableSet<TaskKey> changed = new TreeSet<>();
       List<StoredEntry> entries = ledger.reader().arrivals(arrival, ENTRIES_MAX);
@@ -117,7 +138,6 @@ public final class AlarmBook {
       unread.addAll(changed);
     }
     arrival = newest;
-    return true;
   }
 
   /** Returns the task of an entry that may change anything here. */
@@ -131,15 +151,22 @@ public final class AlarmBook {
                     : incidents.containsKey(key) || unfinished.contains(key));
   }
 
-  private void findInLists(SwarmNode node) {
-    anew = arrival < 0;
-    rosterVersion = node.roster().version();
-    for (ActionName action : AlarmTasks.ACTIONS) {
-      TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
-      node.ledger().page(filter, Optional.empty(), TASKS_MAX).stream()
+  /** Lists tasks until a page is full or none is left. */
+  private void list(SwarmNode node) {
+    while (!unlisted.isEmpty()) {
+      TaskFilter filter =
+          new TaskFilter(Optional.empty(), Optional.of(unlisted.getFirst()), Optional.empty());
+      List<TaskPlace> page = node.ledger().page(filter, listed, PAGE_TASKS);
+      page.stream()
           .map(TaskPlace::task)
-          .filter(key -> node.ledger().changedAt(key) > arrival || incidents.containsKey(key))
+          .filter(key -> node.ledger().changedAt(key) > listedAfter || incidents.containsKey(key))
           .forEach(unread::add);
+      if (page.size() == PAGE_TASKS) {
+        listed = Optional.of(page.get(PAGE_TASKS - 1));
+        return;
+      }
+      listed = Optional.empty();
+      unlisted.removeFirst();
     }
   }
 
@@ -159,6 +186,8 @@ public final class AlarmBook {
     ActionName action = task.body().action();
     if (action.equals(AlarmTasks.ALARM)) {
       AlarmTasks.alarm(task).ifPresent(incident -> incidents.put(key, incident));
+      incidents.computeIfPresent(
+          key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlarmTasks.NOTICES)) {
       AlarmTasks.notices(task)
           .ifPresent(
@@ -203,9 +232,11 @@ public final class AlarmBook {
 
   /** Forgets incidents that ended long ago. */
   void forget(long nowWallMillis) {
-    incidents
-        .values()
-        .removeIf(each -> each.isOver() && nowWallMillis - each.overMillis() > KEPT_MILLIS);
+    incidents.values().removeIf(each -> isOld(each, nowWallMillis));
+  }
+
+  private static boolean isOld(Incident incident, long nowWallMillis) {
+    return incident.isOver() && nowWallMillis - incident.overMillis() > KEPT_MILLIS;
   }
 
   /** Returns all incidents that people were told of, also those that ended lately. */
@@ -221,19 +252,40 @@ public final class AlarmBook {
         .orElse(0);
   }
 
-  /** Whether another node knows that a machine was shut down after this time. */
-  boolean isShutDown(Author machine, long sinceMillis) {
+  /** Whether an alert said that a machine is missing, and none that it is back. */
+  public boolean isMissed(Author machine) {
     return incidents.values().stream()
+        .anyMatch(each -> each.kind().isAbsence() && each.isMissing(machine));
+  }
+
+  /** Whether an open incident names this reading of a machine. */
+  boolean isReported(Author machine, String reading) {
+    return incidents.values().stream()
+        .filter(each -> each.kind() == Kind.CRITICAL && each.isMissing(machine))
+        .anyMatch(each -> Incident.readings(each.subject()).contains(reading));
+  }
+
+  /**
+   * Whether another node knows that a machine was stopped as planned, or forgotten, after this
+   * time.
+   *
+   * @param unplanned whether its last shutdown was not planned. Released senders cannot tell, so
+   *     only incidents that they do not read apply then
+   */
+  boolean isShutDown(Author machine, long sinceMillis, boolean unplanned) {
+    return incidents.values().stream()
+        .filter(each -> !unplanned || each.kind() == Kind.SHUTDOWN)
         .anyMatch(
             each ->
                 each.shutDown().contains(machine) && each.machines().get(machine) >= sinceMillis);
   }
 
   /** Returns how many incidents of a machine began within a day. */
-  int timesLately(Author machine, Kind kind, long nowWallMillis) {
+  int timesLately(Author machine, Kind kind, String subject, long nowWallMillis) {
     return (int)
         incidents.values().stream()
             .filter(each -> each.kind().isLike(kind) && each.machines().containsKey(machine))
+            .filter(each -> kind.isAbsence() || each.subject().equals(subject))
             .filter(each -> nowWallMillis - each.sinceMillis() < 86_400_000L)
             // Two nodes may have reported one incident.
             .map(Incident::number)

@@ -110,7 +110,8 @@ public final class AlarmTasks {
   static Command alarm(
       String number,
       Kind kind,
-      String link,
+      String subject,
+      String offered,
       long sinceMillis,
       List<Author> first,
       boolean over,
@@ -121,13 +122,20 @@ public final class AlarmTasks {
     facts.put("machines", text(first));
     facts.put("since", String.valueOf(sinceMillis / 1_000));
     facts.put("alarm", Utf8.clip(text, TEXT_BYTES_MAX));
-    if (!link.isEmpty()) {
-      facts.put("link", link);
+    if (!subject.isEmpty()) {
+      facts.put(subjectKey(kind), subject);
+    }
+    if (!offered.isEmpty()) {
+      facts.put("offered", offered);
     }
     if (over) {
       facts.put("over", "yes");
     }
     return new Command.RecordTask(ALARM, facts);
+  }
+
+  private static String subjectKey(Kind kind) {
+    return kind == Kind.CRITICAL ? "readings" : "link";
   }
 
   static Command joined(TaskKey alarm, List<Author> machines) {
@@ -234,8 +242,10 @@ public final class AlarmTasks {
             task.creator(),
             facts.getOrDefault("incident", ""),
             kind.get(),
-            facts.getOrDefault("link", ""),
+            facts.getOrDefault(subjectKey(kind.get()), ""),
+            facts.getOrDefault("offered", ""),
             number(facts, "since") * 1_000,
+            task.create().hlc().wallMillis(),
             told.wallMillis(),
             machines,
             shutDown));

@@ -38,6 +38,8 @@ public final class AlarmWatch {
   // fixed
   private final LastLinks links = new LastLinks();
   private final AlarmBook book = new AlarmBook();
+  private final WatchedTime watched = new WatchedTime();
+  private final CriticalReadings readings;
   private final TroubleFinder finder;
   private final Patience patience;
   private final Unreported unreported;
@@ -46,31 +48,31 @@ public final class AlarmWatch {
   // while the process runs
   private final Returns returns = new Returns();
   private final SortedMap<String, Command> records = new TreeMap<>();
-  private long ownSinceMillis;
 
-  /**
-   * Continues with the incidents that an earlier process could not report.
-   *
-   * @param usualMillis how long a machine is missing until people should know; by radio it takes
-   *     about an hour
-   */
-  public AlarmWatch(long usualMillis, Collection<Waiting> waiting) {
+  /** Continues with the incidents that an earlier process could not report. */
+  public AlarmWatch(AlarmSettings settings, Collection<Waiting> waiting) {
     SpeakingOrder order = new SpeakingOrder(book, links);
-    this.finder = new TroubleFinder(book, links, usualMillis);
+    this.readings = new CriticalReadings(settings.silentAfterMillis());
+    this.finder = new TroubleFinder(book, links, settings, watched, readings);
     this.patience = new Patience(order);
     this.unreported = new Unreported(book, links, patience, waiting);
-    this.reported = new Reported(book, patience, usualMillis);
+    this.reported = new Reported(book, patience, settings.silentAfterMillis());
   }
 
   /**
    * Returns what to do now.
    *
    * @param broken whether a link has been down for longer than a moment
+   * @param waitsForBroker whether this node's own broker is starting, so that it hears nobody there
    * @param openSinceMono since when messages can leave this node; empty if they cannot, or if
    *     nobody knows
    */
   public Speech look(
-      SwarmNode node, Predicate<LinkName> broken, OptionalLong openSinceMono, Now now) {
+      SwarmNode node,
+      Predicate<LinkName> broken,
+      boolean waitsForBroker,
+      OptionalLong openSinceMono,
+      Now now) {
     links.follow(node);
     if (!catchUp(node)) {
       return Speech.NOTHING;
@@ -82,17 +84,28 @@ public final class AlarmWatch {
     List<PeerView> views = new ArrayList<>(node.board().views(now.wallMillis()));
     views.removeIf(node::needsNoReport);
     own(node, now).ifPresent(views::add);
+    watched.look(now, waitsForBroker);
+    readings.follow(views, now, watched.stepMillis());
     List<Author> paused = finder.paused(views, node.roster().paused(), now);
     List<Trouble> troubles =
         finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
     returns.follow(views);
-    Scene scene = Scene.of(node, now, views, troubles, paused, returns);
+    Scene scene = Scene.of(node, now, views, troubles, paused, returns, readings);
     patience.at(node, now, openSinceMono);
     List<Statement> statements = new ArrayList<>();
     unreported.look(scene, new Absences(links, broken), statements, records);
     reported.look(scene, statements, records);
     statements.removeIf(each -> records.containsKey(each.key()));
+    if (watched.isRecovering()) {
+      // Meanwhile the others may have come back, and another sender may have sent the alert.
+      statements.removeIf(each -> !isOwnMatter(each, node));
+    }
     return new Speech(statements, records, patience.asked());
+  }
+
+  private boolean isOwnMatter(Statement statement, SwarmNode node) {
+    return book.speakers().size() <= 1
+        && statement.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
 
   /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
@@ -115,8 +128,7 @@ public final class AlarmWatch {
   }
 
   /** Returns what each machine waits for from people. Reads no tasks if all are done. */
-  private static Map<Author, StalledTask> stalledTasks(SwarmNode node, Now now) {
-    Map<Author, StalledTask> stalledTasks = new TreeMap<>();
+  private static List<StalledTask> stalledTasks(SwarmNode node, Now now) {
     boolean any =
         node.ledger().statuses().entrySet().stream()
             .anyMatch(
@@ -124,26 +136,16 @@ public final class AlarmWatch {
                     each.getKey() != TaskStatus.DONE
                         && each.getKey() != TaskStatus.CANCELLED
                         && each.getValue() > 0);
-    if (any) {
-      StalledTask.all(node, now.wallMillis() - FAILED_MILLIS)
-          .forEach(stalled -> stalledTasks.merge(stalled.machine(), stalled, AlarmWatch::first));
-    }
-    return stalledTasks;
-  }
-
-  private static StalledTask first(StalledTask one, StalledTask other) {
-    return other.kind().compareTo(one.kind()) < 0 ? other : one;
+    return any ? StalledTask.all(node, now.wallMillis() - FAILED_MILLIS) : List.of();
   }
 
   /** Returns this node as the others see it; empty before its first health report. */
-  private Optional<PeerView> own(SwarmNode node, Now now) {
+  private static Optional<PeerView> own(SwarmNode node, Now now) {
     return node.report().map(report -> own(node, report, now.wallMillis()));
   }
 
-  private PeerView own(SwarmNode node, HealthReport report, long nowMillis) {
+  private static PeerView own(SwarmNode node, HealthReport report, long nowMillis) {
     boolean critical = report.state() == HealthState.CRITICAL;
-    // The node may have started in this state.
-    ownSinceMillis = critical && ownSinceMillis > 0 ? ownSinceMillis : nowMillis;
     String name = node.nameOf(node.self());
     Peer self =
         new Peer(
@@ -159,7 +161,7 @@ public final class AlarmWatch {
         name,
         critical ? PeerState.CRITICAL : PeerState.OK,
         "",
-        ownSinceMillis,
+        nowMillis,
         Optional.of(self),
         Optional.empty());
   }
@@ -180,7 +182,13 @@ public final class AlarmWatch {
             yield AlarmTasks.alarm(
                 statement.number(),
                 statement.kind(),
-                statement.link(),
+                statement.subject(),
+                statement.machines().stream()
+                    .limit(statement.kind() == Kind.CRITICAL ? 1 : 0)
+                    .flatMap(machine -> machine.stalled().stream())
+                    .map(StalledTask::subject)
+                    .findFirst()
+                    .orElse(""),
                 statement.sinceMillis(),
                 machines.subList(0, Math.min(AlarmTasks.MACHINES_MAX, machines.size())),
                 statement.untilMillis() > 0,

@@ -14,8 +14,11 @@ import java.util.TreeMap;
  * @param task the finished task that records it
  * @param reporter the node that reported it
  * @param number what people see in each message about it
- * @param link the broken link that caused it, or empty
+ * @param subject the broken link that caused an absence, the critical readings, or the stalled
+ *     task; may be empty
+ * @param offered the stalled repair for which the alert gave a command, or empty
  * @param sinceMillis when it began
+ * @param reportedMillis when the first alert was sent
  * @param toldMillis when people were last told that it lasts
  * @param machines all that it concerns, with the time when people were told that each is back; 0 if
  *     they were not
@@ -26,14 +29,34 @@ public record Incident(
     Author reporter,
     String number,
     Kind kind,
-    String link,
+    String subject,
+    String offered,
     long sinceMillis,
+    long reportedMillis,
     long toldMillis,
     SortedMap<Author, Long> machines,
     Collection<Author> shutDown) {
   public Incident {
     machines = Collections.unmodifiableSortedMap(new TreeMap<>(machines));
     shutDown = List.copyOf(shutDown);
+  }
+
+  /** Returns the names in the subject of a critical incident; released senders record none. */
+  public static List<String> readings(String subject) {
+    return subject.isEmpty() ? List.of() : List.of(subject.split(" ", -1));
+  }
+
+  /** Whether its alert was about this trouble, if it was about that machine. */
+  boolean covers(Trouble trouble) {
+    if (kind == Kind.CRITICAL && trouble.kind() == Kind.STUCK) {
+      return offered.equals(trouble.subject());
+    }
+    // An incident without readings is about those that were critical then.
+    boolean later =
+        subject.isEmpty()
+            && trouble.fault().filter(fault -> !fault.inherited()).isPresent()
+            && trouble.sinceMillis() > reportedMillis;
+    return trouble.belongsTo(kind, subject) && !later;
   }
 
   /** Returns the machines of which no end was reported yet. */

@@ -8,11 +8,13 @@ public enum Kind {
   SILENT,
   /** A rule of its own switched it off. */
   OFF,
+  /** It shut down although nobody declared that, and has not come back. */
+  SHUTDOWN,
   /** It is not back at the time that was announced. */
   LATE,
-  /** It reports that it is in a critical state, and its repairs do not end that. */
+  /** Some of its readings are critical, and its repairs do not end that. */
   CRITICAL,
-  /** It is there and not critical, but one of its tasks goes on only with a person. */
+  /** One of its tasks continues only with a person. */
   STUCK;
 
   String word() {
@@ -25,7 +27,7 @@ public enum Kind {
   }
 
   /** Whether the machine is missing. */
-  boolean isAbsence() {
+  public boolean isAbsence() {
     return this != CRITICAL && this != STUCK;
   }
 }

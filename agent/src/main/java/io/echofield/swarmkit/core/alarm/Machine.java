@@ -3,11 +3,13 @@ package io.echofield.swarmkit.core.alarm;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.StalledTask;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,17 +18,25 @@ import java.util.Optional;
  * @param id its key ID; if only its name is known, a number that all nodes compute from that
  * @param session the run of its agent; 0 if unknown
  * @param report its last health report
- * @param stalled what it waits for from people
+ * @param faults the readings that the message is about, with their last critical values
+ * @param flaps whether one of these is fine now and then
+ * @param stalled the task that the message is about, or the stalled repair of one of these readings
  */
 public record Machine(
     Author id,
     long session,
     String name,
     Optional<HealthReport> report,
+    List<Reading> faults,
+    boolean flaps,
     Optional<StalledTask> stalled) {
+  public Machine {
+    faults = List.copyOf(faults);
+  }
+
   /** A machine that waits for nobody. */
   public Machine(Author id, long session, String name, Optional<HealthReport> report) {
-    this(id, session, name, report, Optional.empty());
+    this(id, session, name, report, List.of(), false, Optional.empty());
   }
 
   /** Whether it was never reachable. */
@@ -45,8 +55,17 @@ public record Machine(
         .orElseGet(() -> new Machine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
-  Machine with(Optional<StalledTask> newest) {
-    return new Machine(id, session, name, report, newest);
+  Machine with(List<Trouble> troubles) {
+    List<CriticalReadings.Fault> all =
+        troubles.stream().flatMap(each -> each.fault().stream()).toList();
+    return new Machine(
+        id,
+        session,
+        name,
+        report,
+        all.stream().map(CriticalReadings.Fault::reading).toList(),
+        all.stream().anyMatch(CriticalReadings.Fault::flaps),
+        troubles.stream().flatMap(each -> each.stalled().stream()).findFirst());
   }
 
   /** Returns the {@link #id} of a machine. */

@@ -30,7 +30,7 @@ public final class Maintenance {
   /**
    * Returns when a machine's pause ends, by this node's wall clock; 0: it has no pause or no end.
    */
-  static long endMillis(PeerView view) {
+  public static long endMillis(PeerView view) {
     return view.peer()
         .flatMap(Peer::report)
         .flatMap(Maintenance::pause)

@@ -46,19 +46,23 @@ final class Reported {
     List<Author> back = new ArrayList<>();
     long until = 0;
     for (Author machine : each.left()) {
-      Optional<Long> time = scene.backMillis(machine, each.kind(), each.link(), each.sinceMillis());
+      Optional<Long> time =
+          scene.backMillis(machine, each.kind(), each.subject(), each.sinceMillis());
       if (time.isPresent()) {
         back.add(machine);
         until = Math.max(until, time.get());
-      } else if (scene.lasts(machine, each.kind(), each.link())
-          || scene.seemsBack(machine, each.kind(), each.link())) {
+      } else if (scene.lasts(machine, each.kind(), each.subject())
+          || scene.seemsBack(machine, each.kind(), each.subject())
+          || (scene.staysDown(machine, each.kind()) && !book.isAnnounced(machine))) {
         missing.add(machine);
       }
     }
     Optional<Statement.Stage> due = Optional.empty();
     if (missing.isEmpty() && !back.isEmpty()) {
       boolean often =
-          back.stream().anyMatch(machine -> book.timesLately(machine, each.kind(), now) >= OFTEN);
+          back.stream()
+              .anyMatch(
+                  machine -> book.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
       due = after(until, often ? STEADY_MILLIS : 0, now, Statement.Stage.BACK);
     } else if (!back.isEmpty()) {
       // That a machine is back shows only after a while, and others may return with it.
@@ -66,7 +70,7 @@ final class Reported {
     } else if (!missing.isEmpty()) {
       due =
           after(each.toldMillis(), AGAIN_MILLIS, now, Statement.Stage.LASTS)
-              .filter(again -> !scene.areAcknowledged(missing, book));
+              .filter(again -> !scene.areAcknowledged(missing, each.kind(), each.subject(), book));
     } else {
       // Somebody announced that they are away. Or this node forgot them: then they are as good as
       // shut down, since other nodes still miss them.
@@ -94,13 +98,13 @@ final class Reported {
             Optional.of(each.task()),
             each.number(),
             each.kind(),
-            each.link(),
-            scene.machines(isBack ? back : missing),
-            isBack ? scene.machines(missing) : List.of(),
+            each.subject(),
+            scene.machines(isBack ? back : missing, each.kind(), each.subject()),
+            isBack ? scene.machines(missing, each.kind(), each.subject()) : List.of(),
             "",
             each.sinceMillis(),
             isBack ? until : 0,
-            book.timesLately(each.left().get(0), each.kind(), now));
+            book.timesLately(each.left().get(0), each.kind(), each.subject(), now));
     Optional<Incident> own = own(each, scene.node().self());
     Machine first = scene.machine(book.first(each.left()));
     if ((own.isPresent() && (!isBack || !own.get().isOver()))

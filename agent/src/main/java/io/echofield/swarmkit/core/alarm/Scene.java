@@ -1,11 +1,12 @@
 package io.echofield.swarmkit.core.alarm;
 
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
-import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,57 +17,67 @@ import java.util.TreeMap;
  * All machines at one moment.
  *
  * @param views all machines, by ID
- * @param troubles those that people should know about, by ID
- * @param paused machines on which people work; nothing is told of them meanwhile
+ * @param troubles what needs an alert, now or soon, by machine
+ * @param paused machines on which people work; they raise no alerts meanwhile
  */
 record Scene(
     SwarmNode node,
     Now now,
     SortedMap<Author, PeerView> views,
-    SortedMap<Author, Trouble> troubles,
+    SortedMap<Author, List<Trouble>> troubles,
     List<Author> paused,
-    Returns returns) {
+    Returns returns,
+    CriticalReadings readings) {
   static Scene of(
       SwarmNode node,
       Now now,
       List<PeerView> views,
       List<Trouble> troubles,
       List<Author> paused,
-      Returns returns) {
+      Returns returns,
+      CriticalReadings readings) {
     SortedMap<Author, PeerView> byId = new TreeMap<>();
     views.forEach(view -> byId.put(Machine.idOf(view), view));
-    SortedMap<Author, Trouble> ill = new TreeMap<>();
-    troubles.forEach(trouble -> ill.put(trouble.machine().id(), trouble));
-    return new Scene(node, now, byId, ill, paused, returns);
+    SortedMap<Author, List<Trouble>> ill = new TreeMap<>();
+    troubles.forEach(
+        each -> ill.computeIfAbsent(each.machine(), any -> new ArrayList<>()).add(each));
+    return new Scene(node, now, byId, ill, paused, returns, readings);
   }
 
-  /**
-   * Whether a machine still has a trouble of this kind.
-   *
-   * @param subject what tells it from others of the same kind
-   */
+  /** Returns the troubles of a machine that keep an incident open. */
+  private List<Trouble> troubles(Author machine, Kind kind, String subject) {
+    return troubles.getOrDefault(machine, List.of()).stream()
+        // Nobody knows whether a machine that is missing still needs help.
+        .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))
+        .toList();
+  }
+
+  /** Whether an incident of a machine continues. */
   boolean lasts(Author machine, Kind kind, String subject) {
-    Trouble trouble = troubles.get(machine);
-    if (trouble != null && kind == Kind.STUCK && trouble.kind() == kind) {
-      return trouble.subject().equals(subject);
-    }
-    // Nobody knows whether a machine that is missing still needs help.
-    return trouble != null && (trouble.kind().isLike(kind) || !kind.isAbsence());
+    return !troubles(machine, kind, subject).isEmpty();
   }
 
   /**
-   * Returns when a machine came back, by this node's wall clock; empty if it did not. One that has
-   * been shut down since was back.
+   * Returns when a machine came back or recovered, by this node's wall clock; empty if it did not.
+   * One that has been stopped as planned since was back.
    */
   Optional<Long> backMillis(Author machine, Kind kind, String subject, long sinceMillis) {
-    return Optional.ofNullable(views.get(machine))
-        .filter(view -> !lasts(machine, kind, subject))
-        // A machine that tries another repair is in no trouble, and not well either.
-        .filter(
-            view ->
-                kind != Kind.CRITICAL
-                    || (view.state() != PeerState.CRITICAL && !Maintenance.hidesFault(view)))
-        .flatMap(view -> view.state().isThere() ? returns.since(view) : left(view, sinceMillis))
+    PeerView view = views.get(machine);
+    if (view == null
+        || lasts(machine, kind, subject)
+        || (kind == Kind.CRITICAL && Maintenance.hidesFault(view))) {
+      return Optional.empty();
+    } else if (!view.state().isThere()) {
+      return staysDown(machine, kind) ? Optional.empty() : left(view, sinceMillis);
+    }
+    return returns
+        .since(view)
+        .map(
+            there ->
+                kind == Kind.CRITICAL
+                    ? readings.recoveredMillis(
+                        machine, Incident.readings(subject), sinceMillis, now)
+                    : there)
         .map(back -> back > sinceMillis ? back : now.wallMillis());
   }
 
@@ -78,6 +89,12 @@ record Scene(
             .isPresent();
   }
 
+  /** Whether a reported shutdown continues, also if this node would not have reported it. */
+  boolean staysDown(Author machine, Kind kind) {
+    return kind == Kind.SHUTDOWN
+        && machine(machine).report().filter(HealthReport::isUnplannedStop).isPresent();
+  }
+
   private static Optional<Long> left(PeerView view, long sinceMillis) {
     return view.peer()
         .filter(Peer::hasLeft)
@@ -85,24 +102,26 @@ record Scene(
         .filter(heard -> heard > sinceMillis);
   }
 
-  /** Whether these machines are in trouble, and somebody said of each that this is known. */
-  boolean areAcknowledged(Collection<Author> machines, AlarmBook book) {
+  /** Whether an incident continues on these machines, and somebody acknowledged all of it. */
+  boolean areAcknowledged(Collection<Author> machines, Kind kind, String subject, AlarmBook book) {
     return !machines.isEmpty()
         && machines.stream()
-            .map(machine -> troubles.get(machine))
+            .map(machine -> troubles(machine, kind, subject))
             .allMatch(
-                trouble -> trouble != null && trouble.isAcknowledged(node, book, now.wallMillis()));
+                all ->
+                    !all.isEmpty()
+                        && all.stream()
+                            .allMatch(each -> each.isAcknowledged(node, book, now.wallMillis())));
   }
 
   Machine machine(Author id) {
-    Optional<Trouble> trouble = Optional.ofNullable(troubles.get(id));
-    return trouble
-        .map(Trouble::machine)
-        .or(() -> Optional.ofNullable(views.get(id)).map(Machine::of))
+    return Optional.ofNullable(views.get(id))
+        .map(Machine::of)
         .orElseGet(() -> new Machine(id, 0, node.nameOf(id), Optional.empty()));
   }
 
-  List<Machine> machines(Collection<Author> ids) {
-    return ids.stream().map(this::machine).toList();
+  /** Returns machines, each with its part in an incident. */
+  List<Machine> machines(Collection<Author> ids, Kind kind, String subject) {
+    return ids.stream().map(id -> machine(id).with(troubles(id, kind, subject))).toList();
   }
 }

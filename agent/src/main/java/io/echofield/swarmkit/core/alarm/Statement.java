@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param alarm the incident's record; empty if people were told nothing of it yet
  * @param number the same in all messages about one incident
- * @param link the broken link that caused it, or empty
+ * @param subject the broken link that caused an absence, the critical readings, or the stalled
+ *     task; may be empty
  * @param machines those that the message is about
  * @param others if only some machines are back: when it began those that are, later those that are
  *     still missing
@@ -23,7 +24,7 @@ public record Statement(
     Optional<TaskKey> alarm,
     String number,
     Kind kind,
-    String link,
+    String subject,
     List<Machine> machines,
     List<Machine> others,
     String over,

@@ -2,48 +2,59 @@ package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Something about a machine that people should know, now or soon.
+ * One thing about a machine that needs an alert, now or soon.
  *
  * @param sinceMillis since when, by this node's wall clock
- * @param lasts whether it has lasted long enough to tell people
+ * @param lasts whether it has lasted long enough for an alert
  * @param settled whether it has lasted nearly that long, so that it is no short interruption
+ * @param fault the reading of a {@link Kind#CRITICAL} one
+ * @param stalled the task of a {@link Kind#STUCK} one, or the stalled repair of its reading
  */
 record Trouble(
-    Machine machine, PeerView view, Kind kind, long sinceMillis, boolean lasts, boolean settled) {
-  /** Returns what tells this trouble from others of the same kind and machine; may be empty. */
+    PeerView view,
+    Kind kind,
+    long sinceMillis,
+    boolean lasts,
+    boolean settled,
+    Optional<CriticalReadings.Fault> fault,
+    Optional<StalledTask> stalled) {
+  Author machine() {
+    return Machine.idOf(view);
+  }
+
+  /** Returns what distinguishes it from others of the same kind and machine; may be empty. */
   String subject() {
-    return kind == Kind.STUCK ? machine.stalled().map(StalledTask::subject).orElse("") : "";
+    return fault
+        .map(each -> each.reading().name())
+        .or(() -> stalled.map(StalledTask::subject))
+        .orElse("");
   }
 
-  Trouble with(Optional<StalledTask> stalled) {
-    return new Trouble(machine.with(stalled), view, kind, sinceMillis, lasts, settled);
+  /** Whether an incident of its machine with this kind and subject is about it. */
+  boolean belongsTo(Kind other, String subject) {
+    return kind.isLike(other)
+        && switch (kind) {
+          case CRITICAL -> subject.isEmpty() || Incident.readings(subject).contains(subject());
+          case STUCK -> subject.equals(subject());
+          case SILENT, OFF, SHUTDOWN, LATE -> true;
+        };
   }
 
-  /** Whether somebody said that all of it is {@link Known}, so that nobody is told. */
+  /** Whether somebody said that it is {@link Known}, so that no alert is sent. */
   boolean isAcknowledged(SwarmNode node, AlarmBook book, long nowWallMillis) {
-    List<String> subjects =
+    String about =
         switch (kind) {
-          case SILENT, OFF, LATE -> List.of(Known.MISSING);
-          case STUCK ->
-              machine.stalled().stream().map(stalled -> Known.task(stalled.task())).toList();
-          case CRITICAL ->
-              machine.report().stream()
-                  .flatMap(report -> report.readings().stream())
-                  .filter(reading -> reading.state() == HealthState.CRITICAL)
-                  .map(Reading::name)
-                  .toList();
+          case SILENT, OFF, SHUTDOWN, LATE -> Known.MISSING;
+          case STUCK -> Known.task(stalled.orElseThrow().task());
+          case CRITICAL -> subject();
         };
     HealthState level = kind == Kind.STUCK ? HealthState.DEGRADED : HealthState.CRITICAL;
-    return !subjects.isEmpty()
-        && subjects.stream()
-            .allMatch(
-                about -> book.known(node, machine.id(), about, level, nowWallMillis).isPresent());
+    return book.known(node, machine(), about, level, nowWallMillis).isPresent();
   }
 }

@@ -1,17 +1,12 @@
 package io.echofield.swarmkit.core.alarm;
 
-import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
-import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.StalledTask;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,14 +25,18 @@ final class TroubleFinder {
   /** How many times the usual pause between its reports a machine may be silent. */
   private static final long PAUSES = 4;
 
+  /** The alert that a machine is back may be sent just after it has left again. */
+  private static final long CROSSING_MILLIS = 2 * 60_000;
+
   private final AlarmBook book;
   private final LastLinks links;
+  private final AlarmSettings settings;
   private final long usualMillis;
+  private final WatchedTime watched;
+  private final CriticalReadings readings;
 
   /** How often each machine behind others reports. */
   private final SortedMap<Author, Rhythm> rhythms = new TreeMap<>();
-
-  private long startedMono = Long.MIN_VALUE;
 
   /** When a machine last reported, and its last two pauses; 0 if unknown. */
   private record Rhythm(long heardMillis, long pauseMillis, long pauseBeforeMillis) {
@@ -54,15 +53,22 @@ final class TroubleFinder {
     }
   }
 
-  /** {@code usualMillis}: how long a machine is missing until people should know. */
-  TroubleFinder(AlarmBook book, LastLinks links, long usualMillis) {
+  TroubleFinder(
+      AlarmBook book,
+      LastLinks links,
+      AlarmSettings settings,
+      WatchedTime watched,
+      CriticalReadings readings) {
     this.book = book;
     this.links = links;
-    this.usualMillis = usualMillis;
+    this.settings = settings;
+    this.usualMillis = settings.silentAfterMillis();
+    this.watched = watched;
+    this.readings = readings;
   }
 
   /**
-   * Returns the machines that are missing, in a critical state, or waiting for people.
+   * Returns the missing machines, and the critical readings and stalled tasks of the others.
    *
    * @param paused machines to leave out
    * @param repairs whether a machine is still trying to repair itself
@@ -72,28 +78,65 @@ final class TroubleFinder {
       List<PeerView> views,
       List<Author> paused,
       Repairing repairs,
-      Map<Author, StalledTask> stalledTasks,
+      List<StalledTask> stalledTasks,
       Now now) {
-    startedMono = startedMono == Long.MIN_VALUE ? now.monoMillis() : startedMono;
     List<Trouble> found = new ArrayList<>();
     for (PeerView view : views) {
       follow(view);
-      if (paused.contains(Machine.idOf(view))) {
+      Author machine = Machine.idOf(view);
+      if (paused.contains(machine)) {
         continue;
-      }
-      Optional<StalledTask> stalled = Optional.ofNullable(stalledTasks.get(Machine.idOf(view)));
-      if (view.state() == PeerState.CRITICAL && !triesAll(view, repairs)) {
-        found.add(
-            trouble(view, Kind.CRITICAL, view.sinceWallMillis(), usualMillis, now).with(stalled));
       } else if (!view.state().isThere()) {
         missing(view, now).ifPresent(found::add);
-      } else if (stalled.isPresent() && view.state() != PeerState.CRITICAL) {
-        long patience = Math.min(STALLED_MILLIS, usualMillis);
-        found.add(
-            trouble(view, Kind.STUCK, stalled.get().sinceMillis(), patience, now).with(stalled));
+        continue;
       }
+      List<StalledTask> stalled =
+          stalledTasks.stream().filter(task -> task.machine().equals(machine)).toList();
+      for (CriticalReadings.Fault fault : readings.of(machine)) {
+        found.add(critical(view, fault, repairs, stalled, now));
+      }
+      stalled.forEach(task -> found.add(stuck(view, task, now)));
     }
     return found;
+  }
+
+  private Trouble critical(
+      PeerView view,
+      CriticalReadings.Fault fault,
+      Repairing repairs,
+      List<StalledTask> stalled,
+      Now now) {
+    boolean alone = !repairs.tries(Machine.idOf(view), fault.reading().name());
+    return new Trouble(
+        view,
+        Kind.CRITICAL,
+        now.wallMillis() - (now.monoMillis() - fault.sinceMono()),
+        alone && fault.filledMillis() >= usualMillis,
+        alone && fault.filledMillis() >= usualMillis / 4 * 3,
+        Optional.of(fault),
+        stalled.stream().filter(task -> repairs(task, fault)).findFirst());
+  }
+
+  private static boolean repairs(StalledTask task, CriticalReadings.Fault fault) {
+    return task.repair().filter(note -> note.reading().equals(fault.reading().name())).isPresent();
+  }
+
+  /**
+   * The repair of a critical reading is part of the alert about that reading. It needs one of its
+   * own only if it then waits for an approval which that alert did not offer.
+   */
+  private Trouble stuck(PeerView view, StalledTask task, Now now) {
+    boolean apart =
+        readings.of(task.machine()).stream()
+            .filter(fault -> repairs(task, fault))
+            .allMatch(
+                fault ->
+                    task.kind() == StalledTask.For.APPROVAL
+                        && book.isReported(task.machine(), fault.reading().name()));
+    long lasted = watched.within(now.wallMillis() - task.sinceMillis());
+    boolean lasts = apart && lasted >= Math.min(STALLED_MILLIS, usualMillis);
+    return new Trouble(
+        view, Kind.STUCK, task.sinceMillis(), lasts, lasts, Optional.empty(), Optional.of(task));
   }
 
   /**
@@ -119,16 +162,6 @@ final class TroubleFinder {
     boolean tries(Author machine, String reading);
   }
 
-  /** Whether a machine is still trying to repair all that is critical. */
-  private static boolean triesAll(PeerView view, Repairing repairs) {
-    List<Reading> critical =
-        view.peer().flatMap(Peer::report).map(HealthReport::readings).orElse(List.of()).stream()
-            .filter(reading -> reading.state() == HealthState.CRITICAL)
-            .toList();
-    return !critical.isEmpty()
-        && critical.stream().allMatch(each -> repairs.tries(Machine.idOf(view), each.name()));
-  }
-
   private Optional<Trouble> missing(PeerView view, Now now) {
     Author id = Machine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
@@ -144,30 +177,38 @@ final class TroubleFinder {
       return now.wallMillis() < until
           ? Optional.empty()
           : Optional.of(trouble(view, Kind.LATE, Math.max(until, heard), usualMillis, now));
-    } else if (book.comesAndGoes(id) || book.isShutDown(id, here)) {
-      return Optional.empty();
-    } else if (view.peer().filter(Peer::hasLeft).isPresent()) {
-      return book.power(view.peer().get())
-          .map(
-              power ->
-                  power.state() == Announcement.State.OFF
-                      ? trouble(view, Kind.OFF, heard, 0, now)
-                      : trouble(view, Kind.LATE, heard + RESTART_MILLIS, 0, now));
     }
-    return Optional.of(trouble(view, Kind.SILENT, heard, patienceMillis(view), now));
+    boolean expectedBack = settings.expectsBack(view);
+    if (book.comesAndGoes(id) || book.isShutDown(id, here, expectedBack)) {
+      return Optional.empty();
+    }
+    Optional<Peer> left = view.peer().filter(Peer::hasLeft);
+    Optional<Announcement> power = left.flatMap(book::power);
+    if (power.isPresent()) {
+      return Optional.of(
+          power.get().state() == Announcement.State.OFF
+              ? trouble(view, Kind.OFF, heard, 0, now)
+              : trouble(view, Kind.LATE, heard + RESTART_MILLIS, 0, now));
+    } else if (left.isPresent() && !expectedBack) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        left.isPresent() && heard - here <= CROSSING_MILLIS
+            ? trouble(view, Kind.SHUTDOWN, here, patienceMillis(view), now)
+            : trouble(view, Kind.SILENT, heard, patienceMillis(view), now));
   }
 
   private Trouble trouble(PeerView view, Kind kind, long since, long patienceMillis, Now now) {
-    // After its own start a node cannot know yet who is missing.
-    long watched = now.monoMillis() - startedMono;
-    long lasted = Math.min(now.wallMillis() - since, kind == Kind.OFF ? Long.MAX_VALUE : watched);
+    long lasted = kind == Kind.OFF ? 0 : watched.within(now.wallMillis() - since);
+    boolean sure = kind == Kind.OFF || !watched.isRecovering();
     return new Trouble(
-        Machine.of(view),
         view,
         kind,
         since,
-        lasted >= patienceMillis,
-        lasted >= patienceMillis / 4 * 3);
+        sure && lasted >= patienceMillis,
+        sure && lasted >= patienceMillis / 4 * 3,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Takes note of how rarely a machine reports that is reachable only through others. */

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.core.alarm;
 
-import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -9,7 +7,7 @@ import io.echofield.swarmkit.core.node.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +19,9 @@ final class Unreported {
   static final int WAITING_MAX = 1_000;
 
   private static final int NUMBER_CHARACTERS = 4;
+
+  /** Readings in one incident; further ones make another. */
+  private static final int READINGS_MAX = 6;
 
   /** Without those that look alike. */
   private static final String DIGITS = "abcdefghjkmnpqrstuvwxyz23456789";
@@ -66,9 +67,9 @@ final class Unreported {
         // An earlier process sent it, and ended before it could write that down.
         records.putIfAbsent(statement.key(), record(each));
       } else if (each.machines().keySet().stream().noneMatch(scene.paused()::contains)
-          && !scene.areAcknowledged(each.missing(), book)
+          && !scene.areAcknowledged(each.missing(), each.kind(), each.subject(), book)
           && each.missing().stream()
-              .noneMatch(machine -> scene.seemsBack(machine, each.kind(), each.link()))
+              .noneMatch(machine -> scene.seemsBack(machine, each.kind(), each.subject()))
           && patience.may(
               scene,
               statement.key(),
@@ -90,7 +91,8 @@ final class Unreported {
     return AlarmTasks.alarm(
         each.number(),
         each.kind(),
-        each.link(),
+        each.subject(),
+        "",
         each.sinceMillis(),
         machines.subList(0, Math.min(AlarmTasks.MACHINES_MAX, machines.size())),
         missing.isEmpty(),
@@ -101,11 +103,24 @@ final class Unreported {
   private boolean isTold(Waiting each) {
     return book.incidents().stream()
         .filter(incident -> incident.kind().isLike(each.kind()))
-        .filter(incident -> each.kind() != Kind.STUCK || incident.link().equals(each.link()))
+        .filter(incident -> isAbout(incident, each))
         .anyMatch(
             incident ->
                 each.machines().keySet().stream()
                     .anyMatch(machine -> incident.tells(machine, each.noticedMillis())));
+  }
+
+  private static boolean isAbout(Incident incident, Waiting each) {
+    return switch (each.kind()) {
+      case STUCK -> incident.subject().equals(each.subject());
+      case CRITICAL ->
+          incident.subject().isEmpty()
+              ? incident.reportedMillis() >= each.sinceMillis()
+              : each.subject().isEmpty()
+                  || !Collections.disjoint(
+                      Incident.readings(incident.subject()), Incident.readings(each.subject()));
+      case SILENT, OFF, SHUTDOWN, LATE -> true;
+    };
   }
 
   /** Returns the incident as it is now; empty if nobody needs to know of it any more. */
@@ -114,7 +129,7 @@ final class Unreported {
     each.machines()
         .forEach(
             (machine, back) -> {
-              if (scene.lasts(machine, each.kind(), each.link())) {
+              if (scene.lasts(machine, each.kind(), each.subject())) {
                 machines.put(machine, 0L);
               } else if (scene.paused().contains(machine)) {
                 machines.put(machine, back);
@@ -125,10 +140,10 @@ final class Unreported {
                 machines.put(machine, back);
               } else {
                 scene
-                    .backMillis(machine, each.kind(), each.link(), each.sinceMillis())
+                    .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
                     .or(
                         () ->
-                            scene.seemsBack(machine, each.kind(), each.link())
+                            scene.seemsBack(machine, each.kind(), each.subject())
                                 ? Optional.of(0L)
                                 : Optional.empty())
                     .ifPresent(time -> machines.put(machine, time));
@@ -142,23 +157,42 @@ final class Unreported {
 
   private void discover(Scene scene, Absences absences, SortedMap<String, Command> records) {
     long now = scene.now().wallMillis();
-    List<PeerView> silent = new ArrayList<>();
+    List<Trouble> silent = new ArrayList<>();
+    List<Trouble> shutDown = new ArrayList<>();
     SortedMap<String, List<Trouble>> critical = new TreeMap<>();
-    List<Trouble> troubles = new ArrayList<>(scene.troubles().values());
-    troubles.removeIf(trouble -> trouble.isAcknowledged(scene.node(), book, now));
-    for (Trouble trouble : troubles) {
-      if (trouble.kind() == Kind.SILENT && trouble.settled()) {
-        silent.add(trouble.view());
-      } else if (trouble.kind() == Kind.CRITICAL && trouble.lasts() && !isKnown(trouble)) {
-        critical.computeIfAbsent(worst(trouble), reading -> new ArrayList<>()).add(trouble);
-      } else if (trouble.kind() != Kind.SILENT && trouble.lasts() && !isKnown(trouble)) {
-        add(trouble.kind(), trouble.subject(), List.of(trouble), now);
+    for (List<Trouble> ofMachine : scene.troubles().values()) {
+      List<Trouble> readings = new ArrayList<>();
+      for (Trouble trouble : ofMachine) {
+        if (!trouble.settled() || trouble.isAcknowledged(scene.node(), book, now)) {
+          continue;
+        } else if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
+          (trouble.kind() == Kind.SILENT ? silent : shutDown).add(trouble);
+        } else if (trouble.kind() == Kind.CRITICAL && !isKnown(trouble)) {
+          readings.add(trouble);
+        } else if (trouble.lasts() && !isKnown(trouble)) {
+          add(trouble.kind(), trouble.subject(), List.of(trouble), now);
+        }
+      }
+      // Readings that fail together are one alert, also for all machines on which they do.
+      if (readings.stream().anyMatch(Trouble::lasts)) {
+        List<Trouble> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
+        String names = String.join(" ", first.stream().map(Trouble::subject).toList());
+        critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
       }
     }
-    critical.values().forEach(same -> add(Kind.CRITICAL, "", same, now));
-    for (Absences.Group group : absences.byCause(silent)) {
+    critical.forEach((names, same) -> add(Kind.CRITICAL, names, same, now));
+    discoverAbsences(silent, absences, records, now);
+    discoverAbsences(shutDown, new Absences(links, link -> false), records, now);
+  }
+
+  /** Adds one incident for each cause. The troubles are of one kind. */
+  private void discoverAbsences(
+      List<Trouble> troubles, Absences absences, SortedMap<String, Command> records, long now) {
+    SortedMap<Author, Trouble> byMachine = new TreeMap<>();
+    troubles.forEach(each -> byMachine.put(each.machine(), each));
+    for (Absences.Group group : absences.byCause(troubles.stream().map(Trouble::view).toList())) {
       List<Trouble> machines =
-          group.machines().stream().map(view -> scene.troubles().get(Machine.idOf(view))).toList();
+          group.machines().stream().map(view -> byMachine.get(Machine.idOf(view))).toList();
       List<Trouble> unknown = machines.stream().filter(each -> !isKnown(each)).toList();
       if (unknown.stream().anyMatch(Trouble::lasts)) {
         String link = group.link().map(LinkName::text).orElse("");
@@ -167,39 +201,30 @@ final class Unreported {
             unknown.stream().filter(each -> joins(each, link, known, absences, records)).toList();
         List<Trouble> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
         if (fresh.stream().anyMatch(Trouble::lasts)) {
-          add(Kind.SILENT, link, fresh, now);
+          add(fresh.get(0).kind(), link, fresh, now);
         }
       }
     }
   }
 
-  /** Returns what machines have in common if one message is enough for all of them. */
-  private static String worst(Trouble trouble) {
-    return trouble.machine().report().stream()
-        .flatMap(report -> report.readings().stream())
-        .max(Comparator.comparing(Reading::state))
-        .map(Reading::name)
-        .orElse("");
-  }
-
   /** Whether people know of a trouble, or will. */
   private boolean isKnown(Trouble trouble) {
-    Author machine = trouble.machine().id();
     return reported(trouble).isPresent()
         || waiting.values().stream()
-            .anyMatch(
-                each ->
-                    each.kind().isLike(trouble.kind())
-                        && (trouble.kind() != Kind.STUCK || each.link().equals(trouble.subject()))
-                        && each.machines().containsKey(machine));
+            .filter(each -> each.machines().containsKey(trouble.machine()))
+            .anyMatch(each -> trouble.belongsTo(each.kind(), each.subject()));
   }
 
   private Optional<Incident> reported(Trouble trouble) {
     return book.incidents().stream()
-        .filter(incident -> incident.kind().isLike(trouble.kind()))
+        .filter(incident -> incident.machines().containsKey(trouble.machine()))
+        .filter(incident -> incident.covers(trouble))
         .filter(
-            incident -> trouble.kind() != Kind.STUCK || incident.link().equals(trouble.subject()))
-        .filter(incident -> incident.isMissing(trouble.machine().id()))
+            incident ->
+                incident.isMissing(trouble.machine())
+                    // A task that has not changed since its alert is no news.
+                    || (trouble.kind() == Kind.STUCK
+                        && incident.reportedMillis() >= trouble.sinceMillis()))
         .findFirst();
   }
 
@@ -213,16 +238,16 @@ final class Unreported {
     for (Trouble other : known) {
       boolean near = absences.together(late.view(), other.view());
       Optional<Incident> incident = reported(other);
-      if (incident.isPresent() && (near || isSame(link, incident.get().link()))) {
-        Author machine = late.machine().id();
+      if (incident.isPresent() && (near || isSame(link, incident.get().subject()))) {
+        Author machine = late.machine();
         records.put("join " + machine, AlarmTasks.joined(incident.get().task(), List.of(machine)));
         return true;
       }
       for (Waiting each : waiting()) {
-        if (each.machines().containsKey(other.machine().id())
-            && (near || isSame(link, each.link()))) {
+        if (each.machines().containsKey(other.machine())
+            && (near || isSame(link, each.subject()))) {
           SortedMap<Author, Long> more = new TreeMap<>(each.machines());
-          more.put(late.machine().id(), 0L);
+          more.put(late.machine(), 0L);
           waiting.put(each.number(), each.with(more));
           return true;
         }
@@ -235,32 +260,39 @@ final class Unreported {
     return !link.isEmpty() && link.equals(other);
   }
 
-  private void add(Kind kind, String link, List<Trouble> troubles, long nowMillis) {
+  private void add(Kind kind, String subject, List<Trouble> troubles, long nowMillis) {
     if (waiting.size() >= WAITING_MAX) {
       return;
     }
     SortedMap<Author, Long> machines = new TreeMap<>();
-    troubles.forEach(each -> machines.put(each.machine().id(), 0L));
+    troubles.forEach(each -> machines.put(each.machine(), 0L));
     long since = troubles.stream().mapToLong(Trouble::sinceMillis).min().orElseThrow();
     Author id = book.first(machines.keySet());
     Machine first =
         troubles.stream()
-            .map(Trouble::machine)
-            .filter(machine -> machine.id().equals(id))
+            .filter(each -> each.machine().equals(id))
+            .map(each -> Machine.of(each.view()))
             .findFirst()
             .orElseThrow();
-    String number = number(kind, first);
-    waiting.put(number, new Waiting(number, kind, link, since, nowMillis, machines, false));
+    String number = number(kind, kind.isAbsence() ? "" : subject, first);
+    waiting.put(number, new Waiting(number, kind, subject, since, nowMillis, machines, false));
   }
 
   /**
    * Returns the number of a new incident. Nodes that cannot reach each other find the same one, so
    * that people recognise two messages about one incident.
    */
-  private String number(Kind kind, Machine first) {
+  private String number(Kind kind, String subject, Machine first) {
     for (int times = 0; ; times++) {
       String name =
-          kind.isLike(Kind.CRITICAL) + " " + first.id() + " " + first.session() + " " + times;
+          kind.isLike(Kind.CRITICAL)
+              + " "
+              + first.id()
+              + " "
+              + first.session()
+              + " "
+              + times
+              + subject;
       byte[] digest = SwarmHash.sha256().digest(name.getBytes(StandardCharsets.US_ASCII));
       StringBuilder number = new StringBuilder();
       for (int i = 0; i < NUMBER_CHARACTERS; i++) {
@@ -291,12 +323,14 @@ final class Unreported {
         Optional.empty(),
         each.number(),
         each.kind(),
-        each.link(),
-        scene.machines(missing.isEmpty() ? back : missing),
-        scene.machines(missing.isEmpty() ? List.of() : back),
+        each.subject(),
+        scene.machines(missing.isEmpty() ? back : missing, each.kind(), each.subject()),
+        scene.machines(missing.isEmpty() ? List.of() : back, each.kind(), each.subject()),
         over,
         each.sinceMillis(),
         each.untilMillis(),
-        1 + book.timesLately(each.machines().firstKey(), each.kind(), scene.now().wallMillis()));
+        1
+            + book.timesLately(
+                each.machines().firstKey(), each.kind(), each.subject(), scene.now().wallMillis()));
   }
 }

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /**
  * An incident that nobody has reported to people yet, as far as this node knows.
  *
- * @param link the broken link that caused it, or empty
+ * @param subject the broken link that caused an absence, the critical readings, or the stalled
+ *     task; may be empty
  * @param noticedMillis when this node found that people should know
  * @param machines by key ID, with the time when each came back; 0 if it did not
  * @param sent whether a message went out here, but the ledger could not be written yet
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 public record Waiting(
     String number,
     Kind kind,
-    String link,
+    String subject,
     long sinceMillis,
     long noticedMillis,
     SortedMap<Author, Long> machines,
@@ -41,10 +42,10 @@ public record Waiting(
   }
 
   Waiting with(SortedMap<Author, Long> others) {
-    return new Waiting(number, kind, link, sinceMillis, noticedMillis, others, sent);
+    return new Waiting(number, kind, subject, sinceMillis, noticedMillis, others, sent);
   }
 
   Waiting asSent() {
-    return new Waiting(number, kind, link, sinceMillis, noticedMillis, machines, true);
+    return new Waiting(number, kind, subject, sinceMillis, noticedMillis, machines, true);
   }
 }

@@ -37,6 +37,9 @@ public record HealthReport(
    */
   public static final String PAUSE = "pause";
 
+  /** Marks the shutdown notice of a node that nobody told to stop. */
+  private static final Reading UNPLANNED = new Reading("unplanned_stop", 1_000, HealthState.OK);
+
   private static final long MINUTE_MILLIS = 60_000;
 
   /** Most readings in a report that is shortened for a radio, beside a pause. */
@@ -55,6 +58,53 @@ public record HealthReport(
     return troubles;
   }
 
+  /** Returns the names of the critical readings, sorted. */
+  public List<String> critical() {
+    return readings.stream()
+        .filter(reading -> reading.state() == HealthState.CRITICAL)
+        .map(Reading::name)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns a report without readings, for a node that stops before its first health check. */
+  public static HealthReport blank(HybridTime time) {
+    return new HealthReport(HealthState.OK, Scoring.BEST, time, List.of(), 0, 0, 0, 0, 0);
+  }
+
+  /**
+   * Returns this report as that of a shutdown notice.
+   *
+   * @param planned whether a person told the node to stop
+   */
+  public HealthReport offline(boolean planned) {
+    Stream<Reading> kept =
+        readings.stream()
+            .sorted(Comparator.comparing(each -> each.state() == HealthState.OK && !isMark(each)))
+            .limit(READINGS_MAX - 1);
+    List<Reading> last =
+        planned ? readings : Scoring.forReport(Stream.concat(kept, Stream.of(UNPLANNED)).toList());
+    return new HealthReport(
+        HealthState.OFFLINE,
+        score,
+        time,
+        last,
+        uptimeSeconds,
+        outbox,
+        tasksOpen,
+        ledgerPrefix,
+        peers);
+  }
+
+  /** Whether this is the shutdown notice of a node that nobody told to stop. */
+  public boolean isUnplannedStop() {
+    return state == HealthState.OFFLINE && readings.contains(UNPLANNED);
+  }
+
+  private static boolean isMark(Reading reading) {
+    return reading.name().equals(PAUSE) || reading.equals(UNPLANNED);
+  }
+
   /** Returns a copy with the ledger's numbers of another node that holds the same. */
   HealthReport withLedgerOf(HealthReport other) {
     return new HealthReport(
@@ -69,14 +119,15 @@ public record HealthReport(
         peers);
   }
 
-  /** Returns a copy for small frames, with only the worst readings that are not OK, and a pause. */
+  /** Returns a copy for small frames, with only the worst readings and those that are marks. */
   public HealthReport brief() {
     Stream<Reading> worst =
         readings.stream()
             .filter(reading -> reading.state() != HealthState.OK)
             .sorted(Comparator.comparing(Reading::state).reversed())
             .limit(BRIEF_READINGS_MAX);
-    return with(Stream.concat(worst, pause().stream()).distinct().toList());
+    return with(
+        Stream.concat(worst, readings.stream().filter(HealthReport::isMark)).distinct().toList());
   }
 
   private Optional<Reading> pause() {

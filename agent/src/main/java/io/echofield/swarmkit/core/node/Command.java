@@ -220,8 +220,12 @@ public sealed interface Command {
     }
   }
 
-  /** Shut the node down: send a shutdown notice. */
-  record Goodbye() implements Command {
+  /**
+   * Shut the node down: send a shutdown notice.
+   *
+   * @param planned whether a person asked for it; otherwise its peers expect the node back
+   */
+  record Goodbye(boolean planned) implements Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.goodbye(this);

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,7 +24,7 @@ final class CommandHandler implements Command.Visitor {
   private final PeerTracker peers;
   private final Function<Author, String> names;
   private final HealthReporter reporter;
-  private final Runnable leave;
+  private final Consumer<Command.Goodbye> leave;
 
   CommandHandler(
       NodeContext node,
@@ -31,7 +32,7 @@ final class CommandHandler implements Command.Visitor {
       PeerTracker peers,
       HealthReporter reporter,
       Function<Author, String> names,
-      Runnable leave) {
+      Consumer<Command.Goodbye> leave) {
     this.node = node;
     this.writer = writer;
     this.peers = peers;
@@ -276,7 +277,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result goodbye(Command.Goodbye goodbye) {
-    leave.run();
+    leave.accept(goodbye);
     return new Reply.Accepted(Optional.empty());
   }
 }

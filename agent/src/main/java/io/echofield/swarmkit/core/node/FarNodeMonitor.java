@@ -82,9 +82,23 @@ final class FarNodeMonitor {
   }
 
   /** The part of a report whose changes are sent immediately. */
-  private record News(String name, Optional<HealthState> state, boolean goodbye, boolean suspect) {
+  private record News(
+      String name,
+      Optional<HealthState> state,
+      List<String> critical,
+      boolean goodbye,
+      boolean suspect) {
     static News of(Peer peer, boolean suspect) {
-      return new News(peer.name(), peer.report().map(HealthReport::state), peer.goodbye(), suspect);
+      return of(peer.name(), peer.report(), peer.goodbye(), suspect);
+    }
+
+    static News of(String name, Optional<HealthReport> report, boolean goodbye, boolean suspect) {
+      return new News(
+          name,
+          report.map(HealthReport::state),
+          report.map(HealthReport::brief).map(HealthReport::critical).orElse(List.of()),
+          goodbye,
+          suspect);
     }
   }
 
@@ -137,8 +151,7 @@ final class FarNodeMonitor {
   void reportedBy(LinkName link, Message.Beacon.Far far, Now now) {
     Audience audience = audiences.get(link);
     if (audience != null) {
-      News news =
-          new News(far.name(), far.health().map(HealthReport::state), far.goodbye(), far.suspect());
+      News news = News.of(far.name(), far.health(), far.goodbye(), far.suspect());
       heard(
           audience,
           far.author(),

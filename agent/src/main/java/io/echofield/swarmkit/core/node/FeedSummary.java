@@ -64,6 +64,7 @@ final class FeedSummary {
   private record News(
       String name,
       Optional<HealthState> state,
+      List<String> critical,
       Turn turn,
       long pauseEndMillis,
       boolean goodbye,
@@ -74,7 +75,8 @@ final class FeedSummary {
           || suspect != before.suspect
           || turn != before.turn
           || Math.abs(pauseEndMillis - before.pauseEndMillis) > PAUSE_MILLIS
-          || isCritical() != before.isCritical();
+          || isCritical() != before.isCritical()
+          || !before.critical.containsAll(critical);
     }
 
     private boolean isCritical() {
@@ -85,6 +87,7 @@ final class FeedSummary {
       return new News(
           peer.name(),
           peer.report().map(HealthReport::state),
+          peer.report().map(HealthReport::brief).map(HealthReport::critical).orElse(List.of()),
           peer.report().map(Turn::of).orElse(Turn.NONE),
           peer.report().map(HealthReport::pauseEndMillis).orElse(OptionalLong.empty()).orElse(0),
           peer.goodbye(),

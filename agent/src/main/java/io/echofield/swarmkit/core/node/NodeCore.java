@@ -25,6 +25,7 @@ final class NodeCore {
   // while the process runs
   long startedMono = NEVER;
   boolean leaving;
+  boolean leavesAsPlanned;
   private boolean continued;
 
   NodeCore(NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
@@ -55,7 +56,8 @@ final class NodeCore {
   }
 
   /** Shuts the node down: signs its last entries and sends a shutdown notice on every link. */
-  private void leave() {
+  private void leave(Command.Goodbye goodbye) {
+    leavesAsPlanned = leaving ? leavesAsPlanned : goodbye.planned();
     leaving = true;
     if (node.mode.writable()) {
       writer.runner().leave();

@@ -170,6 +170,7 @@ public final class SwarmNode {
     node.mode.resume(earlier.node.mode);
     core.startedMono = earlier.startedMono;
     core.leaving = earlier.leaving;
+    core.leavesAsPlanned = earlier.leavesAsPlanned;
     core.writer.runner().resume(earlier.writer.runner(), running);
   }
 

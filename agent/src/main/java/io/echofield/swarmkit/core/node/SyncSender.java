@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +29,7 @@ final class SyncSender implements SyncHost {
     NodeContext node = core.node;
     boolean whole = form.whole() || form == BeaconForm.FEED;
     boolean open = node.roster.open();
-    Optional<HealthReport> health =
-        form == BeaconForm.DIGEST ? Optional.empty() : core.reporter.current(node.now);
+    Optional<HealthReport> health = form == BeaconForm.DIGEST ? Optional.empty() : health();
     return new Message.Beacon(
         stamp,
         digests,
@@ -38,7 +37,7 @@ final class SyncSender implements SyncHost {
         node.roster.pauseVersion(),
         node.settings.sync().liveOnly(),
         form == BeaconForm.DIGEST ? List.of() : leases(leasesMax),
-        health.map(r -> core.leaving ? offline(r) : r).map(r -> form.whole() ? r : r.brief()),
+        health.map(r -> form.whole() ? r : r.brief()),
         form != BeaconForm.DIGEST && (whole || open) ? node.settings.node().text() : "",
         whole && open ? node.parts.signer().publicKey() : Bytes.EMPTY,
         core.leaving,
@@ -91,17 +90,12 @@ final class SyncSender implements SyncHost {
     return core.writer.runner().renew(claimsToo, leasesMax, core.node.now);
   }
 
-  private static HealthReport offline(HealthReport r) {
-    return new HealthReport(
-        HealthState.OFFLINE,
-        r.score(),
-        r.time(),
-        r.readings(),
-        r.uptimeSeconds(),
-        r.outbox(),
-        r.tasksOpen(),
-        r.ledgerPrefix(),
-        r.peers());
+  private Optional<HealthReport> health() {
+    Optional<HealthReport> current = core.reporter.current(core.node.now);
+    if (core.leaving && !core.leavesAsPlanned && current.isEmpty()) {
+      current = Optional.of(HealthReport.blank(HybridTime.ofWall(core.node.now.wallMillis())));
+    }
+    return current.map(report -> core.leaving ? report.offline(core.leavesAsPlanned) : report);
   }
 
   @Override

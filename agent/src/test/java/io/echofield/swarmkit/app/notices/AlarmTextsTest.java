@@ -20,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,7 +127,7 @@ class AlarmTextsTest {
             "no such folder",
             SINCE,
             true);
-    return new Machine(van.id(), 1, van.name(), van.report(), Optional.of(plea));
+    return new Machine(van.id(), 1, van.name(), van.report(), List.of(), false, Optional.of(plea));
   }
 
   @Test
@@ -153,6 +154,45 @@ class AlarmTextsTest {
   private String begun(StalledTask.For kind) {
     Machine machine = waiting(kind, HealthState.OK);
     return text(Stage.BEGUN, Kind.STUCK, "", List.of(machine), List.of(), 0, 1);
+  }
+
+  @Test
+  void describesAMachineThatShutDown() {
+    List<Machine> van = List.of(machine("van-2", HealthState.OFFLINE));
+    assertThat(text(Stage.BEGUN, Kind.SHUTDOWN, "", van, List.of(), 0, 1))
+        .isEqualTo("van-2 shut down at 02:10 and has not come back");
+    assertThat(text(Stage.BEGUN, Kind.SHUTDOWN, "", masts(1, 2), List.of(), 0, 1))
+        .isEqualTo("mast-1 and mast-2 shut down at 02:10 and have not come back");
+    assertThat(text(Stage.LASTS, Kind.SHUTDOWN, "", van, List.of(), 0, 1))
+        .isEqualTo("van-2 is still down, since 02:10");
+    assertThat(text(Stage.BACK, Kind.LATE, "", masts(1), List.of(), NOW.toEpochMilli(), 1))
+        .isEqualTo("mast-1 is back, 5 h later than expected");
+  }
+
+  @Test
+  void anAllClearNamesWhatIsStillCritical() {
+    List<Machine> van =
+        List.of(
+            machine(
+                "van-2", HealthState.CRITICAL, new Reading("pump_up", 0, HealthState.CRITICAL)));
+
+    assertThat(text(Stage.BACK, Kind.CRITICAL, "camera_up", van, List.of(), NOW.toEpochMilli(), 1))
+        .isEqualTo("van-2: camera recovered after 5 h; still critical: pump");
+  }
+
+  @Test
+  void aLongAlertKeepsItsCommand() {
+    Reading[] faults =
+        IntStream.range(0, 6)
+            .mapToObj(
+                i ->
+                    new Reading("irrigation_controller_zone_" + i + "_up", 0, HealthState.CRITICAL))
+            .toArray(Reading[]::new);
+    Machine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, faults);
+
+    assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
+        .hasSizeLessThanOrEqualTo(194)
+        .endsWith("echofield task approve 2eea1f53");
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Reply;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.SizedSwarms;
@@ -29,8 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node of a virtual swarm can send messages, and tells what people should know. */
 @Campaign
@@ -47,8 +51,12 @@ class AlarmWatchTest {
   private AlarmWatch watch;
   private final List<String> told = new ArrayList<>();
 
+  private final List<Statement> statements = new ArrayList<>();
+
   /** When the incident of the last message began. */
   private long sinceMillis;
+
+  private boolean waitsForBroker;
 
   /** Whether messages can leave. */
   private boolean open = true;
@@ -65,7 +73,7 @@ class AlarmWatchTest {
     }
     swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
     swarm.startAll();
-    watch = new AlarmWatch(10 * MINUTE, List.of());
+    watch = new AlarmWatch(AlarmSettings.USUAL, List.of());
     run(12);
     assertThat(told).isEmpty();
   }
@@ -81,17 +89,19 @@ class AlarmWatchTest {
                   base.core().links().stream()
                       .filter(view -> view.name().equals(link))
                       .noneMatch(LinkView::up),
+              waitsForBroker,
               OptionalLong.of(0),
               base.clock.now());
       speech.records().forEach(this::record);
       for (Statement each : open ? speech.statements() : List.<Statement>of()) {
         sinceMillis = each.sinceMillis();
+        statements.add(each);
         told.add(
             String.join(
                 " ",
                 each.stage().name(),
                 each.kind().name(),
-                each.kind() == Kind.STUCK ? "" : each.link(),
+                each.kind().isAbsence() ? each.subject() : "",
                 names(each.machines()),
                 names(each.others())));
         record(each.key(), watch.sent(each, "text"));
@@ -146,7 +156,7 @@ class AlarmWatchTest {
     joins("hut-4", 2);
     run(5);
     joins("hut-5", 3);
-    watch = new AlarmWatch(10 * MINUTE, List.of());
+    watch = new AlarmWatch(AlarmSettings.USUAL, List.of());
     run(30);
     assertThat(told).containsExactly("BEGUN SILENT  [hut-4, hut-5] []");
   }
@@ -188,12 +198,274 @@ class AlarmWatchTest {
   }
 
   @Test
-  void aMachineThatWasShutDownRaisesNoAlarm() {
+  void aMachineThatWasStoppedAsPlannedRaisesNoAlarm() {
     mast.goodbye();
     swarm.run(1_000);
     mast.leave();
     run(60);
     assertThat(told).isEmpty();
+  }
+
+  private void terminate(List<VirtualNode> nodes) {
+    nodes.forEach(VirtualNode::terminated);
+    swarm.run(1_000);
+    nodes.forEach(VirtualNode::leave);
+  }
+
+  @Test
+  @Shows("A-5")
+  void machinesThatShutDownUnaskedAndStayAwayAreOneAlert() {
+    long down = base.wallMillis();
+    terminate(distant);
+    run(9);
+    assertThat(told).isEmpty();
+    run(3);
+    assertThat(told).containsExactly("BEGUN SHUTDOWN  [hut-1, hut-2, hut-3] []");
+    assertThat(sinceMillis).isBetween(down, down + 1_000);
+
+    distant.forEach(VirtualNode::start);
+    run(5);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK SHUTDOWN  [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
+  void aRestartRaisesNoAlertAndEndsNoIncident() {
+    reads("pump_up");
+    run(15);
+    terminate(List.of(mast));
+    run(3);
+    mast.start();
+    run(30);
+
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+  }
+
+  @Test
+  void aStartThatFailsAfterAPlannedStopIsReported() {
+    mast.leave();
+    run(5);
+    mast.start();
+    swarm.run(500);
+    terminate(List.of(mast));
+    run(15);
+
+    assertThat(told).containsExactly("BEGUN SHUTDOWN  [mast] []");
+  }
+
+  @Test
+  void aDeclaredShutdownRaisesNoAlert() {
+    long until = base.wallMillis() + 600 * MINUTE;
+    record("", AlarmTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    distant
+        .get(0)
+        .command(AlarmTasks.presence(distant.get(0).author(), Announcement.State.SOMETIMES, 0, 0));
+    distant.get(1).machine = () -> Findings.of(List.of(new Reading("pause", 0, HealthState.OK)));
+    run(2);
+    terminate(List.of(mast));
+    terminate(distant);
+    run(1);
+    record(
+        "",
+        AlarmTasks.known(distant.get(2).author(), Known.MISSING, HealthState.CRITICAL, until, ""));
+    run(60);
+
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aSenderThatExpectsShutdownsReportsNone() {
+    watch = new AlarmWatch(new AlarmSettings(10 * MINUTE, true), List.of());
+    terminate(List.of(mast));
+    run(60);
+
+    assertThat(told).isEmpty();
+  }
+
+  /** Makes these readings of the mast critical, and no others. */
+  private void reads(String... critical) {
+    List<Reading> readings =
+        Stream.of(critical).map(name -> new Reading(name, 0, HealthState.CRITICAL)).toList();
+    mast.machine = () -> Findings.of(readings);
+  }
+
+  private List<String> subjects() {
+    return statements.stream().map(each -> each.stage() + " " + each.subject()).toList();
+  }
+
+  @Test
+  void eachFaultOfAMachineHasItsOwnAlertAndItsOwnDuration() {
+    reads("camera_up");
+    run(20);
+    reads("camera_up", "pump_up");
+    run(20);
+    reads("pump_up");
+    run(20);
+    reads();
+    run(20);
+
+    assertThat(subjects())
+        .containsExactly("BEGUN camera_up", "BEGUN pump_up", "BACK camera_up", "BACK pump_up");
+    assertThat(statements.subList(2, 4))
+        .allSatisfy(
+            each ->
+                assertThat(each.untilMillis() - each.sinceMillis())
+                    .isBetween(39 * MINUTE, 41 * MINUTE));
+  }
+
+  @Test
+  void faultsThatBeginTogetherAreOneAlert() {
+    reads("camera_up");
+    run(1);
+    reads("camera_up", "pump_up");
+    run(60);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up pump_up");
+  }
+
+  @Test
+  void aFaultThatPausesNowAndThenIsOneAlert() {
+    for (int i = 0; i < 30; i++) {
+      reads("pump_up");
+      run(2);
+      reads();
+      run(2);
+    }
+    assertThat(subjects()).containsExactly("BEGUN pump_up");
+    assertThat(statements.get(0).machines().get(0).flaps()).isTrue();
+
+    run(10);
+    assertThat(subjects()).containsExactly("BEGUN pump_up", "BACK pump_up");
+  }
+
+  @Test
+  void rarePeaksRaiseNoAlert() {
+    for (int i = 0; i < 30; i++) {
+      reads("load_pct");
+      run(1);
+      reads();
+      run(8);
+    }
+
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aFaultThatKeepsReturningGetsItsLastAllClear() {
+    for (int i = 0; i < Reported.OFTEN; i++) {
+      reads("pump_up");
+      run(15);
+      reads();
+      run(15);
+    }
+    run(60);
+
+    assertThat(subjects()).hasSize(2 * Reported.OFTEN).last().isEqualTo("BACK pump_up");
+  }
+
+  @Test
+  void anIncidentOfAReleasedSenderCoversOnlyTheFaultsOfItsTime() {
+    reads("camera_up");
+    run(5);
+    List<Author> machines = List.of(mast.author());
+    record(
+        "",
+        AlarmTasks.alarm("abcd", Kind.CRITICAL, "", "", base.wallMillis(), machines, false, ""));
+    run(5);
+    watch = new AlarmWatch(AlarmSettings.USUAL, List.of());
+    run(30);
+    assertThat(told).isEmpty();
+
+    reads("camera_up", "pump_up");
+    run(30);
+    assertThat(subjects()).containsExactly("BEGUN pump_up");
+  }
+
+  private void asksBefore(String action, String reading) {
+    mast.rules =
+        List.of(
+            new Rule(
+                "rule", List.of(Term.down(reading, Hold.USUAL)), List.of(new ActionName(action))));
+    mast.asks = true;
+    mast.restart();
+  }
+
+  @Test
+  void anAlertOffersOnlyTheRepairOfItsOwnFault() {
+    asksBefore("noop", "camera");
+    reads("camera_up");
+    run(20);
+    reads("camera_up", "pump_up");
+    run(20);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up", "BEGUN pump_up");
+    assertThat(statements)
+        .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
+        .containsExactly(Optional.of("noop"), Optional.empty());
+  }
+
+  @Test
+  void eachFailedTaskOfAMachineInTroubleHasItsOwnAlert() {
+    reads("pump_up");
+    base.add(mast, "broken");
+    base.add(mast, "broken");
+    run(60);
+
+    assertThat(told)
+        .containsExactly(
+            "BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []", "BEGUN CRITICAL  [mast] []");
+    assertThat(statements.get(2).machines().get(0).stalled()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSenderThatStoodStillReportsOnlyWhatIsStillMissing(boolean monoRuns) {
+    mast.crash();
+    distant.get(0).crash();
+    run(9);
+    base.suspend();
+    mast.start();
+    swarm.run(120 * MINUTE);
+    if (monoRuns) {
+      base.thaw();
+    } else {
+      base.resume();
+    }
+    run(15);
+
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-1] []");
+  }
+
+  @Test
+  void waitingForItsOwnBrokerIsNoSilenceOfTheOthersUnlessThatLasts() {
+    waitsForBroker = true;
+    far.vanish();
+    run(12);
+    far.appear();
+    waitsForBroker = false;
+    run(15);
+    assertThat(told).isEmpty();
+
+    waitsForBroker = true;
+    far.vanish();
+    run(25);
+    assertThat(told).containsExactly("BEGUN SILENT far [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
+  void anAnnouncementIsNotLostBehindManyNewerOnes() {
+    record("", AlarmTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
+    swarm.run(1_000);
+    swarm.nodes().stream().filter(node -> node != base).forEach(VirtualNode::crash);
+    for (int i = 0; i < 2_100; i++) {
+      record("", AlarmTasks.presence(base.author(), Announcement.State.STAYS, 0, 1));
+    }
+
+    AlarmBook book = new AlarmBook();
+    while (!book.follow(base.core())) {
+      assertThat(book.speakers()).as("a part of the book").isEmpty();
+    }
+
+    assertThat(book.comesAndGoes(mast.author())).isTrue();
   }
 
   @Test
@@ -335,7 +607,7 @@ class AlarmWatchTest {
     base.command(new Command.ForgetPeer(mast.author()));
     run(60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
-    assertThat(watch.book().isShutDown(mast.author(), 0)).isTrue();
+    assertThat(watch.book().isShutDown(mast.author(), 0, false)).isTrue();
   }
 
   @Test
@@ -394,7 +666,7 @@ class AlarmWatchTest {
   void aNodeThatStartsInACriticalStateSaysSinceWhenItKnows() {
     base.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
     swarm.run(2 * MINUTE);
-    watch = new AlarmWatch(10 * MINUTE, List.of());
+    watch = new AlarmWatch(AlarmSettings.USUAL, List.of());
     long started = base.clock.now().wallMillis();
     run(12);
     assertThat(told).containsExactly("BEGUN CRITICAL  [base] []");

@@ -88,6 +88,8 @@ final class AgentProcess {
       }
       Map<String, Object> all = Map.of("removed_links", true);
       document = new LinkedHashMap<>(running.api().call("status", all).document());
+      // Nobody expects this node to keep running.
+      ApiAnswer unused = running.api().call("stop", Map.of());
     } finally {
       stop();
       hook.close();

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.tools.sim;
 
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
+import io.echofield.swarmkit.core.alarm.Incident;
 import io.echofield.swarmkit.core.alarm.Kind;
 import io.echofield.swarmkit.core.alarm.Machine;
 import io.echofield.swarmkit.core.alarm.Speech;
@@ -28,10 +30,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Simulates six hours of a fleet on two joined brokers, in which machines fall silent, return, shut
- * down properly and lose their links, and some nodes can send messages to people. Checks that every
- * silence that lasts is reported in time, that nothing else is, and that only a crash, a partition
- * between two senders or the coincidence of {@link #crossed} makes two messages of one.
+ * Simulates six hours of a fleet on two joined brokers, of which some nodes send alerts. Machines
+ * crash, shut down as planned or not, fail to restart, lose their links and have faulty checks;
+ * senders freeze or are suspended. Checks that every undeclared absence and every lasting critical
+ * reading is reported in time, that nothing else is, and that only a crash, a partition between two
+ * senders or the coincidence of {@link #crossed} makes two alerts of one.
  */
 public final class AlarmSchedule {
   static final long SILENT_AFTER_MILLIS = 600_000;
@@ -101,6 +104,9 @@ public final class AlarmSchedule {
     return new AlarmSchedule(seed).run();
   }
 
+  /** A reading of a machine. */
+  private record Check(Station station, String reading) {}
+
   /** A machine on one of the brokers. */
   private final class Station {
     final VirtualNode node;
@@ -124,6 +130,18 @@ public final class AlarmSchedule {
     /** The machines for which it had waited a turn or longer before that message. */
     final Set<Station> waitedFor = new HashSet<>();
 
+    final FaultyChecks checks = new FaultyChecks(swarm::nowMillis);
+
+    /** When it last sent an alert about each critical reading that has had no all-clear since. */
+    final Map<Check, Long> alerted = new HashMap<>();
+
+    /** When it last could not reach each other machine. */
+    final Map<Station, Long> missedMillis = new HashMap<>();
+
+    /** When its last stall ends or ended. */
+    long stalledUntilMillis = -1;
+
+    /** Whether it was stopped as planned. */
     boolean left;
 
     long leftMillis = -1;
@@ -146,6 +164,7 @@ public final class AlarmSchedule {
       this.node = node;
       this.cell = cell;
       this.speaks = speaks;
+      node.machine = checks::findings;
     }
 
     boolean connected() {
@@ -153,7 +172,11 @@ public final class AlarmSchedule {
     }
 
     boolean canReach(Station other) {
-      return connected() && other.connected() && (cell == other.cell || bridge.up());
+      // Its own stall is no absence of the others.
+      return connected()
+          && other.connected()
+          && (other == this || !other.node.suspended())
+          && (cell == other.cell || bridge.up());
     }
 
     void start() {
@@ -161,7 +184,7 @@ public final class AlarmSchedule {
       left = false;
       stations.forEach(each -> each.saidGoodbye.remove(this));
       startedMillis = swarm.nowMillis();
-      watch = new AlarmWatch(SILENT_AFTER_MILLIS, kept);
+      watch = new AlarmWatch(new AlarmSettings(SILENT_AFTER_MILLIS, false), kept);
     }
 
     void crash() {
@@ -172,8 +195,35 @@ public final class AlarmSchedule {
       }
     }
 
+    void shutDown(boolean planned) {
+      if (planned) {
+        stations.stream()
+            .filter(this::canReach)
+            .filter(each -> !each.node.suspended())
+            .forEach(each -> each.saidGoodbye.add(this));
+        node.goodbye();
+      } else {
+        node.terminated();
+      }
+      swarm.run(1_000); // as an agent that stops, until its links have sent the notice
+      node.leave();
+      left = planned;
+      leftMillis = planned ? swarm.nowMillis() : leftMillis;
+      watch = null;
+    }
+
+    void wakeIfDue() {
+      if (node.suspended() && swarm.nowMillis() >= stalledUntilMillis) {
+        if (random.nextBoolean()) {
+          node.resume();
+        } else {
+          node.thaw();
+        }
+      }
+    }
+
     void look() {
-      if (!speaks || !node.running()) {
+      if (!speaks || !node.running() || node.suspended()) {
         return;
       }
       Now now = node.clock.now();
@@ -188,6 +238,7 @@ public final class AlarmSchedule {
                   node.core().links().stream()
                       .filter(view -> view.name().equals(link))
                       .noneMatch(LinkView::up),
+              false,
               open,
               now);
       kept = watch.waiting();
@@ -219,6 +270,11 @@ public final class AlarmSchedule {
   private void judge(Station sender, Statement statement) {
     for (Machine machine : statement.machines()) {
       Station about = byKey.get(machine.id());
+      if (statement.kind() == Kind.CRITICAL) {
+        Incident.readings(statement.subject())
+            .forEach(reading -> judge(sender, new Check(about, reading), statement));
+        continue;
+      }
       switch (statement.stage()) {
         case BEGUN -> begun(sender, about, statement);
         case BACK -> {
@@ -232,12 +288,69 @@ public final class AlarmSchedule {
     }
   }
 
+  private void judge(Station sender, Check check, Statement statement) {
+    long now = swarm.nowMillis();
+    Station about = check.station();
+    String name = check.reading() + " of " + about.node.id();
+    Optional<FaultyChecks.Fault> fault = about.checks.fault(check.reading());
+    // Otherwise the sender may have only an old report.
+    boolean informed =
+        laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
+    if (statement.stage() == Statement.Stage.BACK) {
+      if (informed
+          && fault
+              .filter(
+                  each ->
+                      each.lasts() && !each.flaps() && now - each.sinceMillis() > NOTICED_MILLIS)
+              .isPresent()) {
+        violate(sender, "said that " + name + " recovered");
+      }
+      stations.forEach(each -> each.alerted.remove(check));
+      return;
+    }
+    long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    if (statement.stage() == Statement.Stage.LASTS) {
+      violate(sender, "repeated a message within a day");
+    } else if (fault.isEmpty()
+        && laterMillis(sender, about) == 0
+        && isSteady(sender, about, began - 60_000)) {
+      violate(sender, "reported " + name + ", which was not critical for long");
+    } else if (now - began < SILENT_AFTER_MILLIS / 4 * 3 - SLICE_MILLIS) {
+      violate(sender, "reported " + name + " too early");
+    }
+    for (Station other : stations) {
+      long before = other.alerted.getOrDefault(check, -1L);
+      // A sender that does not know a machine closes its incidents without an all-clear.
+      if (before >= 0
+          && about.leftMillis < before - METERED_MILLIS
+          && isSteady(sender, other, before - 60_000)
+          && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
+          && (before < now || other == sender)) {
+        violate(sender, "repeated what " + other.node.id() + " had said of " + name);
+      }
+    }
+    if (statement.untilMillis() == 0) {
+      sender.alerted.put(check, now);
+    }
+  }
+
+  /** Whether a node has reached another one without interruption since this time. */
+  private static boolean isSteady(Station one, Station other, long sinceMillis) {
+    long reaches = one.reaches.get(other);
+    return reaches >= 0 && Math.max(reaches, one.stalledUntilMillis) <= sinceMillis;
+  }
+
   private void begun(Station sender, Station about, Statement statement) {
     long now = swarm.nowMillis();
     long missing = sender.misses.get(about);
-    boolean lasts = statement.kind() == Kind.SILENT && statement.untilMillis() == 0;
+    long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    if (sender.missedMillis.getOrDefault(about, -1L)
+        < began - NOTICED_MILLIS - laterMillis(sender, about)) {
+      violate(sender, "reported " + about.node.id() + ", which was there all the time");
+    }
+    boolean lasts = statement.untilMillis() == 0;
     // It may have been there for a moment since the incident began.
-    boolean since = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS > missing - 60_000;
+    boolean since = began > missing - 60_000;
     boolean early =
         missing < 0
             ? now - sender.reaches.get(about) > 2 * BEACON_MILLIS + laterMillis(sender, about)
@@ -291,9 +404,7 @@ public final class AlarmSchedule {
     for (Station other : stations) {
       long before = other.reported.getOrDefault(about, -1L);
       boolean same = before >= 0 && missing >= 0 && missing <= before && back < before;
-      boolean apart =
-          !other.equals(sender)
-              && (sender.reaches.get(other) < 0 || sender.reaches.get(other) > before - 60_000);
+      boolean apart = !other.equals(sender) && !isSteady(sender, other, before - 60_000);
       boolean crashed =
           Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
       if (same && !apart && !crashed && !crossed(sender, other, about)) {
@@ -340,6 +451,7 @@ public final class AlarmSchedule {
     stations.forEach(Station::start);
     for (int slice = 0; slice < SLICES && violations.isEmpty(); slice++) {
       swarm.run(SLICE_MILLIS);
+      stations.forEach(Station::wakeIfDue);
       follow();
       stations.forEach(Station::look);
       missed();
@@ -356,6 +468,8 @@ public final class AlarmSchedule {
         if (can) {
           one.saidGoodbye.remove(other);
           one.metMillis.put(other, now);
+        } else {
+          one.missedMillis.put(other, now);
         }
         one.reaches.merge(other, can ? now : -1, (old, next) -> can && old >= 0 ? old : next);
         one.misses.merge(other, can ? -1 : now, (old, next) -> !can && old >= 0 ? old : next);
@@ -363,19 +477,25 @@ public final class AlarmSchedule {
     }
   }
 
-  /** Finds silences that somebody should have reported by now. */
+  /** Finds absences and faults that somebody should have reported by now. */
   private void missed() {
     long now = swarm.nowMillis();
     for (Station sender : stations) {
-      if (!sender.speaks || !sender.node.running() || sender.openMillis < 0) {
+      if (!sender.speaks
+          || !sender.node.running()
+          || sender.node.suspended()
+          || sender.openMillis < 0) {
         continue;
       }
       for (Station about : stations) {
         long missing = sender.misses.getOrDefault(about, -1L);
-        long from =
+        long able =
             Math.max(
-                    Math.max(missing, sender.startedMillis),
-                    Math.max(sender.openMillis, joinedMillis))
+                Math.max(sender.stalledUntilMillis, sender.startedMillis),
+                Math.max(sender.openMillis, joinedMillis));
+        FaultyChecks.LASTING.forEach(reading -> missed(sender, new Check(about, reading), able));
+        long from =
+            Math.max(missing, able)
                 + SILENT_AFTER_MILLIS
                 + LATE_MILLIS
                 + laterMillis(sender, about);
@@ -391,6 +511,31 @@ public final class AlarmSchedule {
     }
   }
 
+  /** {@code ableMillis}: since when nothing keeps the sender from sending. */
+  private void missed(Station sender, Check check, long ableMillis) {
+    Station about = check.station();
+    Optional<FaultyChecks.Fault> fault =
+        about.checks.fault(check.reading()).filter(FaultyChecks.Fault::lasts);
+    if (fault.isEmpty()) {
+      return;
+    }
+    long since = fault.get().sinceMillis();
+    long from =
+        swarm.nowMillis()
+            - (fault.get().flaps() ? 2 : 1) * SILENT_AFTER_MILLIS
+            - LATE_MILLIS
+            - laterMillis(sender, about);
+    if (Math.max(since, ableMillis) <= from
+        && isSteady(sender, about, from)
+        && sender.watch.book().incidents().stream()
+            .filter(each -> each.kind() == Kind.CRITICAL)
+            .filter(each -> Incident.readings(each.subject()).contains(check.reading()))
+            .noneMatch(
+                each -> each.tells(about.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
+      violate(sender, "did not report " + check.reading() + " of " + about.node.id());
+    }
+  }
+
   /** How much later than usual a sender may notice something about a machine. */
   private static long laterMillis(Station sender, Station about) {
     return sender.node.metered || about.node.metered ? METERED_MILLIS : 0;
@@ -399,6 +544,7 @@ public final class AlarmSchedule {
   /** Whether a sender's ledger shows that people know of a machine. */
   private static boolean isKnown(Station sender, Station about, long missingMillis) {
     return sender.watch.book().incidents().stream()
+        .filter(incident -> incident.kind().isAbsence())
         .anyMatch(
             incident ->
                 incident.tells(
@@ -408,7 +554,7 @@ public final class AlarmSchedule {
   /** Causes a fault, or ends one. */
   private void happen() {
     Station any = stations.get(random.nextInt(stations.size()));
-    switch (random.nextInt(900)) {
+    switch (any.node.suspended() ? -1 : random.nextInt(900)) {
       case 0, 1, 2, 3, 4, 5 -> any.crash();
       case 6, 7, 8, 9, 10, 11, 12, 13 -> {
         if (!any.node.running()) {
@@ -426,18 +572,36 @@ public final class AlarmSchedule {
       }
       case 28, 29, 30 -> {
         if (any.connected()) {
-          stations.stream().filter(any::canReach).forEach(each -> each.saidGoodbye.add(any));
-          any.node.goodbye();
-          swarm.run(1_000); // as an agent that stops, until its links have sent the notice
-          any.node.leave();
-          any.left = true;
-          any.leftMillis = swarm.nowMillis();
-          any.watch = null;
+          any.shutDown(true);
         }
       }
       case 31, 32, 33 -> any.openMillis = -1;
       case 34, 35, 36, 37, 38, 39 ->
           any.openMillis = any.openMillis < 0 ? swarm.nowMillis() : any.openMillis;
+      case 40, 41 -> {
+        if (any.connected()) {
+          any.shutDown(false);
+        }
+      }
+      case 42, 43 -> {
+        if (any.connected()) {
+          any.shutDown(false);
+          any.start();
+          if (random.nextBoolean()) {
+            swarm.run(random.nextInt(3_000));
+            any.shutDown(false); // the restart fails
+          }
+        }
+      }
+      case 44, 45, 46, 47, 48, 49, 50, 51 ->
+          any.checks.toggle(FaultyChecks.LASTING.get(random.nextInt(2)), random.nextInt(3) == 0);
+      case 52, 53 -> any.checks.blip();
+      case 54, 55, 56, 57 -> {
+        if (any.speaks && any.node.running()) {
+          any.node.suspend();
+          any.stalledUntilMillis = swarm.nowMillis() + (20_000L << random.nextInt(8));
+        }
+      }
       default -> {}
     }
   }

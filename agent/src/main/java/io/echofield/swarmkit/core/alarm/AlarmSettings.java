@@ -1,0 +1,28 @@
+package io.echofield.swarmkit.core.alarm;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+
+/**
+ * What counts as an incident.
+ *
+ * @param silentAfterMillis how long a machine is missing or a reading critical before an alert; by
+ *     radio it takes about an hour
+ * @param expectsShutdowns whether a machine that sent a shutdown notice may always stay away
+ */
+public record AlarmSettings(long silentAfterMillis, boolean expectsShutdowns) {
+  /** Ten minutes, and only planned shutdowns are expected. */
+  public static final AlarmSettings USUAL = new AlarmSettings(600_000, false);
+
+  /** Whether a machine has shut down and is expected back, although nobody has said when. */
+  public boolean expectsBack(PeerView view) {
+    return !expectsShutdowns
+        && view.peer()
+            .flatMap(Peer::report)
+            .filter(HealthReport::isUnplannedStop)
+            // A pause without an end covers what people do to the machine meanwhile.
+            .filter(last -> last.pauseEndMillis().orElse(0) != Long.MAX_VALUE)
+            .isPresent();
+  }
+}

@@ -1,0 +1,81 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The health checks of a simulated machine, which fail for good, on and off, or for a moment. */
+final class FaultyChecks {
+  /** The readings that fail for long. */
+  static final List<String> LASTING = List.of("camera_up", "pump_up");
+
+  /** The reading that is critical for a minute at a time. */
+  static final String BRIEF = "door_up";
+
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final long BRIEF_APART_MILLIS = 40 * MINUTE_MILLIS;
+
+  private final LongSupplier clock;
+  private final Map<String, Fault> faults = new HashMap<>();
+  private long briefMillis = -BRIEF_APART_MILLIS;
+
+  /**
+   * The newest fault of a reading.
+   *
+   * @param untilMillis the greatest number while it lasts
+   * @param flaps whether the reading is fine in every fourth minute
+   */
+  record Fault(long sinceMillis, long untilMillis, boolean flaps) {
+    boolean lasts() {
+      return untilMillis == Long.MAX_VALUE;
+    }
+  }
+
+  FaultyChecks(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  /** Ends the fault of a reading, or begins one. */
+  void toggle(String reading, boolean flaps) {
+    long now = clock.getAsLong();
+    faults.merge(
+        reading,
+        new Fault(now, Long.MAX_VALUE, flaps),
+        (old, next) -> old.lasts() ? new Fault(old.sinceMillis(), now, old.flaps()) : next);
+  }
+
+  /** Makes {@link #BRIEF} critical, unless it was so lately. */
+  void blip() {
+    long now = clock.getAsLong();
+    briefMillis = now - briefMillis >= BRIEF_APART_MILLIS ? now : briefMillis;
+  }
+
+  Optional<Fault> fault(String reading) {
+    return Optional.ofNullable(faults.get(reading));
+  }
+
+  Findings findings() {
+    long now = clock.getAsLong();
+    List<Reading> readings = new ArrayList<>();
+    readings.add(reading(BRIEF, now - briefMillis < MINUTE_MILLIS));
+    for (String name : LASTING) {
+      boolean down =
+          fault(name)
+              .filter(Fault::lasts)
+              .filter(each -> !each.flaps() || (now - each.sinceMillis()) / MINUTE_MILLIS % 4 < 3)
+              .isPresent();
+      readings.add(reading(name, down));
+    }
+    return Findings.of(readings);
+  }
+
+  private static Reading reading(String name, boolean down) {
+    return new Reading(name, down ? 0 : 1_000, down ? HealthState.CRITICAL : HealthState.OK);
+  }
+}
