@@ -2,14 +2,11 @@ package io.echofield.swarmkit.notice;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import java.net.InetAddress;
-import java.net.URLDecoder;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -25,8 +22,8 @@ import java.util.regex.Pattern;
  * @param user empty if there is none; of Telegram the bot's token
  * @param host of Telegram's own service too
  * @param path without the slash at its beginning: an ntfy topic, or a chat of Telegram
- * @param options of a mail server {@code from}, {@code to} and {@code tls}, of ntfy {@code token};
- *     none of a webhook, whose options are its own
+ * @param options of a mail server {@code from}, {@code to} and {@code tls}, of ntfy {@code token},
+ *     of Telegram {@code topic}; none of a webhook, whose options are its own
  */
 public record Address(
     Service service,
@@ -57,7 +54,6 @@ public record Address(
       "write ntfy://HOST/TOPIC, smtp://USER:PASSWORD@HOST/?to=ADDRESS, telegram://TOKEN/CHAT,"
           + " https://HOST/PATH or file:/PATH";
 
-  private static final String TELEGRAM_HOST = "api.telegram.org";
   private static final int PORT_MAX = 65_535;
 
   /** On this port TLS begins with a command. */
@@ -93,13 +89,17 @@ public record Address(
           "[^:]+://(?:([^/?#]*)@)?(?:\\[([0-9a-fA-F:.]{2,45})]|([A-Za-z0-9._-]{1,253}))"
               + "(?::([0-9]{1,5}))?(?:/([^?#]*))?(?:\\?([^#]*))?");
 
-  private static final Pattern NTFY_TOPIC = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+  /** Apprise takes a list in one string. An option's value may be such a list too. */
+  private static final Pattern SEVERAL =
+      Pattern.compile("[^:]+://(?:(?!://).)*[,;][A-Za-z][A-Za-z0-9+]{1,15}://.*");
 
-  /** Group 1 is the token, 2 the chat, 3 a server other than Telegram's own. */
-  private static final Pattern TELEGRAM =
-      Pattern.compile(
-          "[^:]+://([0-9]{1,20}:[A-Za-z0-9_-]{1,128})/(-?[0-9]{1,20}|@[A-Za-z0-9_]{1,64})/?"
-              + "(?:\\?server=(https?://[^?#]+))?");
+  /** Other tools, or the shell around them, replace these. */
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\$\\{\\w+}|(?<=[/:=])\\$[A-Z]+_[A-Z_]+(?![^@/&:?])");
+
+  /** As in shoutrrr. */
+  private static final Map<String, String> ALIASES =
+      Map.of("fromaddress", "from", "toaddresses", "to");
 
   private static final Pattern MAIL_ADDRESS =
       Pattern.compile("[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,253}");
@@ -118,9 +118,13 @@ public record Address(
     }
     if (text.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
       return refused("must not have blanks; write a blank within a password as %20");
+    } else if (SEVERAL.matcher(text).matches()) {
+      return refused("must be one address; write several as a list, or in a file one in each line");
+    } else if (VARIABLE.matcher(text).find()) {
+      return refused("has a variable, which nothing replaces; write its value, and a $ as %24");
     }
     try {
-      return service == Service.TELEGRAM ? telegram(text) : parse(service, word, text);
+      return service == Service.TELEGRAM ? TelegramAddress.parse(text) : parse(service, word, text);
     } catch (IllegalArgumentException e) {
       return refused("must not have a lone %; write it as %25");
     }
@@ -155,17 +159,22 @@ public record Address(
             service,
             text,
             tls,
-            decoded(login[0]),
-            login.length == 1 ? "" : decoded(login[1]),
+            UrlOptions.decoded(login[0]),
+            login.length == 1 ? "" : UrlOptions.decoded(login[1]),
             host,
             port,
             orEmpty(form.group(5)),
-            service == Service.WEBHOOK ? new TreeMap<>() : options(orEmpty(form.group(6))));
-    return switch (service) {
-      case NTFY -> address.ntfy();
-      case MAIL -> address.mail();
-      default -> new Decoded.Accepted<>(address);
-    };
+            new TreeMap<>());
+    if (service == Service.WEBHOOK) {
+      return new Decoded.Accepted<>(address);
+    }
+    return UrlOptions.read(form.group(6), ALIASES)
+        .fold(
+            options -> {
+              Address read = address.with(address.path, options);
+              return service == Service.NTFY ? NtfyAddress.of(read) : read.mail(scheme);
+            },
+            Address::refused);
   }
 
   /** Asks no name service: the text has a colon. */
@@ -186,31 +195,19 @@ public record Address(
     };
   }
 
-  private Decoded<Address> ntfy() {
-    String topic = path.replaceFirst("/$", "");
-    if (!NTFY_TOPIC.matcher(topic).matches()) {
-      return refused(
-          (topic.isEmpty() ? "has no topic" : "must have a topic of a-z, A-Z, 0-9, _ and -")
-              + "; write ntfy://"
-              + shownHost()
-              + "/TOPIC");
-    }
-    return unknownOption(List.of("token"))
-        .<Decoded<Address>>map(Decoded.Rejected::new)
-        .orElseGet(() -> new Decoded.Accepted<>(with(topic, options)));
-  }
-
-  private Decoded<Address> mail() {
-    Optional<String> unknown = unknownOption(List.of("from", "to", "tls"));
+  private Decoded<Address> mail(String scheme) {
+    List<String> known = List.of("from", "to", "tls");
     SortedMap<String, String> all = new TreeMap<>(options);
-    if (url.startsWith("smtps") && !tls) {
+    if (scheme.equals("smtps") && !tls) {
       all.putIfAbsent("tls", "yes");
     }
     if (MAIL_ADDRESS.matcher(user).matches()) {
       all.putIfAbsent("from", user);
     }
-    if (unknown.isPresent()) {
-      return refused(unknown.get());
+    if (!known.containsAll(options.keySet())) {
+      return refused(UrlOptions.unknown(known));
+    } else if (user.isEmpty() != password.isEmpty()) {
+      return refused("must have both user and password, or neither; write USER:PASSWORD@HOST");
     } else if (!path.isEmpty()) {
       return refused("must not have a path; write smtp://" + shownHost() + "/?from=..&to=..");
     }
@@ -237,58 +234,8 @@ public record Address(
     return new Decoded.Accepted<>(with(path, all));
   }
 
-  private static Decoded<Address> telegram(String text) {
-    Matcher form = TELEGRAM.matcher(text);
-    if (!form.matches()) {
-      return refused(
-          "must have a bot's token and a chat; write telegram://123456:ABC/-100123, or @NAME for a"
-              + " public channel");
-    }
-    String server = form.group(3) == null ? "https://" + TELEGRAM_HOST : form.group(3);
-    return parse(server)
-        .fold(
-            at ->
-                new Decoded.Accepted<>(
-                    new Address(
-                        Service.TELEGRAM,
-                        server.replaceFirst("/$", ""),
-                        at.tls,
-                        form.group(1),
-                        "",
-                        at.host,
-                        at.port,
-                        form.group(2),
-                        new TreeMap<>())),
-            reason -> refused("server: " + reason));
-  }
-
-  private Address with(String newPath, SortedMap<String, String> newOptions) {
+  Address with(String newPath, SortedMap<String, String> newOptions) {
     return new Address(service, url, tls, user, password, host, port, newPath, newOptions);
-  }
-
-  private Optional<String> unknownOption(List<String> known) {
-    return options.keySet().stream().anyMatch(option -> !known.contains(option))
-        ? Optional.of(
-            "has an unknown option behind the ?; there "
-                + (known.size() == 1 ? "is " : "are ")
-                + String.join(", ", known))
-        : Optional.empty();
-  }
-
-  private static SortedMap<String, String> options(String query) {
-    SortedMap<String, String> options = new TreeMap<>();
-    for (String option : query.split("&", -1)) {
-      if (!option.isEmpty()) {
-        String[] pair = option.split("=", 2);
-        options.put(decoded(pair[0]), pair.length == 1 ? "" : decoded(pair[1]));
-      }
-    }
-    return options;
-  }
-
-  /** Per cent signs only: a plus is a plus. */
-  private static String decoded(String text) {
-    return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
   private static String orEmpty(String text) {
@@ -301,7 +248,14 @@ public record Address(
 
   /** Returns whether the host is this machine. */
   public boolean isLocal() {
-    return host.equals("localhost") || host.equals("::1") || host.matches("127(\\.[0-9]{1,3}){3}");
+    return host.equalsIgnoreCase("localhost")
+        || host.equals("::1")
+        || host.matches("127(\\.[0-9]{1,3}){3}");
+  }
+
+  /** Returns whether it has a password or a token; topics and paths may be secrets too. */
+  public boolean hasLogin() {
+    return !password.isEmpty() || options.containsKey("token") || service == Service.TELEGRAM;
   }
 
   /** Returns the beginning of a URL to this server: {@code https://ntfy.example.org:443}. */
@@ -312,12 +266,12 @@ public record Address(
 
   /** Returns the service and its host: {@code ntfy at ntfy.example.org}. */
   public String name() {
-    return service == Service.TELEGRAM && host.equals(TELEGRAM_HOST)
+    return service == Service.TELEGRAM && host.equals(TelegramAddress.HOST)
         ? "Telegram"
         : service.words + shownHost();
   }
 
-  private String shownHost() {
+  String shownHost() {
     return host.length() > HOST_SHOWN_MAX ? host.substring(0, HOST_SHOWN_MAX) + "..." : host;
   }
 

@@ -146,6 +146,65 @@ class NoticeSettingsTest {
             at + "everybody on this machine can read " + file + "; type: sudo chmod o= " + file);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "to: 'ntfy+http://a:hidden@h/t' | for ntfy at h crosses the network unencrypted",
+        "to: 'ntfy+http://tk_hidden@h/t' | for ntfy at h crosses the network unencrypted",
+        "to: 'http://a:hidden@h/t' | for webhook at h crosses the network unencrypted",
+        "to: 'tgram://1:hidden/1?server=http://h' | for Telegram at h crosses the network",
+        "alive: 'http://a:hidden@h/t' | for webhook at h crosses the network unencrypted",
+        "to: 'ntfy+http://a:hidden@127.0.0.1/t' |",
+        "to: 'ntfy+http://h/hidden' |",
+        "to: 'smtp://a@b.c:hidden@h/?to=a@b.c' |",
+        "to: 'https://ntfy.sh/hidden' | ntfy shows the JSON of a webhook as it is",
+        "to: 'https://discord.com/api/webhooks/1/hidden' | expects JSON of its own",
+        "to: 'https://discord.com/api/webhooks/1/hidden/slack' |"
+      })
+  void aDoubtfulAddressGetsTheSameWarningInTheConfigurationAndInAFile(String key, String warning)
+      throws IOException {
+    String[] parts = key.split("'", -1);
+    secret("secrets", parts[1]);
+    for (String setting : List.of(key, parts[0] + "file:secrets")) {
+      List<String> lines = obstacles("notices: {" + setting + "}");
+      assertThat(lines).hasSize(warning == null ? 0 : 1);
+      assertThat(lines).allMatch(line -> line.contains(warning) && !line.contains("hidden"));
+    }
+  }
+
+  @Test
+  void noLineOfAFileIsSilentlyIgnored() throws IOException {
+    secret("to", "\uFEFF; phones\r\nntfy://h/t\r\n");
+    secret("login", "\uFEFFBearer a\r\nBearer b\r\n");
+    secret("alive", "https://h/one\nhttps://h/two\n");
+    assertThat(obstacles("notices: {to: file:to}")).isEmpty();
+    assertThat(
+            obstacles(
+                """
+                notices:
+                  alive: file:alive
+                  to: {webhook: file:to, headers: {Authorization: file:login}}
+                """))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("login:2: this line is ignored"),
+            line -> assertThat(line).contains("to:2: an address must begin with https://"),
+            line -> assertThat(line).contains("alive:2: this line is ignored"));
+  }
+
+  private void secret(String name, String content) throws IOException {
+    Path file = machine.work.resolve(name);
+    SettingsFixture.write(file, content);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+  }
+
+  private List<String> obstacles(String yaml) throws IOException {
+    machine.file(yaml);
+    Path file = machine.loaded(AgentFlags.none()).file().orElseThrow();
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+    return machine.loaded(AgentFlags.none()).obstacles();
+  }
+
   @Test
   void aWorldReadablePasswordIsReported() throws IOException {
     machine.file("notices: {to: ['ntfy://h/t', 'ntfy://a:hidden@h/t']}");

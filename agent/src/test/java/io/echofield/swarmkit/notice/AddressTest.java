@@ -45,6 +45,80 @@ class AddressTest {
     assertThat(own.options()).containsEntry("token", "tk_1");
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "ntfys://tk_abc@h/t, tk_abc",
+    "ntfy://tk_abc:@h/t?mode=private, tk_abc",
+    "ntfy://:tk_0123456789abcdefghijklmnopqrs@h/t?Scheme=https, tk_0123456789abcdefghijklmnopqrs",
+    "ntfy://anna:tk_0123456789abcdefghijklmnopqrs@h/t, tk_0123456789abcdefghijklmnopqrs",
+    "ntfys://other@h/t?auth=token, other",
+    "ntfys://anna:other@h/t?auth=token, other",
+    "ntfys://tk_anna:secret@h/t,",
+    "ntfys://tk_anna@h/t?auth=basic,"
+  })
+  void anNtfyTokenMayStandWhereOtherToolsHaveIt(String text, String token) {
+    assertThat(read(text).options().get("token")).isEqualTo(token);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "tgram://1:A/-100:45, -100, 45",
+    "tgram://bot1:A/-100/?topic=45, -100, 45",
+    "tgram://1%3AA/%40site?thread=45, @site, 45",
+    "tgram://1:A/?to=-100, -100,",
+    "telegram://1:A@telegram?chats=-100:45, -100, 45",
+    "telegram://1:A@telegram/?channels=@site, @site,",
+    "telegram://1:A/-100?server=https://api.telegram.org&topic=45, -100, 45"
+  })
+  void aTelegramChatMayHaveATopicAndTheFormOfOtherTools(String text, String chat, String topic) {
+    Address bot = read(text);
+    assertThat(bot.user()).isEqualTo("1:A");
+    assertThat(bot.url()).isEqualTo("https://api.telegram.org");
+    assertThat(bot.path()).isEqualTo(chat);
+    assertThat(bot.options().get("topic")).isEqualTo(topic);
+  }
+
+  @Test
+  void noReceiverOfAMailIsLost() {
+    assertThat(read("smtp://h/?fromAddress=a@b.c&to=d@e.f&toAddresses=g@h.i,j@k.l").options())
+        .containsEntry("from", "a@b.c")
+        .containsEntry("to", "d@e.f,g@h.i,j@k.l");
+    assertThat(read("SMTPS://h:587?from=a@b.c&to=a@b.c").options()).containsEntry("tls", "yes");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ntfy://h:80/hidden | asks for TLS and for plain HTTP",
+        "ntfy://h/hidden?scheme=http | asks for TLS and for plain HTTP",
+        "ntfy://h/hidden?mode=cloud | has an unknown option",
+        "ntfy://h/t?token= | has no valid token",
+        "ntfy://h/t?auth=token | has no valid token",
+        "ntfy://h/t?token=hidden&token=b | has an option twice",
+        "ntfy://u:${hidden}@h/t | has a variable",
+        "ntfy://u:$NTFY_PASSWORD@h/t | has a variable",
+        "ntfy://u:$ecret@h/t | accepted",
+        "https://a/hidden,ntfy://h/t | must be one address",
+        "https://a/x?k=1;https://b/hidden | must be one address",
+        "https://a/notify?urls=json://b,json://c | accepted",
+        "smtp://:hidden@h?from=a@b.c&to=a@b.c | must have both user and password",
+        "smtp://hidden@h?from=a@b.c&to=a@b.c | must have both user and password",
+        "smtp://h?from=a@b.c&from=d@e.f&to=a@b.c | has an option twice",
+        "tgram://1:hidden/1/2 | must have one chat",
+        "tgram://1:hidden/1?to=2 | must have one chat",
+        "telegram://1:hidden@telegram?chats=1:5,2 | must have one chat",
+        "tgram://1:hidden/1:2?topic=3 | has two topics",
+        "tgram://1:hidden/1:news | must have a number as its topic",
+        "tgram://1:hidden/1?server=http://h&silent=yes | has an unknown option",
+        "tgram://1:A/1?server=https://u:hidden@h | server: must be a URL without a login",
+        "tgram://1:hidden/ | must have a bot's token and a chat"
+      },
+      quoteCharacter = '`')
+  void noPartOfAnAddressIsSilentlyIgnored(String text, String reason) {
+    assertThat(refusal(text)).startsWith(reason).doesNotContain("hidden");
+  }
+
   @Test
   void aMailUserMayBeAMailAddressAndIsTheSenderThen() {
     Address mail = read("smtp://ops@example.org:pa:ss@smtp.example.org?to=a@example.org,b@x.org");

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of addresses that are secrets, one in each line. Empty lines and lines that begin with #
- * do not count.
+ * A file of addresses that are secrets, one in each line. Empty lines and lines that begin with #,
+ * or with ; as in Apprise, are ignored.
  */
 public final class AddressFile {
   private static final int BYTES_MAX = 1 << 20;
@@ -51,7 +51,7 @@ public final class AddressFile {
     Iterator<String> lines = text.lines().map(String::strip).iterator();
     for (int number = 1; lines.hasNext(); number++) {
       String line = lines.next();
-      if (!line.isEmpty() && !line.startsWith("#")) {
+      if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith(";")) {
         found.add(new Line(number, line));
       }
     }

@@ -12,7 +12,10 @@ record TelegramWay(Web web) implements Service {
   @Override
   public String send(Address to, Notice notice) throws WayException {
     String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"{text}\",";
-    String template = chat + "\"link_preview_options\":{\"is_disabled\":true}}";
+    // Telegram knows no thread 1: the topic "General" gets what names none.
+    String topic = to.options().getOrDefault("topic", "1");
+    String thread = topic.equals("1") ? "" : "\"message_thread_id\":" + topic + ",";
+    String template = chat + thread + "\"link_preview_options\":{\"is_disabled\":true}}";
     return web.call(
         to,
         URI.create(to.url() + "/bot" + to.user() + "/sendMessage"),

@@ -62,6 +62,21 @@ public final class Template {
 
   private static final Pattern PLACE = Pattern.compile("\\{([a-z]+)}");
 
+  /** What is meant as a place, also {@code {Text}} and Zabbix's {@code {ALERT.MESSAGE}}. */
+  private static final Pattern LIKE_PLACE = Pattern.compile("\\{([A-Za-z_.]+)}");
+
+  private static final Pattern TEXT_PLACE = Pattern.compile("\\{(?:text|markdown|html)}");
+
+  /** What {@code curl -d} sends as a form: several fields, or one with a usual name. */
+  private static final Pattern LIKE_FORM =
+      Pattern.compile("\\w+=[^&]*&[\\w.\\[\\]-]+=|(?:text|message|msg|body|content|payload)=\\{");
+
+  /** The beginning of a form's last field, if its value is JSON. */
+  private static final Pattern JSON_FIELD = Pattern.compile("=(?:\\[\\s*)?\\{\\s*\"[^&]*$");
+
+  private static final String FOREIGN =
+      "has a placeholder of another tool; write {text} for the alert, and no variables";
+
   /** What Markdown gives a meaning; some only at the beginning. */
   private static final Pattern MARKDOWN =
       Pattern.compile("[\\\\`*_~|<>\\[\\]()&!]|^[#+=-]|(?<=^[0-9]{1,9})[.)]");
@@ -85,6 +100,10 @@ public final class Template {
    */
   public static Optional<String> fault(String template, String contentType) {
     Form form = form(template, contentType);
+    boolean lacksText = !TEXT_PLACE.matcher(template).find();
+    if (lacksText && ForeignPlaceholders.seemToBeIn(template)) {
+      return Optional.of(FOREIGN);
+    }
     return unknownPlace(template)
         .or(
             () ->
@@ -97,7 +116,7 @@ public final class Template {
 
   /** As {@link #fault}, for the URL of a webhook. */
   public static Optional<String> urlFault(String url) {
-    return unknownPlace(url)
+    return unknownPlace(withoutUser(url))
         .or(
             () -> {
               try {
@@ -115,7 +134,10 @@ public final class Template {
   }
 
   private static Optional<String> unknownPlace(String template) {
-    return PLACE
+    if (ForeignPlaceholders.areIn(template)) {
+      return Optional.of(FOREIGN);
+    }
+    return LIKE_PLACE
         .matcher(template)
         .results()
         .map(place -> place.group(1))
@@ -137,7 +159,16 @@ public final class Template {
     } else if (type.contains("xml") || type.contains("html")) {
       return Form.MARKUP;
     }
-    return type.isEmpty() && looksLikeJson(template.strip()) ? Form.JSON : Form.PLAIN;
+    return type.isEmpty() ? formByLooks(template.strip()) : Form.PLAIN;
+  }
+
+  private static Form formByLooks(String text) {
+    if (looksLikeJson(text)) {
+      return Form.JSON;
+    } else if (LIKE_FORM.matcher(text).lookingAt()) {
+      return Form.URL;
+    }
+    return text.startsWith("<?xml") ? Form.MARKUP : Form.PLAIN;
   }
 
   private static boolean looksLikeJson(String text) {
@@ -165,8 +196,20 @@ public final class Template {
             place ->
                 Matcher.quoteReplacement(
                     NAMES.contains(place.group(1))
-                        ? form.escaped(part(place.group(1), notice))
+                        ? escaped(
+                            part(place.group(1), notice),
+                            form,
+                            template.substring(0, place.start()))
                         : place.group()));
+  }
+
+  /** Escapes twice for JSON within a form, as in {@code payload={"text": "{text}"}}. */
+  private static String escaped(String part, Form form, String before) {
+    return form.escaped(form == Form.URL && JSON_FIELD.matcher(before).find() ? json(part) : part);
+  }
+
+  private static String withoutUser(String url) {
+    return url.replaceFirst("^([^:/]+://)[^/?#]*@", "$1");
   }
 
   private static String part(String name, Notice notice) {
@@ -183,7 +226,7 @@ public final class Template {
 
   /** The URL with the parts of a notice, and without a user. */
   static URI uri(String template, Notice notice) {
-    String url = fill(template, Form.URL, notice).replaceFirst("^([^:/]+://)[^/?#]*@", "$1");
+    String url = withoutUser(fill(template, Form.URL, notice));
     return URI.create(
         NOT_IN_URLS
             .matcher(url)

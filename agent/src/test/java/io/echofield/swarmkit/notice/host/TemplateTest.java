@@ -8,6 +8,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateTest {
   private static final Notice NOTICE =
@@ -28,6 +29,64 @@ class TemplateTest {
         .isEqualTo("a \"b\" \\& \\*c\\* \\\\ 5 %");
     assertThat(Template.fill("{html}", Form.JSON, NOTICE))
         .isEqualTo("a \\\"b\\\" &amp; *c* \\\\ 5 %");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(
+      strings = {
+        "{{text}}",
+        "{{ .Message }}",
+        "{{msg}} {text}",
+        "${text}",
+        "$MESSAGE",
+        "$SERVICEOUTPUT$",
+        "%message%",
+        "%(message)s",
+        "{ text }",
+        "{TEXT}",
+        "{node_name} {text}",
+        "{ALERT.MESSAGE}",
+        "%7Btext%7D"
+      })
+  void aPlaceholderOfAnotherToolIsRefusedEverywhere(String foreign) {
+    assertThat(Template.fault("{\"text\": \"" + foreign + "\"}", "")).isPresent();
+    assertThat(Template.fault(foreign, "text/plain")).isPresent();
+    assertThat(Template.urlFault("https://h/send?text=" + foreign)).isPresent();
+    assertThat(Template.headerFault(foreign)).isPresent();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"%s", "$1", "{0}", "[ALERT_DESCRIPTION]", "<MESSAGE>"})
+  void whatMayBeAPlaceholderIsRefusedIfNothingElseStandsForTheText(String foreign) {
+    assertThat(Template.fault("{\"text\": \"" + foreign + "\"}", "")).isPresent();
+    assertThat(Template.fault("{\"text\": \"" + foreign + " {text}\"}", "")).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(
+      strings = {
+        "{\"siren\": {\"on\": true}, \"more\": {}}",
+        "{\"$schema\": \"s\", \"text\": \"{text} #{incident}\"}",
+        "{\"query\": \"mutation { say(words: \\\"{node}\\\") { id } }\"}"
+      })
+  void whatOnlyResemblesAPlaceholderIsAccepted(String template) {
+    assertThat(Template.fault(template, "")).isEmpty();
+  }
+
+  @Test
+  void aTemplateWithoutATypeIsSentAsWhatItLooksLike() {
+    assertThat(Template.form("token=1&message={text}", "")).isEqualTo(Form.URL);
+    assertThat(Template.form("message={text}", "")).isEqualTo(Form.URL);
+    assertThat(Template.form("message={text}", "text/plain")).isEqualTo(Form.PLAIN);
+    assertThat(Template.form("node={node}: {text}", "")).isEqualTo(Form.PLAIN);
+    assertThat(Template.form("<?xml version=\"1.0\"?><t>{text}</t>", "")).isEqualTo(Form.MARKUP);
+  }
+
+  @Test
+  void jsonWithinAFormIsEscapedForBoth() {
+    Notice quoted = new Notice("base", "\"", "", Instant.EPOCH, false);
+    assertThat(Template.fill("payload={\"t\": \"{text}\"}&t={text}", Form.URL, quoted))
+        .isEqualTo("payload={\"t\": \"%5C%22\"}&t=%22");
   }
 
   @Test

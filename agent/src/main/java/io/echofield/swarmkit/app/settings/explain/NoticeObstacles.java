@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.explain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.CommandLine;
@@ -14,13 +15,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Finds what keeps notices from leaving this machine: files with addresses, and programs. */
 final class NoticeObstacles {
+  private static final Pattern LOGIN_HEADER = Pattern.compile("(?i)authorization|.*(token|key)");
+
+  /** Host and path of Discord, unless it plays Slack, and of workflows in Teams. */
+  private static final Pattern NEEDS_TEMPLATE =
+      Pattern.compile(
+          "discord(app)?\\.com/api/webhooks/[^/]+/[^/]+|.*\\.environment\\.api\\.powerplatform\\.com/.*");
+
   private NoticeObstacles() {}
 
   /**
@@ -30,48 +39,108 @@ final class NoticeObstacles {
    */
   static List<String> ofDestinations(NoticeSetting notices, Optional<Path> configuration) {
     List<String> lines = new ArrayList<>();
-    Set<Path> addresses = new LinkedHashSet<>();
-    Set<Path> headers = new LinkedHashSet<>();
     for (Destination to : notices.to()) {
       to.headers().values().stream()
           .filter(value -> value.startsWith(Destination.FILE))
-          .forEach(value -> headers.add(AddressFile.path(value)));
+          .map(AddressFile::path)
+          .forEach(file -> onlyLine(file, "the header's value", lines));
       if (to.kind() == Destination.Kind.PROGRAM) {
         program(to, lines);
       } else if (to.kind() == Destination.Kind.URL && to.address().startsWith(Destination.FILE)) {
-        addresses.add(AddressFile.path(to.address()));
-      } else if (hasPassword(to) && configuration.filter(NoticeObstacles::isOpen).isPresent()) {
-        lines.add(
-            "everybody on this machine can read the password for "
-                + to.name()
-                + " here; write the address into a file, and file:/PATH here");
+        Path file = AddressFile.path(to.address());
+        file(file, "one address in each line", lines)
+            .forEach(line -> inFile(file, line, to, lines).ifPresent(at -> use(at, to, lines)));
+        readers(file, lines);
+      } else if (to.kind() == Destination.Kind.URL) {
+        parsed(to.address())
+            .ifPresent(address -> inConfiguration(address, to, configuration, lines));
       }
     }
-    addresses.forEach(file -> file(file, true, lines));
-    headers.forEach(file -> file(file, false, lines));
-    return lines;
+    return lines.stream().distinct().toList();
   }
 
   /** Returns lines for the user, about {@code notices.alive}. */
   static List<String> ofAlive(NoticeSetting notices) {
     List<String> lines = new ArrayList<>();
-    notices
-        .alive()
-        .filter(url -> url.startsWith(Destination.FILE))
-        .ifPresent(url -> file(AddressFile.path(url), true, lines));
+    String url = notices.alive().orElse("");
+    Destination call = new Destination(Destination.Kind.URL, url, "GET", new TreeMap<>(), "");
+    Optional<Address> address = parsed(url);
+    if (url.startsWith(Destination.FILE)) {
+      Path file = AddressFile.path(url);
+      address = onlyLine(file, "the URL", lines).flatMap(line -> inFile(file, line, call, lines));
+    }
+    address.ifPresent(at -> use(at, call, lines));
     return lines;
   }
 
-  /** Topics and paths may be secrets too, but only their owner knows. */
-  private static boolean hasPassword(Destination to) {
-    return to.kind() == Destination.Kind.URL
-        && Address.parse(to.address())
-            .fold(
-                good ->
-                    !good.password().isEmpty()
-                        || good.options().containsKey("token")
-                        || good.service() == Address.Service.TELEGRAM,
-                reason -> false);
+  private static Optional<Address> parsed(String text) {
+    return Address.parse(text).fold(Optional::of, reason -> Optional.empty());
+  }
+
+  private static void inConfiguration(
+      Address address, Destination to, Optional<Path> configuration, List<String> lines) {
+    if (address.hasLogin() && configuration.filter(NoticeObstacles::isOpen).isPresent()) {
+      lines.add(
+          "everybody on this machine can read the password for "
+              + to.name()
+              + " here; write the address into a file, and file:/PATH here");
+    }
+    use(address, to, lines);
+  }
+
+  /** Returns the address in a line of a file; empty if it is none that the destination can use. */
+  private static Optional<Address> inFile(
+      Path file, AddressFile.Line line, Destination to, List<String> lines) {
+    Optional<String> fault = Address.parse(line.text()).fold(good -> fault(good, to), Optional::of);
+    fault.ifPresent(why -> lines.add(file + ":" + line.line() + ": an address " + why));
+    return parsed(line.text()).filter(good -> fault.isEmpty());
+  }
+
+  private static Optional<String> fault(Address address, Destination to) {
+    if (address.service() == Address.Service.WEBHOOK) {
+      return Template.urlFault(address.url());
+    }
+    return to.equals(Destination.of(Destination.Kind.URL, to.address()))
+        ? Optional.empty()
+        : Optional.of(
+            "must begin with https:// or http:// here; move others to a file of their own");
+  }
+
+  /** Adds what is wrong with the way in which a valid address is used. */
+  private static void use(Address address, Destination to, List<String> lines) {
+    boolean logsIn =
+        address.hasLogin()
+            || to.headers().keySet().stream().anyMatch(LOGIN_HEADER.asMatchPredicate());
+    boolean isMail = address.service() == Address.Service.MAIL;
+    if (logsIn && !isMail && !address.tls() && !address.isLocal()) {
+      lines.add(
+          "the password or token for "
+              + address.name()
+              + " crosses the network unencrypted; if the server has TLS, write "
+              + (address.service() == Address.Service.NTFY ? "ntfy://" : "https://"));
+    }
+    boolean usualJson =
+        address.service() == Address.Service.WEBHOOK
+            && to.template().isEmpty()
+            && !to.method().equals("GET");
+    String place = address.host().toLowerCase(Locale.ROOT) + "/" + address.path();
+    if (usualJson && place.startsWith("ntfy.sh/")) {
+      lines.add("ntfy shows the JSON of a webhook as it is; write ntfy://ntfy.sh/TOPIC");
+    } else if (usualJson && NEEDS_TEMPLATE.matcher(place).matches()) {
+      lines.add(address.name() + " expects JSON of its own; give it a template");
+    }
+  }
+
+  /** Returns the first line of a file that should have no other. */
+  @CanIgnoreReturnValue
+  private static Optional<AddressFile.Line> onlyLine(
+      Path file, String content, List<String> lines) {
+    List<AddressFile.Line> all = file(file, content + " into it", lines);
+    if (all.size() > 1) {
+      lines.add(file + ":" + all.get(1).line() + ": this line is ignored; keep only " + content);
+    }
+    readers(file, lines);
+    return all.stream().findFirst();
   }
 
   private static void program(Destination to, List<String> lines) {
@@ -81,13 +150,14 @@ final class NoticeObstacles {
         .ifPresent(why -> lines.add("no notice goes to the " + to.name() + ": " + why));
   }
 
-  private static void file(Path file, boolean hasAddresses, List<String> lines) {
+  /** Returns the lines of a file that are text. */
+  private static List<AddressFile.Line> file(Path file, String content, List<String> lines) {
     List<AddressFile.Line> all;
     try {
       all = AddressFile.read(file);
     } catch (FileText.TooLongException e) {
       lines.add(AddressFile.tooLong(file));
-      return;
+      return List.of();
     } catch (IOException e) {
       // Debian gives each user a group of the same name.
       String rights =
@@ -104,17 +174,16 @@ final class NoticeObstacles {
                   + " on this machine; write the address into it, then type: "
                   + rights
               : ThisUser.name() + " cannot read " + file + "; type: " + rights);
-      return;
+      return List.of();
     }
     if (all.isEmpty()) {
-      lines.add(file + " is empty; write " + (hasAddresses ? "one address in each line" : "it"));
+      lines.add(file + " is empty; write " + content);
     }
-    for (AddressFile.Line line : all) {
-      String place = file + ":" + line.line() + ": an address ";
-      line.fault(file)
-          .or(() -> hasAddresses ? fault(line.text()).map(place::concat) : Optional.empty())
-          .ifPresent(lines::add);
-    }
+    all.forEach(line -> line.fault(file).ifPresent(lines::add));
+    return all.stream().filter(line -> line.fault(file).isEmpty()).toList();
+  }
+
+  private static void readers(Path file, List<String> lines) {
     if (isOpen(file)) {
       lines.add(
           "everybody on this machine can read "
@@ -122,16 +191,6 @@ final class NoticeObstacles {
               + "; type: sudo chmod o= "
               + ShellWord.of(file));
     }
-  }
-
-  private static Optional<String> fault(String address) {
-    return Address.parse(address)
-        .fold(
-            good ->
-                good.service() == Address.Service.WEBHOOK
-                    ? Template.urlFault(address)
-                    : Optional.empty(),
-            Optional::of);
   }
 
   private static boolean isOpen(Path file) {

@@ -1,0 +1,60 @@
+package io.echofield.swarmkit.notice;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Checks the address of an ntfy topic, and finds its access token wherever Apprise or shoutrrr have
+ * it. Pure.
+ */
+final class NtfyAddress {
+  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+  /** A user like this is a token. */
+  private static final Pattern LIKE_TOKEN = Pattern.compile("tk_.+");
+
+  /** What the server issues; no password has this form by chance. */
+  private static final Pattern TOKEN = Pattern.compile("tk_[A-Za-z0-9_-]{29}");
+
+  private static final int HTTP_PORT = 80;
+
+  private NtfyAddress() {}
+
+  /** Returns the address with its topic as the path, and a token as the option of this name. */
+  static Decoded<Address> of(Address read) {
+    String topic = read.path().replaceFirst("/$", "");
+    SortedMap<String, String> options = new TreeMap<>(read.options());
+    // These say what applies anyway.
+    options.remove("mode", "private");
+    options.remove("scheme", read.tls() ? "https" : "http");
+    boolean basic = options.remove("auth", "basic");
+    boolean token = options.remove("auth", "token");
+    if (!TOPIC.matcher(topic).matches()) {
+      return new Decoded.Rejected<>(
+          (topic.isEmpty() ? "has no topic" : "must have a topic of a-z, A-Z, 0-9, _ and -")
+              + "; write ntfy://"
+              + read.shownHost()
+              + "/TOPIC");
+    } else if (read.tls() && (read.port() == HTTP_PORT || options.remove("scheme", "http"))) {
+      return new Decoded.Rejected<>(
+          "asks for TLS and for plain HTTP; for a server without TLS write ntfy+http://");
+    } else if (!List.of("token").containsAll(options.keySet())) {
+      return new Decoded.Rejected<>(UrlOptions.unknown(List.of("token")));
+    }
+    if (token || (!basic && hasTokenAsLogin(read))) {
+      options.putIfAbsent("token", read.password().isEmpty() ? read.user() : read.password());
+    }
+    return options.getOrDefault("token", "none").matches("[!-~]+")
+        ? new Decoded.Accepted<>(read.with(topic, options))
+        : new Decoded.Rejected<>("has no valid token; write the one that begins with tk_");
+  }
+
+  private static boolean hasTokenAsLogin(Address read) {
+    return read.password().isEmpty()
+        ? LIKE_TOKEN.matcher(read.user()).matches()
+        : TOKEN.matcher(read.password()).matches();
+  }
+}
