@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** The letters that are not delivered yet, oldest first. One thread at a time. */
 final class LetterQueue {
-  /** With more letters than this for one route, the oldest are dropped. */
+  /** With more letters than this for one route and quota, the oldest are dropped. */
   private static final int LETTERS_MAX = 200;
 
   /** More letters than this become a summary. */
@@ -95,6 +95,10 @@ final class LetterQueue {
     return entries.stream().filter(each -> each.letter.route().equals(route)).toList();
   }
 
+  List<Entry> of(Route route, Quota quota) {
+    return of(route).stream().filter(each -> Quota.of(each.letter.notice()) == quota).toList();
+  }
+
   /** Returns how many letters wait that their authors do not count themselves. */
   long waiting(Route route) {
     return of(route).stream().filter(each -> each.offer.kept).count();
@@ -106,8 +110,8 @@ final class LetterQueue {
    * @param refused whether the last message was refused; its text may be the reason, so a new
    *     letter goes first
    */
-  List<Entry> next(Route route, boolean refused, Instant now) {
-    List<Entry> all = of(route);
+  List<Entry> next(Route route, Quota quota, boolean refused, Instant now) {
+    List<Entry> all = of(route, quota);
     Optional<Entry> fresh = all.stream().filter(Entry::isFresh).findFirst();
     if (refused && fresh.isPresent()) {
       return List.of(fresh.get());
@@ -146,8 +150,10 @@ final class LetterQueue {
 
   private void save() {
     for (Route route : routes()) {
-      List<Entry> kept = of(route).stream().filter(each -> each.offer.kept).toList();
-      entries.removeAll(kept.subList(0, Math.max(0, kept.size() - LETTERS_MAX)));
+      for (Quota quota : Quota.values()) {
+        List<Entry> kept = of(route, quota).stream().filter(each -> each.offer.kept).toList();
+        entries.removeAll(kept.subList(0, Math.max(0, kept.size() - LETTERS_MAX)));
+      }
     }
     file.write(
         entries.stream()

@@ -79,6 +79,7 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
   private final Map<Route, Message> unanswered = new HashMap<>();
 
   private volatile Predicate<String> isOver = action -> false;
+  private volatile int ruleAlerts;
 
   /**
    * @param everybody where notices go that are for people in general
@@ -205,8 +206,11 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
     synchronized (this) {
       for (Route route : queue.routes()) {
         Outlet outlet = outlet(route);
-        if (!threads.isShutdown() && outlet.isReady() && busy.add(route)) {
-          calls.put(route, next(route, outlet));
+        for (Quota quota : Quota.values()) {
+          boolean due = !queue.of(route, quota).isEmpty() && outlet.isReady(quota);
+          if (due && !threads.isShutdown() && busy.add(route)) {
+            calls.put(route, next(route, quota, outlet));
+          }
         }
       }
       queue.giveUp(busy);
@@ -214,11 +218,11 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
     calls.forEach((route, entries) -> start(() -> call(route, entries)));
   }
 
-  private List<Entry> next(Route route, Outlet outlet) {
+  private List<Entry> next(Route route, Quota quota, Outlet outlet) {
     Message again = unanswered.get(route);
-    return again != null && queue.of(route).containsAll(again.entries())
+    return again != null && queue.of(route, quota).containsAll(again.entries())
         ? again.entries()
-        : queue.next(route, outlet.refuses(), clock.instant());
+        : queue.next(route, quota, outlet.refuses(), clock.instant());
   }
 
   private void start(Runnable work) {
@@ -255,7 +259,7 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
       deferred.forEach(receiver -> outlet(new Route(route.to(), receiver)).defer(e.getMessage()));
     }
     synchronized (this) {
-      unanswered.remove(route);
+      unanswered.remove(route, message);
       queue.delivered(message.entries(), message.notice(), deferred);
     }
   }
@@ -319,7 +323,12 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
     return false;
   }
 
-  /** Whether notices to everybody may leave now, as far as is known. */
+  /** Takes how many alerts of rules wait in the ledger, for {@link #rows}. */
+  void rulesWait(int alerts) {
+    ruleAlerts = alerts;
+  }
+
+  /** Whether alerts about incidents may leave now, as far as is known. */
   public boolean isReady() {
     return everywhere().stream().anyMatch(Outlet::isReady);
   }
@@ -363,7 +372,7 @@ public final class NoticeOffice implements NoticeDesk, AutoCloseable {
    * destination.
    */
   public List<Map<String, Object>> rows() {
-    long incidents = everybody.isEmpty() ? 0 : unreported.unsent();
+    long incidents = everybody.isEmpty() ? 0 : unreported.unsent() + ruleAlerts;
     return everybody.stream().map(to -> row(to, incidents)).toList();
   }
 

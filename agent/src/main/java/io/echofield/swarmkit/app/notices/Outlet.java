@@ -7,6 +7,8 @@ import io.echofield.swarmkit.notice.WayException.Outcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +25,10 @@ import org.slf4j.LoggerFactory;
 final class Outlet {
   private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
 
-  /** Most messages in an hour that may have arrived; what comes then waits for a summary. */
+  /**
+   * Most messages of each {@link Quota} in an hour that may have arrived; further ones wait for a
+   * summary.
+   */
   static final int HOUR_MAX = 20;
 
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -48,7 +53,7 @@ final class Outlet {
   private final Lock calls = new ReentrantLock();
 
   // guarded by this object's monitor
-  private final Deque<Long> sent = new ArrayDeque<>();
+  private final Map<Quota, Deque<Long>> sent = new EnumMap<>(Quota.class);
   private Optional<String> fault = Optional.empty();
   private boolean lasting;
 
@@ -127,12 +132,23 @@ final class Outlet {
   }
 
   /** Whether it is worth a try: not too soon after a failure, nor after too many messages. */
-  synchronized boolean isReady() {
+  synchronized boolean isReady(Quota quota) {
     long now = nanos.getAsLong();
-    while (!sent.isEmpty() && now - sent.getFirst() >= HOUR_NANOS) {
-      sent.removeFirst();
-    }
-    return now - againNanos >= 0 && sent.size() < HOUR_MAX;
+    sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
+    return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
+  }
+
+  /** The same for an alert about an incident. */
+  boolean isReady() {
+    return isReady(Quota.INCIDENTS);
+  }
+
+  private synchronized Deque<Long> sent(Quota quota) {
+    return sent.computeIfAbsent(quota, each -> new ArrayDeque<>());
+  }
+
+  private synchronized void count(Notice notice) {
+    sent(Quota.of(notice)).addLast(nanos.getAsLong());
   }
 
   /** Allows the next attempt now, unless the other side asked for time. */
@@ -179,9 +195,13 @@ final class Outlet {
   private String call(Notice notice, long deadlineNanos) throws WayException {
     try {
       String answer = way.send(notice, deadlineNanos);
+      count(notice);
       works(Optional.empty());
       return answer;
     } catch (WayException e) {
+      if (e.isPartial() || e.outcome() == Outcome.UNKNOWN) {
+        count(notice);
+      }
       ended(e);
       throw e;
     } catch (RuntimeException e) {
@@ -198,9 +218,6 @@ final class Outlet {
       return;
     }
     fails(e.getMessage(), e.isLasting(), false);
-    if (e.outcome() == Outcome.UNKNOWN) {
-      sent.addLast(failedNanos);
-    }
     quietNanos = failedNanos + e.retryAfter().toNanos();
     againNanos = quietNanos - againNanos > 0 ? quietNanos : againNanos;
   }
@@ -248,7 +265,6 @@ final class Outlet {
 
   private synchronized void works(Optional<String> refused) {
     refusedReceiver = refused;
-    sent.addLast(nanos.getAsLong());
     fault = Optional.empty();
     unreachable = false;
     failures = 0;

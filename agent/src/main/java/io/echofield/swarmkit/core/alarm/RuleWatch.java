@@ -30,6 +30,11 @@ public final class RuleWatch {
   /** A backlog delays a late alert no longer than this. */
   private static final long BACKLOG_MILLIS_MAX = 30 * 60_000;
 
+  /** More late alerts than this, or two of which one is a week old, become one message. */
+  private static final int SINGLY_MAX = 5;
+
+  private static final long WEEK_MILLIS = 7 * 86_400_000L;
+
   // fixed
   private final LastLinks links = new LastLinks();
   private final UnsentAlerts unsent;
@@ -42,6 +47,8 @@ public final class RuleWatch {
   private final NavigableSet<TaskKey> sent = new TreeSet<>();
 
   private final List<Command> records = new ArrayList<>();
+  private Optional<Now> looked = Optional.empty();
+  private long resumedMono = Long.MIN_VALUE / 2;
   private long backlogMono = Long.MIN_VALUE / 2;
 
   /** When an alert was first seen here, and whether it was late then. */
@@ -69,7 +76,10 @@ public final class RuleWatch {
   public List<RuleAlert> due(SwarmNode node, OptionalLong openSinceMono, Now now) {
     links.follow(node);
     patience.at(node, now, openSinceMono);
-    if (!catchUp(node)) {
+    resumedMono = stoodStill(now) && !node.roster().open() ? now.monoMillis() : resumedMono;
+    looked = Optional.of(now);
+    // Another sender may have stepped in meanwhile, and its record is on its way.
+    if (!catchUp(node) || now.monoMillis() - resumedMono < QUIET_MILLIS) {
       return List.of();
     }
     backlogMono = unsent.takeBacklog() ? now.monoMillis() : backlogMono;
@@ -91,6 +101,33 @@ public final class RuleWatch {
     return due;
   }
 
+  /** During a suspend only the wall clock runs. */
+  private boolean stoodStill(Now now) {
+    return looked
+        .filter(
+            before ->
+                now.wallMillis() - before.wallMillis() > QUIET_MILLIS
+                    || now.monoMillis() - before.monoMillis() > QUIET_MILLIS)
+        .isPresent();
+  }
+
+  /** Returns the alerts of each message, for those that are {@link #due}. */
+  public static List<List<RuleAlert>> messages(List<RuleAlert> due, long nowWallMillis) {
+    List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
+    boolean old = late.size() > 1 && nowWallMillis - late.get(0).at().wallMillis() > WEEK_MILLIS;
+    List<List<RuleAlert>> messages = new ArrayList<>();
+    if (old || late.size() > SINGLY_MAX) {
+      messages.add(late);
+    }
+    due.subList(messages.isEmpty() ? 0 : late.size(), due.size())
+        .forEach(alert -> messages.add(List.of(alert)));
+    return messages;
+  }
+
+  private static boolean isLate(RuleAlert alert, long nowWallMillis) {
+    return nowWallMillis - alert.at().wallMillis() > UnsentAlerts.LATE_MILLIS;
+  }
+
   private void forgetAllBut(List<RuleAlert> all) {
     NavigableSet<TaskKey> keys = new TreeSet<>();
     all.forEach(alert -> keys.add(alert.task()));
@@ -103,7 +140,7 @@ public final class RuleWatch {
 
   /** The rest of a backlog may show that a late alert was sent, or bring more for one summary. */
   private boolean awaitsBacklog(RuleAlert alert, Now now) {
-    boolean late = now.wallMillis() - alert.at().wallMillis() > UnsentAlerts.LATE_MILLIS;
+    boolean late = isLate(alert, now.wallMillis());
     Found first = found.computeIfAbsent(alert.task(), key -> new Found(now.monoMillis(), late));
     return first.late()
         && now.monoMillis() - backlogMono < QUIET_MILLIS
@@ -123,6 +160,11 @@ public final class RuleWatch {
   /** Whether an alert waits for its turn, so that the caller should find out if it could leave. */
   public boolean waits() {
     return patience.asked();
+  }
+
+  /** Returns how many alerts no node had sent at the last look, without those sent since. */
+  public int unsent() {
+    return (int) found.keySet().stream().filter(key -> !sent.contains(key)).count();
   }
 
   /** Call when a message with these alerts was accepted, then write the {@link #records}. */

@@ -162,6 +162,31 @@ class NoticeOfficeTest {
   }
 
   @Test
+  void textsOfRulesNeitherUseUpTheLimitOfIncidentsNorPushThemOutOfTheQueue() throws Exception {
+    closed.add("mail");
+    assertThat(Futures.getUnchecked(office.tell(new Notice("base", "silent", "a1", now, true))))
+        .isTrue();
+    for (int i = 1; i <= 210; i++) {
+      var unused = office.send(PHONE, notice("rule " + i), "", FAR);
+      unused = office.send(MAIL, notice("rule " + i), "", FAR);
+    }
+    assertThat(tell("one more")).isFalse();
+    assertThat(office.isReady()).isTrue();
+    assertThat(Futures.getUnchecked(office.tell(new Notice("base", "back", "a1", now, false))))
+        .isTrue();
+    assertThat(arrived).hasSize(Outlet.HOUR_MAX + 2).endsWith("phone: back");
+    arrived.clear();
+    closed.clear();
+    pass(Duration.ofMinutes(10));
+    office.deliver(action -> false);
+    assertThat(arrived)
+        .satisfiesExactly(
+            text -> assertThat(text).startsWith("mail: silent"),
+            text -> assertThat(text).startsWith("mail: back"),
+            text -> assertThat(text).startsWith("mail: 200 messages waited"));
+  }
+
+  @Test
   void afterAWeekWithoutDeliveryOneSummaryReplacesTheQueuedNotices() throws Exception {
     closed.add("phone");
     for (int i = 1; i <= 3; i++) {

@@ -80,10 +80,12 @@ class RuleWatchTest {
     void look() {
       book.follow(node.core());
       List<RuleAlert> due = watch.due(node.core(), openSince, node.clock.now());
-      if (openSince.isPresent() && !due.isEmpty()) {
-        count++;
-        messages.add(due.stream().map(RuleWatchTest::text).toList());
-        watch.sent(due);
+      for (List<RuleAlert> message : RuleWatch.messages(due, node.wallMillis())) {
+        if (openSince.isPresent()) {
+          count++;
+          messages.add(message.stream().map(RuleWatchTest::text).toList());
+          watch.sent(message);
+        }
       }
       for (Command record : watch.records()) {
         if (node.command(record).filter(Reply.Accepted.class::isInstance).isPresent()) {
@@ -140,7 +142,7 @@ class RuleWatchTest {
   private void run(long minutes) {
     for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
       swarm.run(SLICE_MILLIS);
-      senders.stream().filter(sender -> sender.node.running()).forEach(Sender::look);
+      senders.stream().filter(sender -> !sender.node.suspended()).forEach(Sender::look);
     }
   }
 
@@ -250,6 +252,7 @@ class RuleWatchTest {
     own.openSince = OptionalLong.empty();
     fault();
     assertThat(messages).isEmpty();
+    assertThat(List.of(own.watch.unsent(), other.watch.unsent())).containsExactly(1, 0);
     own.open();
     run(1);
     assertThat(List.of(own.count, other.count)).containsExactly(1, 0);
@@ -286,6 +289,24 @@ class RuleWatchTest {
     hut.heal(cell);
     run(15);
     assertThat(List.of(stays.count, returns.count)).containsExactly(2, 0);
+  }
+
+  @Test
+  void aSenderThatStoodStillWaitsForTheRecordsOfOthers() {
+    start("notify");
+    Sender own = new Sender(van, Cause.NOTIFY);
+    Sender other = new Sender(base, Cause.NOTIFY);
+    own.openSince = OptionalLong.empty();
+    other.openSince = OptionalLong.empty();
+    fault();
+    own.open();
+    van.suspend();
+    other.open();
+    run(10);
+    van.resume();
+    own.look();
+    run(10);
+    assertThat(List.of(own.count, other.count)).containsExactly(0, 1);
   }
 
   @Test
