@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.alarm.Announcement.State;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +26,10 @@ final class AbsenceCalls {
   ApiAnswer away(Arguments arguments) {
     Instant until = arguments.time("until");
     if (!until.isAfter(Instant.now())) {
-      return ApiAnswer.error(Exit.USAGE, until + " has passed", "give a later time");
+      return ApiAnswer.error(
+          Exit.USAGE,
+          ComingTime.exact(until, ZoneId.systemDefault()) + " has passed",
+          "give a later time");
     }
     // The ledger has whole seconds.
     long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);

@@ -4,10 +4,12 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Entries of the ledger as JSON documents. Called on the node's thread. */
 final class EntryDocuments {
@@ -46,7 +48,8 @@ final class EntryDocuments {
         .with("time", Documents.time(entry.hlc().wallMillis()))
         .with("author", names.field(entry.author()))
         .with("kind", said.kind())
-        .with("text", said.text());
+        .with("text", said.text())
+        .with("plain", Optional.of(said.plain()).filter(plain -> !plain.equals(said.text())));
   }
 
   private boolean proven(StoredEntry stored) {
@@ -56,7 +59,12 @@ final class EntryDocuments {
         : node.ledger().log(entry.log()).provenSeq() >= entry.seq();
   }
 
-  private record Said(String kind, String text) {}
+  /** {@code plain}: the text for people, without numbers of the protocol. */
+  private record Said(String kind, String text, String plain) {
+    Said(String kind, String text) {
+      this(kind, text, text);
+    }
+  }
 
   private final class Wording implements Body.Visitor<Said> {
     @Override
@@ -74,7 +82,10 @@ final class EntryDocuments {
     public Said life(Body.Life life) {
       String place = "gen " + life.gen() + " term " + life.term();
       String kind = life.phase().name().toLowerCase(Locale.ROOT);
-      return new Said(kind, life.reason().isEmpty() ? place : place + ": " + life.reason());
+      return new Said(
+          kind,
+          life.reason().isEmpty() ? place : place + ": " + life.reason(),
+          RepairNote.plain(life.reason()));
     }
 
     @Override
@@ -84,17 +95,17 @@ final class EntryDocuments {
 
     @Override
     public Said reopen(Body.Reopen reopen) {
-      return new Said("reopen", "gen " + reopen.gen());
+      return new Said("reopen", "gen " + reopen.gen(), "");
     }
 
     @Override
     public Said approve(Body.Approve approve) {
-      return new Said("approve", "gen " + approve.gen());
+      return new Said("approve", "gen " + approve.gen(), "");
     }
 
     @Override
     public Said note(Body.Note note) {
-      return new Said("note", note.text());
+      return new Said("note", note.text(), new StoredTexts(names).note(note.text()));
     }
 
     @Override

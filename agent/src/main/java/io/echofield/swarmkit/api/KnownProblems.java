@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,8 @@ final class KnownProblems {
     // The ledger has whole seconds.
     long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
     if (!undo && until <= System.currentTimeMillis()) {
-      throw new IllegalArgumentException(Instant.ofEpochMilli(until) + " has passed");
+      throw new IllegalArgumentException(
+          ComingTime.exact(Instant.ofEpochMilli(until), ZoneId.systemDefault()) + " has passed");
     }
     Plan plan = problems.with((sight, all) -> plan(sight, all, arguments, until));
     for (Command record : plan.records()) {

@@ -72,6 +72,7 @@ public final class SupportedCalls {
                       "search",
                       "words in the action, parameters or names of nodes; up to 1024 characters")
                   .upTo(SEARCH_CHARACTERS_MAX),
+              flag("hide_internal", "leave internal tasks out of the list and the counts"),
               LIMIT,
               text("after", "`next` of an answer that was not complete")),
           call(

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskPlace;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -31,9 +32,14 @@ final class TaskCounts {
    * a node runs or will run.
    */
   static Map<String, Object> of(SwarmNode node, long nowMillis) {
+    return of(node, true, nowMillis);
+  }
+
+  /** Like {@link #of(SwarmNode, long)}; counts internal tasks only if {@code internal}. */
+  static Map<String, Object> of(SwarmNode node, boolean internal, long nowMillis) {
     Map<String, Object> counts = new LinkedHashMap<>();
     long underWay = 0;
-    for (Map.Entry<TaskStatus, Long> each : node.ledger().statuses().entrySet()) {
+    for (Map.Entry<TaskStatus, Long> each : node.ledger().statuses(internal).entrySet()) {
       counts.put(each.getKey().word(), each.getValue());
       underWay += UNDER_WAY.contains(each.getKey()) ? each.getValue() : 0;
     }
@@ -43,6 +49,7 @@ final class TaskCounts {
             .filter(TaskPlace::unsettled)
             .flatMap(place -> node.ledger().task(place.task()).stream())
             .filter(task -> UNDER_WAY.contains(task.status()))
+            .filter(task -> internal || !InternalTasks.has(task))
             .toList();
     TaskOrder order = new TaskOrder(node, nowMillis);
     long expired = newest.stream().filter(order::expired).count();

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.node.RepairNote;
 import java.util.Optional;
 
 /**
@@ -61,7 +62,8 @@ final class TaskSentences implements Body.Visitor<String> {
       case OPEN -> "released it" + because(life.reason());
       case CLAIMED -> claimed(life, last);
       case RUNNING -> "started it" + (isRepeated(last, life) ? " again" : "");
-      case FAILED -> (isOwn(last, life) ? "failed" : "refused it") + because(life.reason());
+      case FAILED ->
+          (isOwn(last, life) ? "failed" : "refused it") + because(RepairNote.plain(life.reason()));
       case DONE -> "completed it" + because(life.reason());
     };
   }
@@ -116,7 +118,7 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String note(Body.Note note) {
-    return "noted" + because(note.text());
+    return "noted" + because(new StoredTexts(names).note(note.text()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.time.Spans;
 import java.io.IOException;
@@ -104,7 +105,18 @@ public final class Words {
     if (value == null) {
       throw new IllegalStateException(reason + " lacks " + field.group(1));
     }
-    return field.group(2) == null ? shown(value) : field.group(isOne(value) ? 2 : 3);
+    return field.group(2) == null
+        ? worded(field.group(1), shown(value))
+        : field.group(isOne(value) ? 2 : 3);
+  }
+
+  /** Words the readings in fields that come from the ledger. JSON has such fields as stored. */
+  private static String worded(String field, String value) {
+    return switch (field) {
+      case "seen" -> RepairNote.plainSeen(value);
+      case "text", "cause" -> RepairNote.plain(value);
+      default -> value;
+    };
   }
 
   private static boolean isOne(Object value) {

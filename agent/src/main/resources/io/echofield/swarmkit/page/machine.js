@@ -12,13 +12,14 @@ import {
   kindOf,
   labelsOf,
   listAddress,
+  overLinks,
   signed,
   standing,
   typed,
 } from './parts.js';
 import { label, scaled, valued } from './readings.js';
 import { lastRepair, repair } from './repair.js';
-import { moment, words, age } from './time.js';
+import { moment, timed, words, age } from './time.js';
 import { number, sentence } from './text.js';
 import { trouble } from './troubles.js';
 
@@ -43,7 +44,9 @@ export async function load({ item, query }, overview) {
   const who = node.self ? undefined : node.key;
   const [health, list, days] = await Promise.all([
     node.key ? ask('health.show', { node: who }) : {}, // without a key it has never reported
-    ask('task.list', { node: node.node, limit: TASKS_ASKED }).catch(() => ({ tasks: [] })),
+    ask('task.list', { node: node.node, limit: TASKS_ASKED, hide_internal: 'true' }).catch(() => ({
+      tasks: [],
+    })),
     daysOf(node),
   ]);
   const readings = [...(health.readings || []), ...(health.details || [])].sort(
@@ -104,7 +107,7 @@ export function show(page) {
                         ${gist(task)}
                       </td>
                       <td>${standing(task)}</td>
-                      <td class="wide why">${unbroken(task.why)}</td>
+                      <td class="wide why">${unbroken(timed(task.why, overview.time))}</td>
                       <td class="n when">${moment(task.updated, overview.time)}</td>
                     </tr>`,
                 )}
@@ -157,7 +160,8 @@ function facts(node, overview, answered) {
     i > 0 && ', ',
     html`<a href="${listAddress({ label: text })}">${unbroken(text)}</a>`,
   ]);
-  const over = node.link ? ` over ${node.link}` : node.via ? ` through ${node.via}` : '';
+  const way = overLinks([node.link]) || (node.via ? `through ${node.via}` : '');
+  const over = way && ` ${way}`;
   const page = !node.self && webAddress(node.page);
   return html`${signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}${
     node.score !== undefined && `, score ${isGone(node) ? 'was ' : ''}${number(node.score)} of 100`

@@ -3,9 +3,20 @@ import { follow } from './find.js';
 import { groups } from './groups.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
-import { STATES, addressOf, idOf, labelsOf, listAddress, news, sign, signed } from './parts.js';
+import {
+  STATES,
+  addressOf,
+  idOf,
+  isNamedLink,
+  labelsOf,
+  listAddress,
+  news,
+  overLinks,
+  sign,
+  signed,
+} from './parts.js';
 import { isSame } from './route.js';
-import { counted, joined, naturally, number } from './text.js';
+import { counted, naturally, number } from './text.js';
 import { short } from './time.js';
 
 /** More machines are shown by their names alone. */
@@ -87,7 +98,7 @@ function labelChoice(nodes, chosen) {
 
 const row = (node, answered) =>
   html`<li class="${sign(node.state)}" data-key="${idOf(node)}">
-    ${named(node)}<i>${news(node, answered)}</i>${(node.link || node.via) && html`<i>${node.link || 'via ' + node.via}</i>`}
+    ${named(node)}<i>${news(node, answered)}</i>${(isNamedLink(node.link) || node.via) && html`<i>${isNamedLink(node.link) ? node.link : 'via ' + node.via}</i>`}
   </li>`;
 
 function group({ name, nodes }) {
@@ -119,7 +130,7 @@ function about(nodes) {
   return [
     counted(nodes.length, 'machine'),
     ages.length > 0 && `oldest report ${short(Math.max(...ages.map((node) => node.age_s)))}`,
-    links.length > 0 && links.length < 5 && `over ${joined(links)}`,
+    links.length < 5 && overLinks(links),
   ]
     .filter(Boolean)
     .join(', ');

@@ -10,11 +10,12 @@ import {
   idOf,
   kindOf,
   listAddress,
+  overLinks,
   nameList,
   sign,
   signed,
 } from './parts.js';
-import { counted, joined, number } from './text.js';
+import { counted, number } from './text.js';
 import { moment, words } from './time.js';
 
 /** Of more machines with one state on one link, only their number is drawn; a phone has less room. */
@@ -266,7 +267,8 @@ function about(node, overview) {
   const links = overview.links
     .filter((link) => node.self || link.name === node.link || link.listeners.includes(node.node))
     .map((link) => link.name);
-  const over = links.length > 0 ? ` over ${joined(links)}` : node.via ? ` through ${node.via}` : '';
+  const way = overLinks(links) || (node.via ? `through ${node.via}` : '');
+  const over = way && ` ${way}`;
   if (node.self) {
     return `${node.node} is the node that shows this page. It has ${counted(links.length, 'link')}.`;
   } else if (node.age_s === undefined) {

@@ -2,7 +2,7 @@
 import { html } from './html.js';
 import { nameClass, tied, unbroken, whole } from './names.js';
 import { age, clock, date } from './time.js';
-import { naturally, number, sentence } from './text.js';
+import { joined, naturally, number, sentence } from './text.js';
 
 /** From the worst to the best. */
 export const STATES = ['critical', 'silent', 'degraded', 'offline', 'suspect', 'ok'];
@@ -42,16 +42,33 @@ export function standing({ status, expired, blocked }) {
 }
 
 /**
- * What tells a task from others with its action: its text, or its first parameter.
+ * What tells a task from others with its action: its text, or its first parameter. An internal task
+ * has a summary instead.
  *
- * @param {{parameters?: Record<string, string>}} task
+ * @param {{parameters?: Record<string, string>, summary?: string}} task
  */
-export function gist({ parameters = {} }) {
-  const [first = []] = Object.entries(parameters);
-  const letters = [...(parameters.text || first.join('='))];
+export function gist({ parameters = {}, summary }) {
+  const [first = []] = summary ? [] : Object.entries(parameters);
+  const letters = [...((!summary && parameters.text) || first.join('='))];
   const text = letters.length > GIST_MAX ? [...letters.slice(0, GIST_MAX), '…'] : letters;
   return text.length > 0 && html`<span class="gist">${text.join('')}</span>`;
 }
+
+/** Links that a node has without its configuration. Their names tell nothing about a machine. */
+const OWN_LINKS = new Set(['local', 'callers']);
+
+/**
+ * Words such as "over the link ridge"; none for links that nobody named.
+ *
+ * @param {(string | undefined)[]} links names
+ */
+export function overLinks(links) {
+  const named = links.filter(isNamedLink);
+  return named.length === 0 ? '' : `over the link${named.length > 1 ? 's' : ''} ${joined(named)}`;
+}
+
+/** @param {string | undefined} link */
+export const isNamedLink = (link) => Boolean(link) && !OWN_LINKS.has(link);
 
 const KINDS = { drop: 'folder', mqtt: 'broker' };
 

@@ -4,6 +4,7 @@ import { html } from './html.js';
 import { unbroken } from './names.js';
 import { advice, margin, sign } from './parts.js';
 import { sentence } from './text.js';
+import { timed } from './time.js';
 
 /** A machine may have added many other tasks for itself; each update asks about only so many. */
 const ASKED_MAX = 5;
@@ -36,7 +37,7 @@ export async function lastRepair(tasks, { node }) {
 /** Why it began, what its last action reported, and how it stands now. */
 export function repair({ task, story }, overview) {
   const last = (story.attempts || []).slice(-1)[0] || {};
-  const told = (text) => text && html`<p>${unbroken(sentence(text, [task.target]))}</p>`;
+  const told = (text) => text && html`<p>${unbroken(sentence(timed(text, overview.time), [task.target]))}</p>`;
   return html`<h2>Last repair</h2>
     <ol class="log">
       <li class="${sign(task.status)}">

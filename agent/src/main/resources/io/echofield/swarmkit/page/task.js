@@ -3,7 +3,7 @@ import { ask } from './api.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
 import { advice, margin, standing } from './parts.js';
-import { moment } from './time.js';
+import { moment, timed } from './time.js';
 import { sentence } from './text.js';
 
 const ENTRIES_MAX = 200;
@@ -24,13 +24,14 @@ export async function loadDetail(id) {
  * @param {string} back the address of the list alone
  */
 export function detail({ task, entries, why }, overview, back) {
-  const parameters = Object.entries(task.parameters || {});
+  const parameters = task.summary ? [] : Object.entries(task.parameters || {});
   const names = overview.nodes.map((node) => node.node);
+  const told = (text) => unbroken(sentence(timed(text, overview.time), names));
   return html`<h2 tabindex="-1">${task.action} <small>${task.id.slice(0, 8)}</small></h2>
     <p>
       ${standing(task)} since
       ${moment((task.expired && task.expires) || task.updated, overview.time)}.
-      ${unbroken(sentence(why.why, names))} ${why.now && unbroken(sentence(why.now, names))}
+      ${told(task.summary || why.why)} ${why.now && told(why.now)}
     </p>
     ${advice(why.next)}
     ${

@@ -6,7 +6,7 @@ import { unbroken, whole } from './names.js';
 import { gist, standing } from './parts.js';
 import { detail, loadDetail } from './task.js';
 import { counted, number } from './text.js';
-import { short } from './time.js';
+import { short, timed } from './time.js';
 
 const PAGE = 100;
 const ROWS_MAX = 500;
@@ -14,9 +14,9 @@ const STATUSES = ['open', 'claimed', 'running', 'failed', 'done', 'cancelled'];
 
 /** @param {import('./route.js').Route} route */
 export async function load({ item, query }) {
-  const { status, search, after } = query;
+  const { status, search, after, all } = query;
   const [list, one] = await Promise.all([
-    ask('task.list', { status, search, after, limit: rows(query) }),
+    ask('task.list', { status, search, after, limit: rows(query), hide_internal: all ? '' : 'true' }),
     item ? loadDetail(item) : null,
   ]);
   return { list, one };
@@ -125,7 +125,7 @@ function row(task, overview, route) {
       ${gist(task)}
     </td>
     <td>${standing(task)}</td>
-    <td class="wide why">${unbroken(task.why)}</td>
+    <td class="wide why">${unbroken(timed(task.summary || task.why, overview.time))}</td>
     <td class="for">
       ${[task.target, ...task.labels].map((name, i) => [i > 0 && ', ', whole(name)])}
     </td>
@@ -135,14 +135,17 @@ function row(task, overview, route) {
 
 function more(list, route) {
   const shown = rows(route.query);
-  const { after } = route.query;
+  const { after, all } = route.query;
   return html`<p class="more">
     ${
       list.next &&
       (shown < ROWS_MAX
         ? html`<a href="${address(route, { rows: String(shown + PAGE) })}">Show ${PAGE} more</a> `
         : html`<a href="${address(route, { rows: '', after: list.next })}">Show older ones</a> `)
-    }${after && html`<a href="${address(route, { rows: '', after: '' })}">Back to the first ones</a>`}
+    }${after && html`<a href="${address(route, { rows: '', after: '' })}">Back to the first ones</a> `}
+    <a href="${address(route, { all: all ? '' : 'yes', rows: '', after: '' })}"
+      >${all ? 'Hide' : 'Show'} internal tasks</a
+    >
   </p>`;
 }
 

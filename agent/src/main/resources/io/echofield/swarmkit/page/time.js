@@ -135,3 +135,14 @@ export function moment(iso, today) {
   const day = date(iso, today);
   return day ? `${day}, ${clock(iso)}` : clock(iso);
 }
+
+/**
+ * A sentence of the node, with its times as the reader's clock shows them.
+ *
+ * @param {string} text
+ * @param {string} today
+ */
+export const timed = (text, today) =>
+  text.replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, (iso) =>
+    Number.isNaN(Date.parse(iso)) ? iso : moment(iso, today),
+  );

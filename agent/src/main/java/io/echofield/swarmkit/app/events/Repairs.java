@@ -90,8 +90,8 @@ final class Repairs {
                   false)
               .byRule(rule.get().condition()));
     }
-    Optional<String> cured = RepairNote.cured(task.get());
-    Optional<String> back = RepairNote.back(task.get());
+    Optional<String> cured = RepairNote.cured(task.get()).map(RepairNote::plainSeen);
+    Optional<String> back = RepairNote.back(task.get()).map(RepairNote::plainSeen);
     boolean rehearsed = isInMode("dry-run", entry, node);
     String text =
         cured
@@ -102,7 +102,7 @@ final class Repairs {
                     "%s has a problem: %s. %s %s."
                         .formatted(
                             name,
-                            rule.get().seen(),
+                            RepairNote.plainSeen(rule.get().seen()),
                             rehearsed
                                 ? "It only reports that it would try"
                                 : asks ? "It waits for your approval of" : "It tries",

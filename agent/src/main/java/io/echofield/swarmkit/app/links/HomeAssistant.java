@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -104,7 +105,7 @@ public final class HomeAssistant implements AutoCloseable {
   /** Connects to the node's own broker, which listens now. */
   void ownBroker(String host, int port) {
     connect(
-        MqttLinkSettings.of(LinkNames.LOCAL, LinkModule.near(host), port, settings.topicRoot())
+        MqttLinkSettings.of(OwnLinks.LOCAL, LinkModule.near(host), port, settings.topicRoot())
             .withUser(ACCOUNT, password::toCharArray),
         clientId,
         settings.topicRoot());

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.links.HubGuard.Fellows;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.http.HttpHub;
 import io.echofield.swarmkit.link.http.HubSettings;
@@ -69,7 +70,7 @@ public final class HubHost implements AutoCloseable {
     this.hub =
         new HttpHub(
             new HubSettings(
-                LinkNames.CALLERS,
+                OwnLinks.CALLERS,
                 address.host(),
                 address.port(),
                 settings.cell(),
@@ -127,7 +128,7 @@ public final class HubHost implements AutoCloseable {
     } catch (KeyException | RuntimeException e) {
       LOG.warn(
           "link={} members-or-certificate=unchanged reason=\"{}\"",
-          LinkNames.CALLERS,
+          OwnLinks.CALLERS,
           e.getMessage());
     }
   }

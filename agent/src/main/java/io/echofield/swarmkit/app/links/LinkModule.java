@@ -21,6 +21,7 @@ import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.drop.DropLink;
@@ -98,7 +99,7 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates the link to the node's own broker, once that listens. */
   Link local(String host, int port) {
-    return heard(link(member(base(LinkNames.LOCAL, near(host), port), Optional.empty())));
+    return heard(link(member(base(OwnLinks.LOCAL, near(host), port), Optional.empty())));
   }
 
   /** Replaces an address that only listeners can use by loopback. */

@@ -24,6 +24,8 @@ final class ReadingCalls {
           Map.entry("link.list", Set.of()),
           Map.entry("outbox.list", Set.of()));
 
+  private static final Set<String> FLAGS = Set.of("hide_internal");
+
   private ReadingCalls() {}
 
   static boolean isReadable(String verb) {
@@ -46,7 +48,11 @@ final class ReadingCalls {
       if (equals > 0 && equals < part.length() - 1) {
         String name = part.substring(0, equals);
         String value = URLDecoder.decode(part.substring(equals + 1), StandardCharsets.UTF_8);
-        arguments.put(name, CALLS.get(verb).contains(name) ? number(name, value) : value);
+        if (FLAGS.contains(name)) {
+          arguments.put(name, Boolean.valueOf(value));
+        } else {
+          arguments.put(name, CALLS.get(verb).contains(name) ? number(name, value) : value);
+        }
       }
     }
     return arguments;

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -298,7 +299,7 @@ public record KeptSettings(
           "the node finds the link %s automatically as long as that broker is near".formatted(link),
           "write \"discovery: {mdns: false}\" in the configuration");
     }
-    if (gone.isEmpty() && link.equals(LinkNames.LOCAL.text()) && now.broker().enabled()) {
+    if (gone.isEmpty() && link.equals(OwnLinks.LOCAL.text()) && now.broker().enabled()) {
       throw new AgentException(
           Exit.USAGE,
           "the link %s leads to this node's own broker, and stays as long as that runs"
@@ -314,7 +315,7 @@ public record KeptSettings(
     Origin at = Origin.flag("--link");
     List<String> rest = new ArrayList<>();
     for (String text : withNames(configured).links) {
-      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(LinkNames.LOCAL);
+      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(OwnLinks.LOCAL);
       if (!each.address().equals(gone.get().address())) {
         rest.add(text);
       }
@@ -400,7 +401,7 @@ public record KeptSettings(
     for (String text : links) {
       LinkDraft draft = draft(text, at, configured.dataDir()).renamable();
       // Of two to one place the newer one counts: a broker may have a new key.
-      if (places.add(draft.make().apply(LinkNames.LOCAL).address())) {
+      if (places.add(draft.make().apply(OwnLinks.LOCAL).address())) {
         drafts.add(draft);
       }
     }

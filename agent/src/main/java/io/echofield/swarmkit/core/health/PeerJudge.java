@@ -166,7 +166,7 @@ final class PeerJudge {
             .filter(reading -> reading.state() != HealthState.OK)
             .sorted(Comparator.comparing(Reading::state).reversed())
             .limit(READINGS_MAX)
-            .map(Reading::text)
+            .map(ReadingText::of)
             .toList();
     return worst.isEmpty() ? "by its own report" : String.join(", ", worst);
   }

@@ -45,7 +45,7 @@ public final class Ledger implements Standing {
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 2;
+  private static final int MEMORY_FORMAT = 3;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
@@ -379,9 +379,16 @@ public final class Ledger implements Standing {
 
   /** Returns how many tasks have each status in lists. Costs as much as {@link #listNext}. */
   public SortedMap<TaskStatus, Long> statuses() {
+    return statuses(true);
+  }
+
+  /** Like {@link #statuses()}; counts {@link InternalTasks} only if {@code internal}. */
+  public SortedMap<TaskStatus, Long> statuses(boolean internal) {
     SortedMap<TaskStatus, Long> statuses = new TreeMap<>();
     for (TaskStatus status : TaskStatus.values()) {
-      statuses.put(status, folded.count(flags -> flags.status() == status));
+      statuses.put(
+          status,
+          folded.count(flags -> flags.status() == status && (internal || !flags.internal())));
     }
     return statuses;
   }

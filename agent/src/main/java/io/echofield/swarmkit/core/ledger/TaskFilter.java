@@ -11,9 +11,13 @@ import java.util.TreeSet;
  *
  * @param nodes key IDs of a node that is the target or holder of the task, or the only label that
  *     the task requires
+ * @param internal whether {@link InternalTasks} are accepted
  */
 public record TaskFilter(
-    Optional<TaskStatus> status, Optional<ActionName> action, Optional<Set<String>> nodes) {
+    Optional<TaskStatus> status,
+    Optional<ActionName> action,
+    Optional<Set<String>> nodes,
+    boolean internal) {
   public static final TaskFilter ALL =
       new TaskFilter(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -21,8 +25,19 @@ public record TaskFilter(
     nodes = nodes.map(TreeSet::new);
   }
 
+  public TaskFilter(
+      Optional<TaskStatus> status, Optional<ActionName> action, Optional<Set<String>> nodes) {
+    this(status, action, nodes, true);
+  }
+
+  /** Returns this filter for the tasks that people and rules added. */
+  public TaskFilter withoutInternal() {
+    return new TaskFilter(status, action, nodes, false);
+  }
+
   public boolean fits(TaskView task) {
-    return status.filter(s -> s != task.status()).isEmpty()
+    return (internal || !InternalTasks.has(task))
+        && status.filter(s -> s != task.status()).isEmpty()
         && action.filter(a -> !a.equals(task.body().action())).isEmpty()
         && nodes.filter(n -> !n.contains(place(task)) && !n.contains(holder(task))).isEmpty();
   }

@@ -28,6 +28,7 @@ final class TaskRows {
   private static final int KNOWN = 16;
   private static final int OPEN = 32;
   private static final int DOUBLE_RUN = 64;
+  private static final int INTERNAL = 128;
 
   /** Statuses by their numbers in rows. */
   private static final List<TaskStatus> STATUSES = List.of(TaskStatus.values());
@@ -45,6 +46,10 @@ final class TaskRows {
 
     boolean doubleRun() {
       return (bits & DOUBLE_RUN) != 0;
+    }
+
+    boolean internal() {
+      return (bits & INTERNAL) != 0;
     }
 
     /** Whether the task failed and has no attempt left. */
@@ -138,6 +143,7 @@ final class TaskRows {
   boolean mayFit(int row, TaskFilter filter) {
     int action = (int) words[row * WORDS + 2];
     return known(row)
+        && (filter.internal() || !has(row, INTERNAL))
         && (filter.status().isEmpty() || filter.status().get() == status(row))
         && (filter.action().isEmpty() || filter.action().get().text().hashCode() == action)
         && (filter.nodes().isEmpty() || mayBeAt(row, filter.nodes().get()));
@@ -204,7 +210,8 @@ final class TaskRows {
         | KNOWN
         | (task.settled() ? 0 : UNSETTLED)
         | (task.settled() || !task.counts() ? 0 : OPEN)
-        | (task.doubleRun() ? DOUBLE_RUN : 0);
+        | (task.doubleRun() ? DOUBLE_RUN : 0)
+        | (InternalTasks.has(task) ? INTERNAL : 0);
   }
 
   private static long pair(int high, int low) {

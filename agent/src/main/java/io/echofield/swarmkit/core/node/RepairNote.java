@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -8,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -37,11 +39,55 @@ public record RepairNote(String condition, List<String> steps, String reading, S
 
   private static final String CURED = "cured: ";
   private static final String BACK = "came back: ";
+  private static final String USELESS = "it did not help: ";
 
   private static final String RAN = "already ran for this fault: ";
 
   private static final Pattern TEXT =
       Pattern.compile("rule (.{1,400}) -> ([a-z0-9, -]{1,300}): (([a-z][a-z0-9_]{0,31}) .*)");
+
+  /** A reading as it is stored: its name, and its value or that it has none. */
+  private static final Pattern SEEN =
+      Pattern.compile(
+          "([a-z][a-z0-9_]{0,31}) (?:(-?[0-9]{1,15}(?:\\.[0-9]{1,3})?)|was not read)(?=$|[,;])");
+
+  /** What precedes a reading in a note, or in the reason of a failure. */
+  private static final Pattern BEFORE_SEEN =
+      Pattern.compile(
+          "rule .{1,400}? -> [a-z0-9, -]{1,300}: |"
+              + CURED
+              + "|"
+              + BACK
+              + "|(?:[a-z0-9-]{1,32}: )?"
+              + USELESS);
+
+  /**
+   * Words the reading in a note, or in the reason of a failure, for people. Released nodes read
+   * these texts, so they are stored with name and value. Returns any other text unchanged.
+   */
+  public static String plain(String stored) {
+    Matcher before = BEFORE_SEEN.matcher(stored);
+    return before.lookingAt() ? before.group() + plainSeen(stored.substring(before.end())) : stored;
+  }
+
+  /** Like {@link #plain}, for a text that begins with the reading, such as {@link #seen}. */
+  public static String plainSeen(String seen) {
+    Matcher reading = SEEN.matcher(seen);
+    if (!reading.lookingAt()) {
+      return seen;
+    }
+    String name = reading.group(1);
+    String worded =
+        reading.group(2) == null
+            ? ReadingText.subject(name) + " was not read"
+            : ReadingText.of(name, new BigDecimal(reading.group(2)).movePointRight(3).longValue());
+    return worded + seen.substring(reading.end());
+  }
+
+  /** Returns the reason why an attempt failed although its action ran. */
+  static String useless(String seen) {
+    return USELESS + seen;
+  }
 
   /** Returns the note on why a rule fired. */
   static String fired(Rule rule, String seen) {

@@ -180,7 +180,7 @@ final class RepairRecorder {
     } else if (decision instanceof Decision.Cured cured) {
       running(cured.task()).ifPresent(task -> done(task, cured.episode(), writer));
     } else if (decision instanceof Decision.Useless useless) {
-      String reason = "it did not help: " + seen(useless.episode());
+      String reason = RepairNote.useless(seen(useless.episode()));
       running(useless.task())
           .ifPresent(task -> failed(task, RepairNote.of(useless.action(), reason), writer));
     } else if (decision instanceof Decision.Over over) {

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -55,7 +55,7 @@ public record KeptLink(String text) {
 
   private Optional<LinkSetting> setting() {
     return LinkTexts.uri(text, Origin.flag("--link"), ROOT, ROOT)
-        .fold(draft -> Optional.of(draft.make().apply(LinkNames.LOCAL)), why -> Optional.empty());
+        .fold(draft -> Optional.of(draft.make().apply(OwnLinks.LOCAL)), why -> Optional.empty());
   }
 
   private Optional<String> pin() {

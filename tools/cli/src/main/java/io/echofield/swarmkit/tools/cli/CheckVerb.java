@@ -7,6 +7,7 @@ import io.echofield.swarmkit.tools.doctor.AlertRange;
 import io.echofield.swarmkit.tools.doctor.PluginResult;
 import io.echofield.swarmkit.tools.doctor.PluginResult.State;
 import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.HealthPage;
 import io.echofield.swarmkit.tools.show.Table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ final class CheckVerb extends Subcommand {
       String value = reading.text("value");
       result.data(name, value, name.endsWith("_pct") ? "%" : "", NONE, NONE, "", "");
       if (!reading.text("state").equals("ok")) {
-        bad.add(name + " is " + value);
+        bad.add(HealthPage.clause(reading));
       }
     }
     String state = self.text("state");

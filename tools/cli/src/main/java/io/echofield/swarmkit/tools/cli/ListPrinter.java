@@ -33,6 +33,9 @@ final class ListPrinter {
    */
   boolean print(Map<String, Object> answer, List<?> rows, boolean more) {
     PrintStream out = globals.terminal().out();
+    if (rows.isEmpty() && more) {
+      return true; // the first page with rows has the heading
+    }
     switch (globals.format()) {
       case TABLE -> table(answer, rows, more).forEach(out::println);
       case JSON -> json(out, answer, rows, more);

@@ -25,7 +25,7 @@ final class TaskVerbs {
   @Command(
       customSynopsis = {
         "echofield task list [--status STATUS] [--on NODE] [--action ACTION]",
-        "                         [--search WORDS]"
+        "                         [--search WORDS] [--all]"
       },
       description = "Lists tasks and their states: open ones first, then the newest.",
       footer = {
@@ -56,6 +56,11 @@ final class TaskVerbs {
         description = "only tasks with these words in action, node, parameters or ID")
     private String search;
 
+    @Option(
+        names = "--all",
+        description = "also internal tasks: alerts, absences and shared settings")
+    private boolean all;
+
     /**
      * IDs of listed tasks that were not finished. Such a task may change and appear on a later page
      * again.
@@ -77,8 +82,14 @@ final class TaskVerbs {
               .with("status", status)
               .with("node", node)
               .with("action", action)
-              .with("search", search);
+              .with("search", search)
+              .withIf(hidesInternal(), "hide_internal", true);
       return printPages(request.judgedBy(this::judge), "tasks", this::lines);
+    }
+
+    /** JSON has all tasks. To name an action is to ask for its tasks. */
+    private boolean hidesInternal() {
+      return globals.format() == Format.TABLE && !all && action == null;
     }
 
     /**
@@ -96,7 +107,14 @@ final class TaskVerbs {
 
     @Override
     List<?> newRows(List<?> rows) {
-      return rows.stream().filter(row -> row instanceof Map<?, ?> task && isNew(task)).toList();
+      return rows.stream()
+          .filter(row -> row instanceof Map<?, ?> task && isNew(task) && !isHidden(task))
+          .toList();
+    }
+
+    /** Agents of earlier versions hide nothing. */
+    private boolean isHidden(Map<?, ?> task) {
+      return hidesInternal() && TaskPages.isInternal(task);
     }
 
     private boolean isNew(Map<?, ?> task) {
@@ -108,9 +126,9 @@ final class TaskVerbs {
     }
 
     private List<String> lines(Doc answer, Paint paint, Instant now) {
-      boolean all = status == null && node == null && action == null && search == null;
-      return answer.docs("tasks").isEmpty() && !all
-          ? List.of("no such tasks; all: echofield task list")
+      boolean filtered = status != null || node != null || action != null || search != null;
+      return answer.docs("tasks").isEmpty() && filtered
+          ? List.of("no such tasks; all: echofield task list --all")
           : TaskPages.list(answer, paint, now);
     }
   }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.TaskPages;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -196,7 +197,7 @@ final class DemoNode {
   /** Returns the texts of a task's history on this node, oldest first. */
   List<String> history(String id) {
     return ask("task.history", Map.of("id", id)).docs("entries").stream()
-        .map(entry -> entry.text("text"))
+        .map(TaskPages::text)
         .toList();
   }
 

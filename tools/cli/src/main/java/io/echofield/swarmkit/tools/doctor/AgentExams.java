@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.show.Counted;
 import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.HealthPage;
 import io.echofield.swarmkit.tools.show.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class AgentExams {
     String bad =
         answer.docs("readings").stream()
             .filter(reading -> !reading.text("state").equals("ok"))
-            .map(reading -> reading.text("name") + " " + reading.text("value"))
+            .map(HealthPage::clause)
             .collect(Collectors.joining(", "));
     return new Exam(
         "health",

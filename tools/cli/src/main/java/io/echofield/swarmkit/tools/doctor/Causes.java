@@ -16,7 +16,7 @@ public final class Causes {
 
   /** Readings that are bad because a disk is full or links are down. */
   private static final Pattern FOLLOWS =
-      Pattern.compile("[a-z]+: (?:(?:disk|store|links)[a-z0-9_]* [^,]*(?:, |$))+");
+      Pattern.compile("[a-z]+: (?:the (?:disk|network) [^,]*(?:, |$))+");
 
   private Causes() {}
 

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +50,24 @@ public final class HealthPage {
         return List.of(of, "-", idle.getValue(), reading.text("reason"));
       }
     }
-    return List.of(name, reading.text("value"), reading.text("state"), reading.text("reason"));
+    return List.of(name, value(name, reading), reading.text("state"), reading.text("reason"));
+  }
+
+  /** Returns the value in a row; {@code up} or {@code down} in place of 1 or 0. */
+  static String value(String name, Doc row) {
+    boolean worded = ReadingText.isSwitch(name) && row.has("value");
+    return !worded ? row.text("value") : row.real("value") == 0 ? "down" : "up";
+  }
+
+  /** Words a reading of an answer: {@code nginx is down}. */
+  public static String clause(Doc reading) {
+    String name = reading.text("name");
+    long milli = Math.round(reading.real("value") * 1_000);
+    boolean degraded = reading.text("state").equals(HealthState.DEGRADED.word());
+    return Table.printable(
+        degraded && Reading.isLegalName(name)
+            ? ReadingText.of(new Reading(name, milli, HealthState.DEGRADED))
+            : ReadingText.of(name, milli));
   }
 
   /** Describes a machine that is not reachable: its state now and its last score. */

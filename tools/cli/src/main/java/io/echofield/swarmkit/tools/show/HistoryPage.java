@@ -61,7 +61,7 @@ public final class HistoryPage {
     Table table = new Table(paint, "SINCE", ">FOR", "READING", "STATE", "WHY");
     for (Doc period : periods) {
       boolean absent = !period.has("reading");
-      String value = period.text("value");
+      String value = HealthPage.value(period.text("reading"), period);
       String why = period.text("why");
       table.row(
           time(period, "from"),

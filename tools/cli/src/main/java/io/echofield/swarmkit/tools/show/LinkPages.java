@@ -118,7 +118,7 @@ public final class LinkPages {
           entry.has("task") ? entry.text("task").substring(0, 8) : "-",
           entry.text("kind"),
           entry.text("author"),
-          entry.text("text"));
+          TaskPages.text(entry));
     }
     return table.lines();
   }

@@ -45,7 +45,10 @@ public final class SyncPages {
       }
       String verdict = file.flag("good") ? paint.green("good") : paint.red("damaged");
       String made =
-          file.fill(" by {maker}, " + (file.has("new") ? "{new} new here" : "made {made}"));
+          file.fill(" by {maker}, ")
+              + (file.has("new")
+                  ? file.fill("{new} new here")
+                  : "made " + Table.printable(TimeText.exact(file.text("made"))));
       lines
           .painted(verdict + file.fill("  {file}: ") + file.counted("entries", "entry") + made)
           .addIf(

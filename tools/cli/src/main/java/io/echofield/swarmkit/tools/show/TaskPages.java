@@ -1,8 +1,13 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.node.RepairNote;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Formats tasks. */
@@ -46,6 +51,15 @@ public final class TaskPages {
     return List.of(what + " " + (answer.has("id") ? answer.text("id") : typed));
   }
 
+  /** Returns whether a row of {@code task.list} is one of the {@link InternalTasks}. */
+  public static boolean isInternal(Map<?, ?> task) {
+    String action = String.valueOf(task.get("action"));
+    return ActionName.isLegal(action)
+        && Stream.of(TaskStatus.values())
+            .filter(status -> status.word().equals(task.get("status")))
+            .anyMatch(status -> InternalTasks.has(new ActionName(action), status));
+  }
+
   /** Lists tasks, and how to see more. */
   public static List<String> list(Doc answer, Paint paint, Instant now) {
     List<Doc> tasks = answer.docs("tasks");
@@ -80,10 +94,20 @@ public final class TaskPages {
    * versions do not send it.
    */
   static String parameter(Doc task, int columns) {
-    return task.doc("parameters").fields().values().stream()
+    return parameters(task).values().stream()
         .findFirst()
         .map(value -> Columns.cutAtEnd(Table.printable(value.toString()), columns))
         .orElse("");
+  }
+
+  /** Returns no parameters of an internal task: its summary says what they mean. */
+  private static Map<String, Object> parameters(Doc task) {
+    return task.has("summary") ? Map.of() : task.doc("parameters").fields();
+  }
+
+  /** Returns the text of an entry for people. */
+  public static String text(Doc entry) {
+    return entry.text(entry.has("plain") ? "plain" : "text");
   }
 
   /** Returns the node that holds or ran the task; before that, the node that it is for. */
@@ -99,11 +123,12 @@ public final class TaskPages {
     // Agents of earlier versions send no code, and their sentence does not say what a task awaits.
     if (task.text("code").equals("task-retries")
         || (task.has("code") && task.text("status").equals("open"))) {
-      remarks.add(task.text("why"));
+      remarks.add(TimeText.inSentence(task.text("why")));
       return String.join("; ", remarks);
     }
-    Stream.of("reason", "remark", "blocked")
+    Stream.of("summary", "reason", "remark", "blocked")
         .map(task::text)
+        .map(RepairNote::plain)
         .filter(text -> !text.isEmpty())
         .forEach(remarks::add);
     if (task.has("proven") && !task.flag("proven")) {
@@ -125,6 +150,7 @@ public final class TaskPages {
     Lines lines =
         new Lines()
             .painted(state + reason(task))
+            .labelled("  says      ", task.text("summary"))
             .add("  id        " + task.text("id"))
             .add("  for       " + target(task))
             .add("  added by  " + task.text("creator") + proven(task))
@@ -136,9 +162,7 @@ public final class TaskPages {
             .addIf(task.flag("exclusive"), "  exclusive: never repeated automatically once started")
             .add("  priority  " + task.number("priority"))
             .add("  attempts  " + attempts + doubles(task));
-    task.doc("parameters")
-        .fields()
-        .forEach((name, value) -> lines.add("  " + name + " = " + value));
+    parameters(task).forEach((name, value) -> lines.add("  " + name + " = " + value));
     return lines.all(remarks(task, paint)).fit(paint);
   }
 
@@ -205,7 +229,7 @@ public final class TaskPages {
         outputs.add("", remark.text("author") + " reported at " + time + ":");
         remark.text("text").lines().forEach(line -> outputs.add("  " + line));
       } else {
-        table.row(time, remark.text("author"), remark.text("kind"), remark.text("text"));
+        table.row(time, remark.text("author"), remark.text("kind"), text(remark));
       }
     }
     return new Lines()
@@ -248,7 +272,7 @@ public final class TaskPages {
     }
     lines.addAll(attempts(answer));
     if (answer.has("now")) {
-      lines.addAll(Paragraph.lines("Now: " + answer.text("now") + "."));
+      lines.addAll(Paragraph.lines("Now: " + TimeText.inSentence(answer.text("now")) + "."));
     }
     // Agents of earlier versions do not say whether there is a next step.
     boolean isOver = !answer.has("code") && answer.text("status").matches("done|cancelled");
@@ -292,7 +316,7 @@ public final class TaskPages {
                   + attempt.text("action")
                   + ": "
                   + (attempt.has("result") ? attempt.text("result") + "; " : "")
-                  + attempt.text("outcome")));
+                  + RepairNote.plain(attempt.text("outcome"))));
     }
     return lines;
   }

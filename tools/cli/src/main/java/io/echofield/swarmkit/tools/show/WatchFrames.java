@@ -177,7 +177,9 @@ public final class WatchFrames {
     return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
   }
 
-  private List<String> tasks(List<Doc> tasks, int columns, int room, Instant now) {
+  private List<String> tasks(List<Doc> rows, int columns, int room, Instant now) {
+    // Agents of earlier versions hide nothing.
+    List<Doc> tasks = rows.stream().filter(row -> !TaskPages.isInternal(row.fields())).toList();
     if (tasks.isEmpty()) {
       return List.of("no tasks");
     }
@@ -201,7 +203,7 @@ public final class WatchFrames {
                     TaskPages.status(task),
                     TaskPages.where(task),
                     TimeText.age(task.text("created"), now),
-                    task.has("why") ? task.text("why") : task.text("reason")));
+                    TimeText.inSentence(task.text(task.has("why") ? "why" : "reason"))));
     return table.lines(paint, columns);
   }
 

@@ -33,15 +33,13 @@ public final class WhyHealthPage {
     List<String> lines = new ArrayList<>();
     String since = TimeText.age(trouble.text("since"), now);
     lines.add(
-        paint.bold(Table.printable(trouble.text("name")))
-            + " is "
-            + trouble.text("value")
+        paint.bold(HealthPage.clause(trouble))
             + ", "
             + paint.state(trouble.text("state"))
             + (since.equals("-") ? "" : " for " + since)
             + (trouble.has("reason") ? ": " + Table.printable(trouble.text("reason")) : ""));
     if (trouble.has("rules") && trouble.docs("rules").isEmpty()) {
-      lines.add("  no rule covers it; you can add one to remediation.rules");
+      lines.add(trouble.fill("  no rule covers {name}; you can add one to remediation.rules"));
     }
     for (Doc rule : trouble.docs("rules")) {
       lines.addAll(Paragraph.below("rule " + rule.text("rule")));

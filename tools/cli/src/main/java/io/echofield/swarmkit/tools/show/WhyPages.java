@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -44,8 +45,8 @@ public final class WhyPages {
       lines.labelled("", problem.joined(" ", repeats ? "" : "what", "why", "known"));
       next(problem, name, lines);
     }
-    String way =
-        answer.has("via") ? ", through {via}." : answer.has("link") ? " on the link {link}." : ".";
+    boolean named = answer.has("link") && !OwnLinks.has(answer.text("link"));
+    String way = answer.has("via") ? ", through {via}." : named ? " on the link {link}." : ".";
     String heard = "Its last report came " + Lists.heard(answer) + " ago" + answer.fill(way);
     lines.addIf(!answer.flag("self") && answer.has("age_s"), heard);
     // Whether the node's last link works for others.

@@ -48,7 +48,7 @@ class CheckCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "health, 1, HEALTH WARNING: a/b is degraded: disk_free_pct is 8.1 | score=60;;;0;100",
+    "health, 1, HEALTH WARNING: a/b is degraded: the disk has 8.1 % free | score=60;;;0;100",
     "health -w 50:, 0, HEALTH OK: a/b is degraded",
     "health -w 80: -c 70:, 2, score=60;80:;70:;0;100 disk_free_pct=8.1% load1=0.5",
     "health -c70:, 2, HEALTH CRITICAL",

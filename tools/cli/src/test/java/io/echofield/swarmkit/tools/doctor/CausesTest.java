@@ -12,7 +12,8 @@ class CausesTest {
             fixes(
                 Exam.fix("data folder", "/d has 2 MB left", "make space", "du"),
                 Exam.fix("disk", "takes no writes", "look", "dmesg"),
-                Exam.fix("health", "critical: disk_free_pct 0.1, store_full 1", "", "why")))
+                Exam.fix(
+                    "health", "critical: the disk has 0.1 % free, the disk is full", "", "why")))
         .containsExactly("data folder");
   }
 
@@ -22,7 +23,7 @@ class CausesTest {
             fixes(
                 Exam.fix("link local", "down: connection refused", "", "show"),
                 Exam.fix("broker", "failed", "see", "status"),
-                Exam.fix("health", "critical: links_up 0", "", "why")))
+                Exam.fix("health", "critical: the network has no link up", "", "why")))
         .containsExactly("broker");
   }
 
@@ -33,7 +34,11 @@ class CausesTest {
                 Exam.fix("link mast", "down: connection refused", "", "show"),
                 Exam.fix("link ridge", "down: connection refused", "", "show"),
                 Exam.fix("link coast", "down: wrong password", "", "show"),
-                Exam.fix("health", "critical: links_up 0, battery_pct 2", "", "why")))
+                Exam.fix(
+                    "health",
+                    "critical: the network has no link up, the battery is at 2 %",
+                    "",
+                    "why")))
         .containsExactly("link mast", "link coast", "health");
   }
 

@@ -1,0 +1,116 @@
+package io.echofield.swarmkit.core.health;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Words a reading for people: {@code nginx is down}, not {@code nginx_up 0}. Each text is a clause
+ * without the machine's name. Pure.
+ */
+public final class ReadingText {
+  private static final String UP = "_up";
+  private static final String LINKS_UP = "links_up";
+  private static final String DISK = "the disk";
+
+  /** Fractions are rounded to this many digits in all. */
+  private static final int DIGITS = 3;
+
+  /**
+   * How to word the readings with a name, or with an ending.
+   *
+   * @param subject empty for an ending, which leaves the name of the check
+   * @param says follows the subject; {@code #} stands for the value
+   */
+  private record Form(String name, String subject, String says) {
+    boolean fits(String reading) {
+      return subject.isEmpty() ? reading.endsWith(name) : reading.equals(name);
+    }
+  }
+
+  /** The first form that fits applies. */
+  private static final List<Form> FORMS =
+      List.of(
+          new Form("mem_pct", "memory use", "is at # %"),
+          new Form("load1", "the load", "is #"),
+          new Form("temp_c", "the temperature", "is # °C"),
+          new Form("battery_pct", "the battery", "is at # %"),
+          new Form("clock_off_min", "the clock", "is # min off"),
+          new Form("disk_pct", DISK, "is # % full"),
+          new Form("store_full", DISK, "is full"),
+          new Form("store_failed", DISK, "is failing"),
+          new Form("undervoltage", "the voltage", "is too low"),
+          new Form("repair_turn", "a repair", "is under way"),
+          new Form("repairs_week", "the same repair", "was needed # times in a week"),
+          new Form(LINKS_UP, "the network", "has # of its links up"),
+          new Form(UP, "", "is up"),
+          new Form("_stopped", "", "was stopped"),
+          new Form("_starting", "", "is starting"),
+          new Form("_waits", "", "is waiting"),
+          new Form("_slow", "", "answers late"),
+          new Form("_check_failed", "", "cannot be checked"),
+          new Form("_procs", "", "has # processes"),
+          new Form("_starts", "", "started # times in the last hour"),
+          new Form("_inodes_free_pct", "", "has # % of its inodes free"),
+          new Form("_free_pct", "", "has # % free"),
+          new Form("_free_mb", "", "has # MB free"),
+          new Form("_pct", "", "is at # %"),
+          new Form("_mb", "", "is at # MB"),
+          new Form("_ms", "", "takes # ms"),
+          new Form("_c", "", "is at # °C"));
+
+  /** What a form says at the value 0, where that differs. */
+  private static final Map<String, String> AT_ZERO =
+      Map.of(UP, "is down", LINKS_UP, "has no link up", "undervoltage", "is normal");
+
+  private static final Map<String, String> AT_ONE =
+      Map.of("_procs", "has 1 process", "_starts", "started once in the last hour");
+
+  private ReadingText() {}
+
+  /** Returns {@code nginx is down} or {@code the disk has 4.2 % free}. */
+  public static String of(Reading reading) {
+    String name = reading.name();
+    boolean warns =
+        isSwitch(name) && reading.milli() != 0 && reading.state() == HealthState.DEGRADED;
+    return warns ? subject(name) + " gives a warning" : of(name, reading.milli());
+  }
+
+  /** Like {@link #of(Reading)}, where the state is not known. */
+  public static String of(String name, long milli) {
+    Map<String, String> special = milli == 0 ? AT_ZERO : milli == 1_000 ? AT_ONE : Map.of();
+    String says =
+        form(name).map(form -> special.getOrDefault(form.name(), form.says())).orElse("is at #");
+    return subject(name) + " " + says.replace("#", rounded(milli));
+  }
+
+  /** Returns what a reading is about: {@code nginx}, {@code the disk}. */
+  public static String subject(String name) {
+    String subject =
+        form(name)
+            .map(
+                form ->
+                    form.subject().isEmpty()
+                        ? name.substring(0, name.length() - form.name().length())
+                        : form.subject())
+            .orElse(name);
+    return subject.equals("disk") ? DISK : subject;
+  }
+
+  /** Returns whether a reading says only that something is up (1) or down (0). */
+  public static boolean isSwitch(String name) {
+    return name.endsWith(UP) && !name.equals(LINKS_UP);
+  }
+
+  private static Optional<Form> form(String name) {
+    return FORMS.stream().filter(form -> form.fits(name)).findFirst();
+  }
+
+  private static String rounded(long milli) {
+    BigDecimal value = BigDecimal.valueOf(milli, 3);
+    int digits = Math.max(DIGITS, value.precision() - value.scale());
+    return value.round(new MathContext(digits)).stripTrailingZeros().toPlainString();
+  }
+}

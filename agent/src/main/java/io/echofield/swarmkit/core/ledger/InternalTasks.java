@@ -1,0 +1,33 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import java.util.Set;
+
+/**
+ * The finished tasks in which nodes store alerts, absences and shared settings. Lists for people
+ * hide them.
+ */
+public final class InternalTasks {
+  /**
+   * No prefix decides, because a script may be called {@code swarm-update}. Stored {@link TaskRows}
+   * depend on this set: a change needs a new {@code Ledger.MEMORY_FORMAT}.
+   */
+  private static final Set<String> ACTIONS =
+      Set.of(
+          "swarm-alarm",
+          "swarm-notices",
+          "swarm-presence",
+          SettingsTasks.HEAD.text(),
+          SettingsTasks.PART.text());
+
+  private InternalTasks() {}
+
+  /** Returns whether a task is internal. A failed one never is, because it needs a person. */
+  public static boolean has(ActionName action, TaskStatus status) {
+    return status != TaskStatus.FAILED && ACTIONS.contains(action.text());
+  }
+
+  public static boolean has(TaskView task) {
+    return has(task.body().action(), task.status());
+  }
+}

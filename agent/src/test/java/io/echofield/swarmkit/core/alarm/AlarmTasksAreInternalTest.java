@@ -1,0 +1,18 @@
+package io.echofield.swarmkit.core.alarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import org.junit.jupiter.api.Test;
+
+/** Lists for people hide each kind of task that alerts store. */
+class AlarmTasksAreInternalTest {
+  @Test
+  void eachActionIsInternalUnlessItsTaskFailed() {
+    assertThat(AlarmTasks.ACTIONS)
+        .isNotEmpty()
+        .allMatch(action -> InternalTasks.has(action, TaskStatus.DONE))
+        .noneMatch(action -> InternalTasks.has(action, TaskStatus.FAILED));
+  }
+}
