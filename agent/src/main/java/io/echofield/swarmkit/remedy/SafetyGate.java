@@ -111,6 +111,11 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
 
+    /** Returns why an action that must wait would be refused afterwards; empty if it may run. */
+    default Optional<String> refusal(Action action, Precautions precautions) {
+      return Optional.empty();
+    }
+
     /** See {@link ExecutionGate#resumable}. */
     default List<Job.RunRemedy> resumable() {
       return List.of();
@@ -214,7 +219,10 @@ public final class SafetyGate implements ExecutionGate {
                     asked.approved() || isRehearsal(action.get(), checked),
                     roster.paused(),
                     situation))
-        .or(() -> machine(action.get(), order.isPresent(), situation))
+        .or(
+            () ->
+                machine(action.get(), order.isPresent(), situation)
+                    .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
   }
 
@@ -303,6 +311,13 @@ public final class SafetyGate implements ExecutionGate {
             .or(() -> order ? situation.machine().ordersHeld() : Optional.empty())
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
+  }
+
+  /** Returns the refusal for which a person's task would wait in vain. Rules wait out a limit. */
+  private Optional<Verdict> refusedLater(Asked asked, Action action, Situation situation) {
+    return asked.rule().isPresent()
+        ? Optional.empty()
+        : situation.machine().refusal(action, policy.precautions(action)).map(Refuse::new);
   }
 
   private Verdict run(

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.remedy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -211,6 +212,28 @@ class SafetyGateTest {
     assertThat(judge(task("notify", SELF), stopped)).isEqualTo("wait-node-paused");
     Situation busy = new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, true, true);
     assertThat(judge(task("clean-own-temp", SELF), busy)).isEqualTo("wait-other-action");
+  }
+
+  @Test
+  void aTaskDoesNotWaitForTheMachineOnlyToBeRefused() {
+    SafetyGate.Machine atItsLimit =
+        new SafetyGate.Machine() {
+          @Override
+          public Optional<String> held(boolean restarts) {
+            return Optional.of("just started");
+          }
+
+          @Override
+          public Optional<String> refusal(Action action, Precautions precautions) {
+            return Optional.of("too often");
+          }
+        };
+    Situation now =
+        new Situation(
+            RemedyMode.AUTO, FromMembers.REPAIRS, Optional.empty(), false, true, atItsLimit);
+    assertThat(judge(task("restart", SELF), now)).isEqualTo("refuse: too often");
+    assertThat(gate.judge(step("web", new ActionName("restart")), SELF.author(), closed, now, NOW))
+        .isInstanceOf(Wait.class);
   }
 
   @Test

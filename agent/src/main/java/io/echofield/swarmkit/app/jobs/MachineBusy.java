@@ -1,14 +1,21 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.root.RootResults;
+import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.app.root.RootUses;
+import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.Uptime;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +45,7 @@ public final class MachineBusy implements SafetyGate.Machine {
 
   private final Path root;
   private final List<Path> hold;
+  private final boolean isService;
   private final Supplier<OptionalLong> uptimeMillis;
   private volatile long rebootNanos = System.nanoTime() - REBOOT_NANOS_MAX;
 
@@ -48,10 +56,12 @@ public final class MachineBusy implements SafetyGate.Machine {
    * @param hold files with which the owner holds actions back
    */
   public MachineBusy(Path root, List<Path> hold) {
-    this(root, hold, Uptime::sinceStartMillis);
+    this(root, hold, Uptime::sinceStartMillis, ThisUser.name().equals(RootSetup.CALLER));
   }
 
-  MachineBusy(Path root, List<Path> hold, Supplier<OptionalLong> uptimeMillis) {
+  /** {@code isService}: whether root's process runs the actions of this node that need root. */
+  MachineBusy(Path root, List<Path> hold, Supplier<OptionalLong> uptimeMillis, boolean isService) {
+    this.isService = isService;
     this.uptimeMillis = uptimeMillis;
     this.root = root;
     this.hold = List.copyOf(hold);
@@ -66,6 +76,19 @@ public final class MachineBusy implements SafetyGate.Machine {
         .or(this::update)
         .or(this::shutdown)
         .or(() -> restarts ? young() : Optional.empty());
+  }
+
+  @Override
+  public Optional<String> refusal(Action action, Precautions precautions) {
+    // The owner's file defers tasks on purpose, perhaps until long after the limit.
+    if (!isService || !RootActions.needsRoot(action) || hold.stream().anyMatch(Files::exists)) {
+      return Optional.empty();
+    }
+    long youngMillis = UPTIME_MILLIS_MIN - uptimeMillis.get().orElse(UPTIME_MILLIS_MIN);
+    long delayMillis = precautions.restarts() ? Math.max(0, youngMillis) : 0;
+    return new RootUses(root.resolve(RootUses.FOLDER), InstantSource.system())
+        .reachedAfter(delayMillis, action.name(), precautions.limits())
+        .map(limit -> RootUses.refusal(action.name(), limit));
   }
 
   /** Call when a reboot was asked for: it would interrupt the next order. Any thread. */

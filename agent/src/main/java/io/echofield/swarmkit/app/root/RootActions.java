@@ -40,7 +40,7 @@ public final class RootActions {
   }
 
   /** Whether an action needs root's rights, by its nature or because its setting says so. */
-  static boolean needsRoot(Action action) {
+  public static boolean needsRoot(Action action) {
     return OF_ROOT.contains(action.handler()) || CommandHandler.isAsRoot(action.fixed());
   }
 

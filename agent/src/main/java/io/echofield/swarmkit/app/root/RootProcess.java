@@ -62,7 +62,7 @@ public final class RootProcess {
   /** Less than the agent waits, so that it gets the reason. */
   private static final long SECONDS_MAX = 55;
 
-  private static final Path STATE = Path.of("/var/lib/echofield-root");
+  private static final Path STATE = Path.of("/", RootUses.FOLDER);
   private static final Path STATE_IN_MEMORY = Path.of("/run/echofield-root");
 
   private final PrintStream log;
@@ -226,7 +226,7 @@ public final class RootProcess {
       over = uses(STATE_IN_MEMORY).add(action.name(), precautions.limits());
     }
     if (over.isPresent()) {
-      throw refused("the limit of " + action.name() + " is " + over.get().text());
+      throw RemedyException.untried(RootUses.refusal(action.name(), over.get()));
     }
   }
 

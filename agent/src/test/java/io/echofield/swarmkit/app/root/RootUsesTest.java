@@ -6,7 +6,9 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -40,6 +42,18 @@ class RootUsesTest {
     now -= 9 * MINUTE;
     assertThat(uses().add(RESTART, once)).contains(once.get(0));
     assertThat(uses().add(RESTART, List.of(new Allowance(0, MINUTE)))).isPresent();
+  }
+
+  @Test
+  void theAgentMayReadTheCountsButNotTheLock() throws Exception {
+    assertThat(add(RESTART)).isTrue();
+    assertThat(rights("uses")).isEqualTo("rwx--x--x");
+    assertThat(rights("uses/restart-web")).isEqualTo("rw-r--r--");
+    assertThat(rights("uses/.lock")).isEqualTo("rw-------");
+  }
+
+  private String rights(String file) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file)));
   }
 
   private boolean add(ActionName action) throws IOException {
