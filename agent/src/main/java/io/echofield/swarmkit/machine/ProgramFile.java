@@ -29,8 +29,7 @@ final class ProgramFile {
       throw new IOException("there is no program " + program);
     }
     if (!Files.isExecutable(path)) {
-      throw new IOException(
-          program + " is not executable; type: chmod a+rx " + ShellWord.of(program));
+      throw new IOException(program + " is not executable; type: " + ThisUser.chmod("a+rx", path));
     }
     int owner = (Integer) Files.getAttribute(path, "unix:uid");
     if (owner != 0 && owner != ownUid()) {
@@ -39,15 +38,15 @@ final class ProgramFile {
               + program
               + ": it belongs to user "
               + owner
-              + "; type: chown root "
+              + "; type: sudo chown root "
               + ShellWord.of(program));
     }
     if (((Integer) Files.getAttribute(path, "unix:mode") & OTHERS_WRITE) != 0) {
       throw new IOException(
           "refused to run "
               + program
-              + ": others may change it; type: chmod go-w "
-              + ShellWord.of(program));
+              + ": others may change it; type: "
+              + ThisUser.chmod("go-w", path));
     }
   }
 

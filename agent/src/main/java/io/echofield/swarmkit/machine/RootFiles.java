@@ -85,7 +85,7 @@ public final class RootFiles {
               + whole
               + ": others may change "
               + part
-              + "; type: chmod go-w "
+              + "; type: sudo chmod go-w "
               + ShellWord.of(part));
     }
   }
@@ -106,7 +106,7 @@ public final class RootFiles {
               + part
               + " belongs to user "
               + file.get("uid")
-              + "; type: chown -h root "
+              + "; type: sudo chown -h root "
               + ShellWord.of(part));
     }
     return (Integer) file.get("mode");

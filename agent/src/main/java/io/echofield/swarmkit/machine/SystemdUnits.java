@@ -281,7 +281,7 @@ final class SystemdUnits implements ServiceManager {
   }
 
   private static String unmask(String name) {
-    return "type: systemctl unmask " + name;
+    return "type: sudo systemctl unmask " + name;
   }
 
   /** The reason comes first, then where to read more. */

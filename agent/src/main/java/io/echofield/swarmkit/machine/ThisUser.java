@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -8,6 +9,9 @@ import java.nio.file.attribute.UserPrincipal;
 
 /** The user that owns the files of this process. */
 public final class ThisUser {
+  /** The user of the installed service. */
+  public static final String OF_SERVICE = "echofield";
+
   private static final Path STATUS = Path.of("/proc/self/status");
 
   /** This line has the real, the effective and two more user IDs. */
@@ -38,6 +42,22 @@ public final class ThisUser {
   /** Returns whether this user cannot even tell if there is such a file. */
   public static boolean isBlindTo(Path file) {
     return !Files.exists(file) && !Files.notExists(file);
+  }
+
+  /**
+   * Returns the command that changes the permissions of a file, with {@code sudo} unless the person
+   * who started this process owns the file. Nobody logs in as the user of a service.
+   */
+  public static String chmod(String mode, Path file) {
+    return (isPersonAndOwns(file) ? "" : "sudo ") + "chmod " + mode + " " + ShellWord.of(file);
+  }
+
+  private static boolean isPersonAndOwns(Path file) {
+    try {
+      return !name().equals(OF_SERVICE) && Files.getOwner(file).equals(principal());
+    } catch (IOException | UnsupportedOperationException e) {
+      return false; // sudo works for any owner
+    }
   }
 
   private static String id() {

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -112,10 +112,8 @@ public final class PrivateFiles {
             path
                 + " is open to others ("
                 + text
-                + "); if nobody else can have read it, type: chmod "
-                + mode
-                + " "
-                + ShellWord.of(path));
+                + "); if nobody else can have read it, type: "
+                + ThisUser.chmod(mode, path));
       }
     } catch (IOException e) {
       throw new KeyException("cannot read the rights of " + path + ": " + why(e), e);

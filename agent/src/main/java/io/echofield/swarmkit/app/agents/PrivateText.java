@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.agents;
 
-import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.security.UnixRights;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ public final class PrivateText {
       throw new AccessDeniedException(
           folder.toString(),
           null,
-          "other users may write to it; type: chmod 700 " + ShellWord.of(folder));
+          "other users may write to it; type: " + ThisUser.chmod("700", folder));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import io.echofield.swarmkit.machine.ThisUser;
 import java.nio.file.Path;
 
 /** What the package sets up so that the service can have actions run as root. */
@@ -8,7 +9,7 @@ public final class RootSetup {
   public static final String COMMAND = "act-as-root";
 
   /** The user of the service, which alone may call it. */
-  public static final String CALLER = "echofield";
+  public static final String CALLER = ThisUser.OF_SERVICE;
 
   /** Decides what root may do. */
   static final Path CONFIG = Path.of("/etc/echofield/service.yaml");

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.RootFiles;
@@ -100,7 +99,7 @@ public record ScriptFolder(Path path) {
   }
 
   private static String cannotRead(Path file) {
-    return ThisUser.name() + " cannot read " + file + "; type: chmod a+rx " + ShellWord.of(file);
+    return ThisUser.name() + " cannot read " + file + "; type: " + ThisUser.chmod("a+rx", file);
   }
 
   private Action script(Path file, Predicate<Path> taken) throws IOException {
@@ -141,13 +140,13 @@ public record ScriptFolder(Path path) {
       RootFiles.check(file);
     } else if ((mode(path) & OTHERS_WRITE) != 0) {
       throw new IOException(
-          "others may change " + path + "; type: chmod go-w " + ShellWord.of(path));
+          "others may change " + path + "; type: " + ThisUser.chmod("go-w", path));
     }
     // Reading a pipe would block for ever.
     if (!Files.isRegularFile(file)) {
       throw new IOException(file + " is no file; remove it");
     } else if ((mode(file) & ANY_RUNS) == 0) {
-      throw new IOException(file + " is not executable; type: chmod a+rx " + ShellWord.of(file));
+      throw new IOException(file + " is not executable; type: " + ThisUser.chmod("a+rx", file));
     }
   }
 

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FolderDisk;
+import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -98,7 +99,10 @@ public final class FolderExams {
             "du -xh " + ShellWord.of(mount(folder).toString()) + " | sort -h | tail");
       } else if (isOpen(folder)) {
         return Exam.fix(
-            FOLDER, "other users may look into " + folder, "restrict it", "chmod 700 " + word);
+            FOLDER,
+            "other users may look into " + folder,
+            "restrict it",
+            ThisUser.chmod("700", folder));
       }
       // Like df: space reserved for root counts as neither used nor free.
       long used = store.getTotalSpace() - store.getUnallocatedSpace();
@@ -175,7 +179,7 @@ public final class FolderExams {
               KEYS,
               file + " may be read by others",
               "close it; whoever has read it can write as this node",
-              "chmod 600 " + ShellWord.of(file.toString()));
+              ThisUser.chmod("600", file));
         } else if (!Files.isReadable(file)) {
           return Exam.fix(
               KEYS,
