@@ -50,6 +50,8 @@ as ada echofield status >/tmp/ada 2>&1 && fail 'a stranger may look'
 grep -q 'group' /tmp/ada || fail "a stranger is not told of the group: $(cat /tmp/ada)"
 usermod -aG echofield ada
 fine as ada echofield status
+said=$(as ada echofield doctor) || true
+[[ $said == *'sudoedit /etc/echofield/service.yaml'* && $said != *'agent run'* ]] || fail "$said"
 as ada echofield task add noop --param text=hers --unchecked
 
 step 'let it repair the web server, while a script runs as root'
@@ -196,6 +198,8 @@ answers reboot-machine 'done asked for reboot *'
 [[ -e /run/rebooted ]] || fail 'the program for a reboot did not run'
 answers reboot-machine 'untried refused: the limit of reboot-machine is 1 in 6h'
 umount /proc/1/stat
+said=$(echofield task add reboot-machine --wait 2>&1) && fail 'a second reboot ran'
+[[ $said == *'the limit of reboot-machine is 1 in 6h'* && $said != *'not before'* ]] || fail "$said"
 
 step 'judge the configuration as the service'
 install -m 0600 /dev/null /etc/echofield/mast.password
@@ -210,6 +214,9 @@ echo 'verifi: 15s' >>/etc/echofield/service.yaml
 systemctl stop echofield
 if said=$(echofield status 2>&1); then fail 'a node of root answers'; fi
 [[ $said == *'the service cannot start: /etc/echofield/service.yaml:'*verifi* ]] || fail "$said"
+said=$(as ada echofield doctor) && fail "doctor overlooks the file: $said"
+[[ $said == *verifi* && $said == *'sudo systemctl start echofield'* && $said != *'agent run'* ]] || fail "$said"
+said=$(echofield config check) && fail "not the file of the service: $said"
 rm /etc/echofield/mast.password
 
 step 'tell people by an address that only the service can read'
@@ -241,7 +248,7 @@ rm -r /home/ada/.local /root/.local
 
 step 'say that the service is stopped'
 systemctl stop echofield
-for words in status 'keys init' 'task add noop'; do
+for words in status 'keys init' 'task add noop' 'notices test' 'status -n van'; do
   # shellcheck disable=SC2086
   as ada echofield $words >/tmp/ada 2>&1 && fail "a member did this alone: $words"
   grep -q 'sudo systemctl start echofield' /tmp/ada || fail "$words: $(cat /tmp/ada)"

@@ -32,7 +32,7 @@ public final class HttpAgentCalls implements AgentCalls {
       connection = send(verb, JSON.std.asBytes(arguments));
     } catch (ConnectException e) {
       return ApiAnswer.error(
-          Exit.UNAVAILABLE, "no agent answers on " + place, "echofield agent run");
+          Exit.UNAVAILABLE, "no agent answers on " + place, "see why: echofield doctor");
     } catch (IOException e) {
       return ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e));
     }

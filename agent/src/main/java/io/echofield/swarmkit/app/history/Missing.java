@@ -15,7 +15,8 @@ public enum Missing {
   NEVER_REACHABLE("NODE was never reachable from here. A stick carries no health history."),
   LIMIT("NODE, or a machine on the way, has sent as much history as it may. Look again later."),
   NOT_KEPT("NODE has no summaries of that time: it did not run, or keeps them no longer."),
-  STOPPED("This node does not run, so it cannot ask NODE. Start it: echofield agent run"),
+  STOPPED(
+      "This node does not run, so it cannot ask NODE. To see how to start it: echofield doctor"),
   NO_CLOCK("The clock of this machine is not set, so it cannot ask NODE."),
   DISK("This node cannot store what NODE sent. Check its disk.");
 

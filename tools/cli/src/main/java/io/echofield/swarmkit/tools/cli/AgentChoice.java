@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -14,6 +15,8 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.agents.HostNodes;
+import io.echofield.swarmkit.app.ledger.MachineMarks;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
@@ -35,9 +38,6 @@ final class AgentChoice {
   /** A machine that is busy with other things answers late. */
   private static final int DEMO_TIMEOUT_MILLIS = 30_000;
 
-  private static final String START_AGENT = "echofield agent run";
-  private static final String START_SERVICE = "start it: sudo systemctl start echofield";
-
   private AgentChoice() {}
 
   private static RunningAgents known() {
@@ -48,13 +48,93 @@ final class AgentChoice {
   static AgentCalls open(Globals globals) {
     Optional<RunningAgent> running = running(globals);
     if (running.isEmpty() && globals.effort().onlyRunning()) {
-      throw notFound("no agent is running", "start one: " + START_AGENT + nodeOptions(globals));
+      throw notRunning(globals);
     }
     return running.isPresent()
         ? calls(running.get(), globals.timeoutMillis())
         : openStore(
             globals,
             globals.effort().makesNode() ? settingsToCreate(globals) : settingsToWrite(globals));
+  }
+
+  /** Returns the failure of a command that needs the chosen agent, which is not running. */
+  static Failure notRunning(Globals globals) {
+    try {
+      SettingsResult.Loaded loaded = chosen(globals);
+      return notHere(globals, loaded)
+          .orElseGet(
+              () ->
+                  notFound(
+                      "no agent is running",
+                      "start it: " + StartAdvice.command(globals, loaded.settings())));
+    } catch (Failure e) {
+      // Monitors take this exit code for a node that is down, whatever keeps it from starting.
+      return new Failure(Exit.UNAVAILABLE, e.what(), e.next(), e);
+    }
+  }
+
+  /**
+   * Returns a failure if {@code -n} names no node of this machine although it has some. The user
+   * may mean another machine, and must not start a second node of that name here.
+   */
+  static Optional<Failure> notHere(Globals globals, SettingsResult.Loaded loaded) {
+    Path folder = loaded.settings().dataDir();
+    if (globals.nodeId().isEmpty() || globals.config().or(globals::dataDir).isPresent()) {
+      return Optional.empty();
+    } else if (!hasDefaultFolder(loaded)) {
+      return HostNodes.nameIn(folder, MachineMarks.ofThisMachine())
+          .filter(owner -> isAnother(globals, owner))
+          .map(owner -> noSuchNode(globals, List.of(owner.text())));
+    } else if (!Files.notExists(folder)) {
+      return Optional.empty();
+    }
+    List<String> here = known().list().stream().map(agent -> agent.node().text()).toList();
+    if (here.isEmpty() && ServiceNode.isInstalled()) {
+      return Optional.of(serviceStopped());
+    }
+    Stream<String> stopped = subfolders(folder.getParent()).stream().map(AgentChoice::name);
+    return Optional.of(Stream.concat(here.stream(), stopped).distinct().toList())
+        .filter(names -> !names.isEmpty())
+        .map(names -> noSuchNode(globals, names));
+  }
+
+  /** Whether {@code -n} names neither this node nor that of the configuration file. */
+  private static boolean isAnother(Globals globals, NodeId node) {
+    Optional<NodeId> configured = unchosen().map(own -> own.settings().nodeId());
+    return globals
+        .nodeId()
+        .map(AgentChoice::nodeId)
+        .filter(typed -> !typed.equals(node) && !configured.equals(Optional.of(typed)))
+        .isPresent();
+  }
+
+  private static Failure noSuchNode(Globals globals, List<String> here) {
+    String typed = globals.nodeId().orElseThrow();
+    return notFound(
+        "this machine has no node " + typed + ", only " + Words.names(here),
+        "if it is on another machine, type the command there, or ask about it: echofield why node "
+            + typed
+            + (here.size() == 1 ? "" : " -n " + ShellWord.of(here.get(0))));
+  }
+
+  private static Failure serviceStopped() {
+    return notFound(
+        "the service of this machine is not running", "start it: " + ServiceNode.startCommand());
+  }
+
+  /** Returns the settings that apply without any option; empty if they are faulty. */
+  static Optional<SettingsResult.Loaded> unchosen() {
+    return Configured.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
+  }
+
+  /** Whether the user means the service, because they chose no node and have none of their own. */
+  static boolean meansService(Globals globals) {
+    return ServiceNode.isInstalled()
+        && nodeOptions(globals).isEmpty()
+        && unchosen()
+            .filter(own -> own.file().isEmpty() && hasDefaultFolder(own))
+            .filter(own -> others(globals, own).isEmpty())
+            .isPresent();
   }
 
   /** Returns the command that starts the called node; empty if its agent is running. */
@@ -79,7 +159,16 @@ final class AgentChoice {
     List<Path> others =
         Files.notExists(loaded.settings().dataDir()) ? others(globals, loaded) : List.of();
     if (others.isEmpty()) {
-      return Optional.empty();
+      NodeId node = loaded.settings().nodeId();
+      boolean isNew = hasDefaultFolder(loaded) && Files.notExists(loaded.settings().dataDir());
+      return isNew
+              && ServiceNode.isInstalled()
+              && (globals.nodeId().isEmpty() || ServiceNode.isCalled(node))
+          ? Optional.of(
+              node
+                  + " is a new, empty node; if you mean the service: "
+                  + ServiceNode.startCommand())
+          : Optional.empty();
     }
     String names = names(others);
     return Optional.of(
@@ -87,13 +176,16 @@ final class AgentChoice {
             .formatted(
                 loaded.settings().nodeId(),
                 others.size() == 1 ? names : "one of " + names,
-                START_AGENT,
+                StartAdvice.ANY,
                 others.size() == 1 ? names : "NAME"));
   }
 
   /** Like {@link #settingsToWrite}, but the node may have no data yet. */
   private static Settings settingsToCreate(Globals globals) {
     Settings settings = chosen(globals).settings();
+    if (meansService(globals) && !ServiceNode.owns(settings.dataDir())) {
+      throw serviceStopped(); // this user cannot read its configuration
+    }
     if (!Files.notExists(settings.dataDir())) {
       requireReadable(settings.dataDir());
     }
@@ -189,7 +281,21 @@ final class AgentChoice {
     }
     Optional<Path> folder = globals.dataDir().map(dir -> PathArgument.parse(dir).toAbsolutePath());
     List<RunningAgent> found = known.find(globals.nodeId().map(AgentChoice::nodeId), folder);
-    return found.isEmpty() ? inUsualFolder(globals, known).stream().toList() : found;
+    if (!found.isEmpty()) {
+      return found;
+    }
+    Optional<RunningAgent> usual = inUsualFolder(globals, known);
+    // A configuration file that names a data folder leads to it with any -n.
+    Optional<RunningAgent> other =
+        usual.filter(
+            agent ->
+                folder.isEmpty()
+                    && unchosen().filter(own -> !hasDefaultFolder(own)).isPresent()
+                    && isAnother(globals, agent.node()));
+    if (other.isPresent()) {
+      throw noSuchNode(globals, List.of(other.get().node().text()));
+    }
+    return usual.stream().toList();
   }
 
   /**
@@ -247,7 +353,10 @@ final class AgentChoice {
     SettingsResult.Loaded loaded = chosen(globals);
     Path folder = loaded.settings().dataDir();
     requireDisk(folder);
-    if (Files.notExists(folder)) {
+    Optional<Failure> notHere = notHere(globals, loaded);
+    if (notHere.isPresent()) {
+      throw notHere.get();
+    } else if (Files.notExists(folder)) {
       List<Path> others = others(globals, loaded);
       if (others.size() > 1) {
         String list = names(others);
@@ -256,19 +365,9 @@ final class AgentChoice {
             "no agent is running, and several have data here: " + list,
             "choose one with -n");
       }
-      Optional<String> fault =
-          nodeOptions(globals).isEmpty() ? ServiceNode.fault() : Optional.empty();
-      if (fault.isPresent()) {
-        throw new Failure(
-            Exit.CONFIG,
-            "the service cannot start: " + fault.get(),
-            "see: sudo echofield config check " + ShellWord.of(ServiceNode.file()));
-      }
       throw notFound(
           "no agent is running, and there is no data in " + folder,
-          ServiceNode.owns(folder)
-              ? START_SERVICE
-              : "start one: " + START_AGENT + nodeOptions(globals));
+          "start one: " + StartAdvice.command(globals, loaded.settings()));
     }
     requireReadable(folder);
     return loaded.settings();
@@ -295,13 +394,17 @@ final class AgentChoice {
     if (others.size() == 1) {
       return Configured.load(flags.with(Flag.NODE_ID, others.get(0).getFileName().toString()));
     }
+    Optional<String> fault = meansService(globals) ? ServiceNode.fault() : Optional.empty();
+    if (fault.isPresent()) {
+      throw new Failure(
+          Exit.CONFIG,
+          "the service cannot start: " + fault.get(),
+          "see: " + ServiceNode.checkCommand());
+    }
     NodeId self = loaded.settings().nodeId();
     return ServiceNode.loaded(flags)
         .filter(service -> loaded.file().isEmpty() && others.isEmpty())
-        .filter(
-            service ->
-                globals.nodeId().isEmpty()
-                    || ServiceNode.settings().filter(s -> s.nodeId().equals(self)).isPresent())
+        .filter(service -> globals.nodeId().isEmpty() || ServiceNode.isCalled(self))
         .orElse(loaded);
   }
 
@@ -313,9 +416,11 @@ final class AgentChoice {
   }
 
   private static String names(List<Path> folders) {
-    return folders.stream()
-        .map(folder -> folder.getFileName().toString())
-        .collect(Collectors.joining(", "));
+    return folders.stream().map(AgentChoice::name).collect(Collectors.joining(", "));
+  }
+
+  private static String name(Path folder) {
+    return folder.getFileName().toString();
   }
 
   private static boolean hasDefaultFolder(SettingsResult.Loaded loaded) {
@@ -330,6 +435,11 @@ final class AgentChoice {
    * @param next the next step otherwise
    */
   static Failure notFound(String what, String next) {
+    return closedService().orElseGet(() -> new Failure(Exit.UNAVAILABLE, what, next));
+  }
+
+  /** Returns a failure if the service of this machine runs, but does not answer this user. */
+  static Optional<Failure> closedService() {
     return known()
         .closedService()
         .map(
@@ -338,8 +448,8 @@ final class AgentChoice {
                     Exit.UNAVAILABLE,
                     "the agent of this machine runs as %s and answers only root and the group %s"
                         .formatted(service.user(), service.group()),
-                    "type: sudo usermod -aG %s $USER, and log in again".formatted(service.group())))
-        .orElseGet(() -> new Failure(Exit.UNAVAILABLE, what, next));
+                    "type: sudo usermod -aG %s $USER, and log in again"
+                        .formatted(service.group())));
   }
 
   private static void requireDisk(Path folder) {
@@ -356,7 +466,7 @@ final class AgentChoice {
       return;
     }
     if (ServiceNode.owns(folder)) {
-      throw notFound("the service of this machine is not running", START_SERVICE);
+      throw serviceStopped();
     }
     throw notFound(
         "no agent is running that this user may command, and the data in "
@@ -382,10 +492,7 @@ final class AgentChoice {
     while (true) {
       try {
         Agent stored = Agent.offline(settings);
-        String start =
-            ServiceNode.owns(settings.dataDir())
-                ? "sudo systemctl start echofield"
-                : START_AGENT + nodeOptions(globals);
+        String start = StartAdvice.command(globals, settings);
         return new OfflineCalls(addingOnce(stored.api(), settings.dataDir()), stored, start);
       } catch (AgentException e) {
         // The store is in use: an agent is starting, and will soon accept calls.

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,13 +72,7 @@ final class AgentVerbs {
 
     @Override
     public Integer call() throws InterruptedException {
-      RunningAgent agent =
-          AgentChoice.running(globals)
-              .orElseThrow(
-                  () ->
-                      AgentChoice.notFound(
-                          "no such agent is running",
-                          "find it with ps -C java, or name it with -n"));
+      RunningAgent agent = AgentChoice.running(globals).orElseThrow(this::notRunning);
       String name = agent.node().text();
       if (globals.isDryRun()) {
         return DryRun.say(globals, "stop " + name);
@@ -98,6 +93,15 @@ final class AgentVerbs {
       }
       Row document = Answers.document("agent.stop").with("node", name).with("pid", agent.pid());
       return print(document.ok(), (doc, paint, now) -> List.of(name + " has stopped"));
+    }
+
+    private Failure notRunning() {
+      return Configured.read(AgentOptions.globalFlags(globals))
+          .fold(loaded -> AgentChoice.notHere(globals, loaded), faulty -> Optional.<Failure>empty())
+          .orElseGet(
+              () ->
+                  AgentChoice.notFound(
+                      "no such agent is running", "find it with ps -C java, or name it with -n"));
     }
 
     private static boolean hasEnded(RunningAgent agent, long endNanos) throws InterruptedException {

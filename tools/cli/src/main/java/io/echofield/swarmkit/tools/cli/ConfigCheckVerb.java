@@ -42,7 +42,7 @@ final class ConfigCheckVerb extends Subcommand {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "default: the file that an agent would read here")
+      description = "default: the file that an agent would read here, or that of the service")
   private String file;
 
   @Option(
@@ -55,6 +55,9 @@ final class ConfigCheckVerb extends Subcommand {
 
   @Override
   public Integer call() {
+    if (file == null && AgentChoice.meansService(globals)) {
+      file = ServiceNode.file().toString();
+    }
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
     return Configured.read(flags).fold(this::right, this::wrong);
   }

@@ -2,11 +2,13 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.util.List;
 
 /** Loads the settings for commands that cannot run without them. */
@@ -27,7 +29,7 @@ final class Configured {
         .fold(
             loaded -> loaded,
             faulty -> {
-              throw failure(faulty.faults());
+              throw failure(faulty.faults(), flags);
             });
   }
 
@@ -38,10 +40,13 @@ final class Configured {
     }
   }
 
-  private static Failure failure(List<Fault> faults) {
+  private static Failure failure(List<Fault> faults, AgentFlags flags) {
+    String file = flags.last(Flag.CONFIG).map(name -> " " + ShellWord.of(name)).orElse("");
     boolean flagsOnly = faults.stream().allMatch(fault -> fault.at().kind() == Origin.Kind.FLAG);
     String more =
-        faults.size() == 1 ? "" : "and " + (faults.size() - 1) + " more: echofield config check";
+        faults.size() == 1
+            ? ""
+            : "and " + (faults.size() - 1) + " more: echofield config check" + file;
     return new Failure(flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line(), more);
   }
 }

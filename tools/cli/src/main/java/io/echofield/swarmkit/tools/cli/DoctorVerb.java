@@ -86,7 +86,9 @@ final class DoctorVerb extends Subcommand {
     } else {
       stopped(loaded, folder);
     }
-    List<Exam> judged = Causes.first(exams);
+    List<Exam> judged =
+        Causes.first(
+            isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
     boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Exam.Verdict.FIX);
     Map<String, Object> document = Answers.document("doctor");
     document.put("running", running.isPresent());
@@ -132,7 +134,11 @@ final class DoctorVerb extends Subcommand {
       if (e.exit() != Exit.CONFIG) {
         throw e;
       }
-      exams.add(Exam.fix("settings", e.what(), "correct it", "echofield config check"));
+      String check =
+          AgentChoice.meansService(globals)
+              ? ServiceNode.checkCommand()
+              : "echofield config check" + AgentChoice.nodeOptions(globals);
+      exams.add(Exam.fix("settings", e.what(), "correct it", check));
       return Optional.empty();
     }
   }
@@ -149,7 +155,7 @@ final class DoctorVerb extends Subcommand {
                   "agent",
                   "process " + running.pid() + " does not answer: " + why,
                   "restart it if this continues",
-                  "echofield agent stop"));
+                  "echofield agent stop" + AgentChoice.nodeOptions(globals)));
           return;
         }
         answers.put(call, new Doc(answer.document()));
@@ -173,17 +179,33 @@ final class DoctorVerb extends Subcommand {
   private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
     loaded.ifPresent(known -> exams.addAll(ProgramExams.ports(known.settings())));
     exams.add(AgentExams.clock(new Doc(Map.of()), System.currentTimeMillis()));
-    boolean service = folder.filter(ServiceNode::owns).isPresent();
-    boolean hasData = folder.filter(Files::exists).isPresent();
+    boolean service = isService(folder);
+    Optional<Failure> other =
+        service
+            ? AgentChoice.closedService()
+            : loaded.flatMap(known -> AgentChoice.notHere(globals, known));
+    Exam.Verdict verdict = service ? Exam.Verdict.FIX : Exam.Verdict.NOTE;
+    if (other.isPresent()) {
+      exams.add(new Exam("agent", verdict, other.get().what(), other.get().next(), ""));
+      return;
+    }
+    String start =
+        loaded
+            .map(known -> StartAdvice.command(globals, known.settings()))
+            .orElseGet(
+                () ->
+                    service
+                        ? ServiceNode.startCommand()
+                        : StartAdvice.ANY + AgentChoice.nodeOptions(globals));
+    boolean isNew = folder.filter(Files::notExists).isPresent();
     exams.add(
         new Exam(
-            "agent",
-            service ? Exam.Verdict.FIX : Exam.Verdict.NOTE,
-            hasData ? "is not running" : "has never run here",
-            "start it",
-            service
-                ? "sudo systemctl start echofield"
-                : "echofield agent run" + AgentChoice.nodeOptions(globals)));
+            "agent", verdict, isNew ? "has never run here" : "is not running", "start it", start));
+  }
+
+  /** {@code folder}: of the chosen node; empty if its configuration is faulty. */
+  private boolean isService(Optional<Path> folder) {
+    return folder.map(ServiceNode::owns).orElseGet(() -> AgentChoice.meansService(globals));
   }
 
   private void write(

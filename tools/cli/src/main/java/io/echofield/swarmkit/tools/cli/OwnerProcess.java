@@ -6,7 +6,6 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.root.RootSetup;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,6 @@ final class OwnerProcess {
   /** Otherwise any process of the same user could load code into this one and use root's rights. */
   private static final String NO_ATTACHING = "-XX:+DisableAttachMechanism";
 
-  private static final Path SYSTEMD = Path.of("/run/systemd/system");
   private static final String SETPRIV = "setpriv";
   private static final String JAVA_OPTIONS = "ECHOFIELD_JAVA_OPTS";
   private static final long TRIAL_SECONDS_MAX = 10;
@@ -141,7 +139,7 @@ final class OwnerProcess {
       return;
     }
     List<String> prefix = prefix(RootSetup.CALLER, RootSetup.CALLER, "--init-groups");
-    if (Files.isDirectory(SYSTEMD)) {
+    if (ServiceNode.hasSystemd()) {
       // As in its unit.
       prefix.addAll(List.of("--no-new-privs", "--bounding-set", "-all,+net_raw"));
     }

@@ -3,10 +3,16 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +29,34 @@ final class ServiceNode {
   static final String DATA = "/var/lib/echofield/node";
 
   private ServiceNode() {}
+
+  /** Returns whether this machine has the service, even if its file is faulty or unreadable. */
+  static boolean isInstalled() {
+    return Files.exists(file());
+  }
+
+  static boolean isCalled(NodeId node) {
+    return settings().filter(service -> service.nodeId().equals(node)).isPresent();
+  }
+
+  static boolean hasSystemd() {
+    return Files.isDirectory(Path.of("/run/systemd/system"));
+  }
+
+  /** Returns the command that starts it. */
+  static String startCommand() {
+    return hasSystemd()
+        ? "sudo systemctl start echofield"
+        : "sudo runuser -u "
+            + RootSetup.CALLER
+            + " -- echofield agent run -c "
+            + ShellWord.of(file());
+  }
+
+  /** Returns the command that lists the faults of its file. */
+  static String checkCommand() {
+    return "sudo echofield config check " + ShellWord.of(file());
+  }
 
   /** Returns what is wrong with the service's settings, so that it cannot start. */
   static Optional<String> fault() {
@@ -44,8 +78,15 @@ final class ServiceNode {
 
   /** Returns what its file says; empty if there is none that this user may read. */
   private static Optional<SettingsResult> read(AgentFlags flags) {
+    Surroundings own = Surroundings.ofThisProcess();
+    Map<String, String> ofUnit = new HashMap<>(own.environment());
+    ofUnit.put("ECHOFIELD_DATA", DATA);
+    SettingsLoader loader =
+        new SettingsLoader(
+            new Surroundings(
+                ofUnit, own.workingFolder(), own.homeFolder(), own.hostName(), own.systemConfig()));
     return Files.isReadable(file())
-        ? Optional.of(Configured.read(flags.with(Flag.CONFIG, file().toString())))
+        ? Optional.of(loader.load(flags.with(Flag.CONFIG, file().toString())))
         : Optional.empty();
   }
 
@@ -56,7 +97,7 @@ final class ServiceNode {
 
   /** Returns whether this is the service's data folder. */
   static boolean owns(Path folder) {
-    return settings().filter(service -> service.dataDir().equals(folder)).isPresent();
+    return isInstalled() && settings().map(Settings::dataDir).orElse(Path.of(DATA)).equals(folder);
   }
 
   static Optional<Settings> settings() {

@@ -1,19 +1,49 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.doctor.Exam;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Completes the next steps in the answers of a stopped node, which does not know with which options
- * the user chose it.
+ * Says how to start a node, and fits general advice to it. An agent does not know whether it is the
+ * service, or with which options the user chose it; a plain {@code agent run} may create a new
+ * node.
  */
 final class StartAdvice {
-  private static final String ANY = "echofield agent run";
+  static final String ANY = "echofield agent run";
   private static final List<String> FIELDS = List.of("next", "command");
 
   private StartAdvice() {}
+
+  /** Returns the command that starts the chosen node, which has these settings. */
+  static String command(Globals globals, Settings settings) {
+    if (ServiceNode.owns(settings.dataDir()) || AgentChoice.meansService(globals)) {
+      return ServiceNode.startCommand();
+    }
+    // Commands find the only node of a user by themselves, but agent run needs its name.
+    String options = AgentChoice.nodeOptions(globals);
+    boolean needsName =
+        options.isEmpty()
+            && AgentChoice.unchosen()
+                .filter(usual -> !usual.settings().dataDir().equals(settings.dataDir()))
+                .isPresent();
+    return ANY + (needsName ? " -n " + settings.dataDir().getFileName() : options);
+  }
+
+  /** Returns an exam with a command that works for the service: it has a file, and no options. */
+  static Exam forService(Exam exam) {
+    String command = exam.command();
+    if (command.startsWith(ANY + " --")) {
+      command = "sudoedit " + ShellWord.of(ServiceNode.file());
+    } else if (command.startsWith("echofield agent stop") && ServiceNode.hasSystemd()) {
+      command = "sudo systemctl restart echofield";
+    }
+    return new Exam(exam.what(), exam.verdict(), exam.found(), exam.next(), command);
+  }
 
   /** Returns the answer with {@code start} in place of each general command to start an agent. */
   static Map<String, Object> in(Map<?, ?> document, String start) {

@@ -55,7 +55,7 @@ final class WatchScreen {
   int run() throws IOException, InterruptedException {
     agent = connect();
     if (agent.isEmpty()) {
-      throw AgentChoice.notFound("no agent is running", "start one: echofield agent run");
+      throw AgentChoice.notRunning(globals);
     }
     look();
     Keys keys = Keys.open(globals.terminal().in(), globals.terminal().inIsTerminal());

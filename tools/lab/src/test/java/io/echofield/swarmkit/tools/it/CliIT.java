@@ -76,6 +76,13 @@ class CliIT extends InLab {
     assertThat(lab.run("ledger", "hash", "-n", "b").exit()).isZero();
     assertThat(lab.run("agent", "stop", "-n", "b").out()).isEqualTo("b has stopped\n");
     assertThat(lab.run("task", "add", "notify", "--param", "text=x").exit()).isZero();
+    refused(lab.run("agent", "pause", "-n", "van"), 69, "no node van, only a", "why node van");
+    assertThat(lab.run("doctor", "-n", "van").out())
+        .contains("no node van")
+        .doesNotContain("agent run");
+    // This file leads to the folder of a with any name.
+    Files.writeString(folder.resolve("echo_config.yaml"), "data_dir: " + lab.data("a") + "\n");
+    refused(lab.run("agent", "stop", "-n", "van"), 69, "no node van, only a");
     refused(lab.run("task", "show", "ffffffff"), 1, "no task ffffffff");
     refused(lab.run("task", "add", "Not Legal"), 64, "Not Legal");
   }
@@ -91,6 +98,13 @@ class CliIT extends InLab {
         lab.run("task", "add", "notify", "--data-dir", data, "--param", "text=y", "-o", "json");
     assertThat(added.exit()).as(added.err()).isZero();
     assertThat(lab.agent("a").taskIds()).contains(id, added.json().text("id"));
+  }
+
+  @Test
+  void adviceStartsTheOnlyNodeAndNoNewOne() throws Exception {
+    lab.run("agent", "once", "-n", "mine");
+    refused(lab.run("notices", "test"), 69, "echofield agent run -n mine");
+    refused(lab.run("status", "-n", "van"), 69, "no node van, only mine");
   }
 
   @Test
@@ -115,7 +129,9 @@ class CliIT extends InLab {
   @Test
   void aConfigurationIsWrittenOnceAndIsValid() throws Exception {
     assertThat(lab.run("config", "init").exit()).isZero();
-    assertThat(lab.run("config", "check").out()).contains("echo_config.yaml is valid");
+    assertThat(lab.run("config", "check").out())
+        .contains("echo_config.yaml is valid", "This node sends no alerts.")
+        .doesNotContain("Nobody");
     refused(lab.run("config", "init"), 73, "echo_config.yaml", "left as it is");
     Lab.Result shown = lab.run("config", "show", "--effective", "-n", "n", "-o", "json");
     assertThat(shown.json().docs("settings"))
