@@ -69,6 +69,7 @@ final class NodeDocuments {
     document.put("links", withRemoved ? links().rowsWithRemoved() : links().rows());
     document.put("deferred", node.deferred());
     document.put("speakers", speakers());
+    document.put("speakers_unreachable", unreachableSpeakers());
     document.put("problems", withCommands(problems));
     return new ApiAnswer(healthy() ? Exit.OK : Exit.DEGRADED, document);
   }
@@ -174,11 +175,20 @@ final class NodeDocuments {
 
   /** Returns the names of the reachable nodes that send messages to people. */
   List<String> speakers() {
+    return speakers(true);
+  }
+
+  /** Returns the other senders, which still report this node when it is missing. */
+  List<String> unreachableSpeakers() {
+    return speakers(false);
+  }
+
+  private List<String> speakers(boolean reachable) {
     return sight.book().speakers().stream()
         .filter(
             speaker ->
                 sight.peers().stream()
-                    .filter(view -> view.state().isThere())
+                    .filter(view -> view.state().isThere() == reachable)
                     .flatMap(view -> view.peer().stream())
                     .anyMatch(peer -> peer.author().equals(speaker)))
         .map(node::nameOf)

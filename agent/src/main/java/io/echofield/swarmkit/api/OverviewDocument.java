@@ -56,6 +56,7 @@ final class OverviewDocument {
     document.put("owed", documents.links().pending());
     document.put("pending", documents.links().pending());
     document.put("speakers", documents.speakers());
+    document.put("speakers_unreachable", documents.unreachableSpeakers());
     return document;
   }
 

@@ -41,14 +41,16 @@ final class NoticeCalls {
     rows.forEach(row -> advise(row, "notices.to"));
     Optional<Map<String, Object>> alive = node.alive().map(AliveDuty::row);
     alive.ifPresent(row -> advise(row, "notices.alive"));
-    List<String> speakers = speakers(node.api().call("overview", Map.of()));
+    ApiAnswer overview = node.api().call("overview", Map.of());
     return Documents.of("notices.list")
         .with("node", node.settings().nodeId().text())
         .with("running", node.notices().isPresent())
         .with("destinations", rows)
         .with("alive", alive)
         .with("waiting", NoticeReport.waiting(rows))
-        .with("speakers", speakers)
+        .with("speakers", speakers(overview))
+        .with("speakers_unreachable", unreachable(overview))
+        .withSaid("command", node.notices().isPresent() ? "" : "echofield agent run")
         .with("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
   }
 
@@ -86,7 +88,7 @@ final class NoticeCalls {
   static void put(AgentNode node, ApiAnswer answer, Map<String, Object> document) {
     List<Map<String, Object>> rows = office(node).rows();
 
-    List<String> speakers = speakers(answer);
+    List<String> speakers = speakers(answer).isEmpty() ? unreachable(answer) : speakers(answer);
     Row notices = new Row().with("text", NoticeReport.text(rows, speakers));
     if (rows.isEmpty() && speakers.isEmpty()) {
       notices.put("next", "echofield notices");
@@ -97,6 +99,10 @@ final class NoticeCalls {
 
   private static List<String> speakers(ApiAnswer answer) {
     return new Arguments(answer.document()).list("speakers");
+  }
+
+  private static List<String> unreachable(ApiAnswer answer) {
+    return new Arguments(answer.document()).list("speakers_unreachable");
   }
 
   /** Returns that of a running node, or one that only reads what waits. */

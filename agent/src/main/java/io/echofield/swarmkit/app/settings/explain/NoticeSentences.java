@@ -15,7 +15,8 @@ public final class NoticeSentences {
     String silent = Spans.exact(notices.silentAfterMillis());
     return List.of(
         notices.to().isEmpty()
-            ? "Nobody is told when a machine falls silent; to change that, set notices.to."
+            ? "This node sends no alerts. Any node with notices.to sends them for the whole swarm;"
+                + " to see which does: echofield notices"
             : "When a machine is silent for "
                 + silent
                 + ", a message goes to "

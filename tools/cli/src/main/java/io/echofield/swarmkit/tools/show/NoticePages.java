@@ -28,7 +28,7 @@ public final class NoticePages {
     rows.forEach(
         row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
     lines.all(alive(answer));
-    String stopped = "{node} does not run, so nothing is sent; start it: echofield agent run";
+    String stopped = "{node} does not run, so nothing is sent; start it: {command}";
     return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(paint);
   }
 
@@ -56,13 +56,16 @@ public final class NoticePages {
   }
 
   private static List<String> nobody(Doc answer) {
-    List<String> speakers = answer.texts("speakers");
+    List<String> reachable = answer.texts("speakers");
+    List<String> speakers = reachable.isEmpty() ? answer.texts("speakers_unreachable") : reachable;
     String who =
         speakers.isEmpty()
             ? "Nobody is told when a machine falls silent. To change that,"
             : Table.printable(String.join(" and ", speakers))
                 + (speakers.size() == 1 ? " tells" : " tell")
-                + " people when a machine falls silent. To let this one do it too,";
+                + " people when a machine falls silent"
+                + (reachable.isEmpty() ? ", but cannot be reached from here now" : "")
+                + ". To let this one do it too,";
     return List.of(
         who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
   }

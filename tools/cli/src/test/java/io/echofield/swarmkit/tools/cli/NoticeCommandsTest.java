@@ -61,6 +61,18 @@ class NoticeCommandsTest {
         .endsWith("\n  notices: {to: \"ntfy://HOST/TOPIC\"}\n");
   }
 
+  @Test
+  void aSenderThatIsNotReachableStillCounts() throws IOException {
+    agent.answers(
+        "notices.list",
+        """
+        {"schema":"echofield.notices.list/1","node":"van","running":true,"destinations":[],
+         "speakers":[],"speakers_unreachable":["base"]}
+        """);
+    assertThat(agent.run("notices")).isZero();
+    assertThat(agent.out()).startsWith("base tells people").doesNotContain("Nobody");
+  }
+
   @ParameterizedTest
   @CsvSource({"true, 0", "false, 1"})
   void aTestSucceedsOnlyIfAllAcceptedIt(boolean accepted, int exit) throws IOException {
