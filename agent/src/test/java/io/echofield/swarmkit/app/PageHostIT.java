@@ -63,7 +63,7 @@ class PageHostIT {
         HttpResponse<String> overview = get(link.request("/page/overview"));
         assertThat(overview.body()).contains("\"node\":\"" + b.name() + "\"", "\"link\":\"drop\"");
       }
-      awaitLog(link, "node-b was switched off.");
+      awaitLog(link, "The agent of node-b stopped.");
     }
   }
 

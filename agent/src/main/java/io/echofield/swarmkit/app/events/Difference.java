@@ -103,8 +103,12 @@ final class Difference {
     if (GONE.contains(state) && !before.seen()) {
       return Optional.empty();
     } else if (problem.isEmpty()) {
-      String text = state.equals("offline") ? " was switched off." : " is " + state + ".";
-      return Optional.of(Happening.of(now, state, List.of(name), name + text, false));
+      // A shutdown notice comes before a restart of the agent too.
+      String text =
+          state.equals("offline")
+              ? "The agent of " + name + " stopped."
+              : name + " is " + state + ".";
+      return Optional.of(Happening.of(now, state, List.of(name), text, false));
     }
     Object what = problem.get().get("what");
     List<String> nodes =

@@ -27,6 +27,13 @@ class DifferenceTest {
     assertThat(next("ok")).isEmpty();
   }
 
+  @Test
+  void aRestartOfTheAgentSaysNothingAboutPower() {
+    assertThat(next("ok")).isEmpty();
+    assertThat(next("offline")).containsExactly("The agent of b stopped.");
+    assertThat(next("ok")).singleElement().asString().startsWith("b is back after");
+  }
+
   /** Returns the events for an overview in which machine b has this state, or is not listed. */
   private List<String> next(String... state) {
     List<Map<String, Object>> nodes =
