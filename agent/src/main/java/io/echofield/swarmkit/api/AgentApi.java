@@ -67,7 +67,7 @@ public final class AgentApi implements AgentCalls {
     verbs.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
     verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     verbs.put("ledger.compact", a -> ledgerCompact());
-    verbs.putAll(new TaskCalls(asking, info, actions).verbs());
+    verbs.putAll(new TaskCalls(asking, info, actions, memory.book()).verbs());
     AbsenceCalls absences = new AbsenceCalls(asking, info, memory.book());
     verbs.put("node.away", absences::away);
     verbs.put("node.back", absences::back);

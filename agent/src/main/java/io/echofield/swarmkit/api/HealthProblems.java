@@ -1,8 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.alarm.Known;
-import io.echofield.swarmkit.core.alarm.Maintenance;
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -12,6 +10,7 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.DueRepairs;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
 import io.echofield.swarmkit.core.node.StalledTask;
@@ -28,9 +27,6 @@ import java.util.Optional;
 final class HealthProblems {
   /** Tasks that failed earlier are no news. */
   private static final long FAILED_MILLIS = 7 * 86_400_000L;
-
-  /** A report gives the end of a pause in whole minutes, by another clock. */
-  private static final long NEAR_MILLIS = 5 * 60_000;
 
   private final Sight sight;
   private final SwarmNode node;
@@ -60,7 +56,7 @@ final class HealthProblems {
 
   /** Returns what this node's last report shows. */
   Optional<Problem> own() {
-    return node.report().flatMap(report -> unwell(sight.self(), report));
+    return node.report().flatMap(report -> unwell(sight.self(), report, sight.nowMillis()));
   }
 
   List<Problem> all(List<PeerView> peers) {
@@ -72,7 +68,7 @@ final class HealthProblems {
     for (PeerView view : peers) {
       Optional<HealthReport> report = view.peer().flatMap(Peer::report);
       if (view.state().isThere() && report.isPresent()) {
-        unwell(sight.machine(view), report.get()).ifPresent(found::add);
+        unwell(sight.machine(view), report.get(), view.reportedWallMillis()).ifPresent(found::add);
         report.get().readings().forEach(reading -> pause(view, reading).ifPresent(found::add));
       }
     }
@@ -85,7 +81,8 @@ final class HealthProblems {
         .advise(Who.NOBODY, rule);
   }
 
-  private Optional<Problem> unwell(Problem.Machine machine, HealthReport report) {
+  private Optional<Problem> unwell(
+      Problem.Machine machine, HealthReport report, long reportedMillis) {
     if (report.state() == HealthState.OK || report.state() == HealthState.OFFLINE) {
       return Optional.empty();
     }
@@ -124,14 +121,21 @@ final class HealthProblems {
       }
       cause(reading).filter(any -> isSelf).ifPresent(problem::and);
     }
+    boolean isDue =
+        repair.isEmpty()
+            && !bad.isEmpty()
+            && DueRepairs.covers(report, bad.get(0), sight.nowMillis() - reportedMillis);
+    if (isDue) {
+      problem.and(Phrase.REPAIR_DUE.reason());
+    }
     if (repair
         .map(each -> each.isFresh(sight.nowMillis()))
-        .orElse(reason.is(ProblemCode.REPAIRING))) {
+        .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Who.NOBODY).state("running");
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Who.YOU, clean));
     }
-    takePlea(machine.id())
+    takeStalledRepair(machine.id(), bad.stream().findFirst())
         .ifPresentOrElse(
             stalled -> withStalledTask(problem, stalled, machine),
             // This node adds what its rules do in more detail.
@@ -176,10 +180,13 @@ final class HealthProblems {
 
   /** Returns how this node can make a machine delete old files, if it can. */
   private Optional<Reason> cleaning(Problem.Machine machine) {
+    boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
     return node.card(machine.id()).stream()
         .filter(card -> !node.roster().open() || machine.id().equals(node.self()))
         .filter(card -> card.remediation().equals("auto"))
         .flatMap(card -> card.actions().stream())
+        .filter(action -> !action.operators() || mayOrder)
+        .filter(action -> action.parameters().stream().allMatch(one -> one.usual().isPresent()))
         .map(Card.Action::name)
         .filter(name -> name.text().startsWith("clean-"))
         .findFirst()
@@ -188,11 +195,16 @@ final class HealthProblems {
                 Phrase.CLEAN.reason().with("action", name.text()).with("typed", machine.typed()));
   }
 
-  /** Returns what a machine's repair waits for, which is then no problem of its own. */
-  private Optional<StalledTask> takePlea(Author author) {
+  /**
+   * Returns the stalled repair of a reading, which is then no problem of its own. Repairs of other
+   * readings stay apart, so that the command of a problem always belongs to it.
+   */
+  private Optional<StalledTask> takeStalledRepair(Author author, Optional<Reading> worst) {
+    Optional<String> reading = worst.map(Reading::name);
     Optional<StalledTask> first =
         stalledTasks.stream()
             .filter(stalled -> stalled.machine().equals(author) && stalled.repair().isPresent())
+            .filter(stalled -> stalled.repair().map(RepairNote::reading).equals(reading))
             .min(Comparator.comparing(StalledTask::kind));
     first.ifPresent(stalledTasks::remove);
     return first;
@@ -209,7 +221,7 @@ final class HealthProblems {
     mark(problem.and(reason(phrase, stalled)).stuck(stalled.kind().word()), stalled, machine);
   }
 
-  /** Returns the problem of a task whose machine reports no fault. */
+  /** Returns the problem of a task that belongs to no other problem. */
   private Problem waiting(StalledTask stalled) {
     Problem.Machine machine = sight.machine(stalled.machine());
     ProblemCode code =
@@ -219,10 +231,22 @@ final class HealthProblems {
           case FAILED -> ProblemCode.TASK_FAILED;
         };
     Reason reason =
-        reason(code, stalled).with("node", machine.name()).with("cause", stalled.reason());
+        reason(code, stalled)
+            .with("node", machine.name())
+            .with("cause", stalled.reason())
+            .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
     Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
     mark(problem, stalled, machine);
     return problem;
+  }
+
+  /** Returns the task's creator if this node may not cancel it; otherwise nothing. */
+  private String cancelOn(StalledTask stalled) {
+    return node.ledger()
+        .task(stalled.task())
+        .filter(task -> !stalled.mine())
+        .map(task -> sight.names().of(task.creator()))
+        .orElse("");
   }
 
   private static Reason reason(Reason.Code code, StalledTask stalled) {
@@ -235,7 +259,8 @@ final class HealthProblems {
   private static void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
     problem.about(Known.task(stalled.task()), HealthState.DEGRADED);
     if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
-      problem.advise(Who.YOU, reason(Phrase.APPROVE, stalled));
+      Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
+      problem.advise(Who.YOU, reason(approve, stalled));
     } else if (stalled.kind() == StalledTask.For.APPROVAL) {
       problem.advise(
           Who.ON_SITE, reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
@@ -244,25 +269,10 @@ final class HealthProblems {
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
   private Optional<Problem> pause(PeerView view, Reading reading) {
-    boolean whole = reading.name().equals(Maintenance.PAUSE);
-    if (!whole && !reading.name().endsWith("_" + Maintenance.PAUSE)) {
-      return Optional.empty();
-    }
     Problem.Machine machine = sight.machine(view);
-    long end =
-        reading.milli() == 0 ? 0 : view.reportedWallMillis() + reading.milli() / 1_000 * 60_000;
-    Optional<Announcement> said =
-        sight
-            .book()
-            .pause(machine.id())
-            .filter(each -> whole && Math.abs(each.untilMillis() - end) < NEAR_MILLIS);
-    Reason reason =
-        ReadingReasons.pause(
-            reading.name().replaceFirst("_?" + Maintenance.PAUSE + "$", ""),
-            said.map(Announcement::untilMillis).orElse(end),
-            said.map(Announcement::reason).orElse(""));
-    return Optional.of(
-        new Problem(
-            reason.with("node", machine.name()).with("type_on", machine.name()), List.of(machine)));
+    return new PeerPauses(sight.book())
+        .of(view, reading)
+        .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))
+        .map(reason -> new Problem(reason, List.of(machine)));
   }
 }

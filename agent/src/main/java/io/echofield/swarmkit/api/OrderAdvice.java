@@ -47,7 +47,9 @@ final class OrderAdvice {
     }
     String action = task.action().text();
     String fault = name + " has no action \"" + action + "\"";
-    String put = "on " + name + ", put a script at " + Orders.FOLDER + "/" + action;
+    String put =
+        "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder)"
+            .formatted(name, Orders.FOLDER, action);
     List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
     Optional<String> near = Nearest.of(action, names);
     if (!task.spec().parameters().isEmpty() || (near.isPresent() && !mayWait)) {
@@ -115,6 +117,12 @@ final class OrderAdvice {
   }
 
   private static String write(String setting, String name) {
-    return "on " + name + ", write " + setting + " into " + FILE + " and restart its node";
+    return "on "
+        + name
+        + ", write "
+        + setting
+        + " into its configuration (of a service: "
+        + FILE
+        + ") and restart its node";
   }
 }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.text.Reason;
 enum Phrase implements Reason.Code {
   // details
   READING_CAUSE,
+  REPAIR_DUE,
   REPAIR_RUNS,
   REPAIR_IS_NEXT,
   REPAIR_ASKS,
@@ -21,6 +22,7 @@ enum Phrase implements Reason.Code {
   // advice in place of a problem's own
   CLEAN,
   APPROVE,
+  APPROVE_ORDER,
   APPROVE_THERE,
 
   // absences

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -33,11 +34,13 @@ final class TaskCalls {
   private final Asking asking;
   private final AgentInfo info;
   private final KnownActions actions;
+  private final AlarmBook book;
   private final TaskSearch search;
   private final TaskRequests requests;
 
   /** {@code actions}: those of this node. */
-  TaskCalls(Asking asking, AgentInfo info, KnownActions actions) {
+  TaskCalls(Asking asking, AgentInfo info, KnownActions actions, AlarmBook book) {
+    this.book = book;
     this.asking = asking;
     this.info = info;
     this.actions = actions;
@@ -249,7 +252,8 @@ final class TaskCalls {
     return asking.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
   }
 
-  private static TaskDocuments documentsOf(SwarmNode node) {
-    return new TaskDocuments(node, System.currentTimeMillis());
+  private TaskDocuments documentsOf(SwarmNode node) {
+    boolean unused = book.follow(node); // a pause is shown without its note until then
+    return new TaskDocuments(node, book, System.currentTimeMillis());
   }
 }

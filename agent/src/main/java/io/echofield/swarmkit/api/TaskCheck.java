@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -98,13 +99,21 @@ final class TaskCheck {
         .isEmpty();
   }
 
+  private boolean isPaused(Author target) {
+    Optional<HealthReport> report =
+        target.equals(node.self())
+            ? node.report()
+            : node.board().peer(target).flatMap(Peer::report);
+    return report.filter(last -> last.pauseEndMillis().isPresent()).isPresent();
+  }
+
   private static Found openSwarm(String fault) {
     return Found.denied(
         fault + ": in an open swarm each node runs only its own tasks",
         "close the swarm: echofield swarm create NAME");
   }
 
-  /** Adds a notice if the target's remediation mode affects the task. */
+  /** Adds a notice if a pause or the target's remediation mode affects the task. */
   private Found withMode(Found found, Command.AddTask task, Author target) {
     Optional<Card> card = node.card(target);
     Optional<RemedyMode> mode = card.map(Card::remediation).flatMap(RemedyMode::ofWord);
@@ -115,6 +124,11 @@ final class TaskCheck {
     boolean isOrder =
         (target.equals(node.self()) ? own : told(card.get())).catalog().isOrder(task.action());
     boolean changes = isOrder || changes(task.action(), card.get());
+    if (isPaused(target)) {
+      return Found.notice(name + " is paused: the task waits until the pause ends");
+    } else if (changes && node.roster().paused()) {
+      return Found.notice("the swarm is paused: the task waits until the pause ends");
+    }
     return switch (mode.get()) {
       case OFF ->
           Found.notice(

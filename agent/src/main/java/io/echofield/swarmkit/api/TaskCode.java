@@ -33,6 +33,9 @@ enum TaskCode implements Reason.Code {
   TARGET_NO_LINK,
   TARGET_UNSEEN,
   TARGET_ABSENT,
+  TARGET_PAUSED,
+  TARGET_SWARM_PAUSED,
+  TARGET_OFF,
   TARGET_ASKS,
   TARGET_NOT_STARTED,
   // a node holds it

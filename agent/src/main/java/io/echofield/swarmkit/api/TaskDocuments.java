@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
@@ -32,11 +33,11 @@ final class TaskDocuments {
   private final long nowMillis;
   private final EntryDocuments entries;
 
-  TaskDocuments(SwarmNode node, long nowMillis) {
+  TaskDocuments(SwarmNode node, AlarmBook book, long nowMillis) {
     this.node = node;
     this.names = new NodeNames(node);
     this.order = new TaskOrder(node, nowMillis);
-    this.reasons = new TaskReasons(node, names, nowMillis);
+    this.reasons = new TaskReasons(node, book, names, nowMillis);
     this.nowMillis = nowMillis;
     this.entries = new EntryDocuments(node, names);
   }

@@ -1,7 +1,10 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -11,6 +14,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +33,11 @@ final class TaskReasons {
   private final long nowMillis;
   private final TaskOrder order;
   private final List<PeerView> peers;
+  private final PeerPauses pauses;
   private final boolean isLinked;
 
-  TaskReasons(SwarmNode node, NodeNames names, long nowMillis) {
+  TaskReasons(SwarmNode node, AlarmBook book, NodeNames names, long nowMillis) {
+    this.pauses = new PeerPauses(book);
     this.node = node;
     this.names = names;
     this.nowMillis = nowMillis;
@@ -188,14 +194,28 @@ final class TaskReasons {
     } else if (!isLinked) {
       return TaskCode.TARGET_NO_LINK.reason();
     }
-    boolean mayAsk =
-        node.card(target)
-            .filter(card -> card.remediation().equals(RemedyMode.APPROVE.word()))
-            .isPresent();
-    boolean asks = RepairNote.isWaiting(task) || (mayAsk && !task.approved());
-    return absent(
-            node.board().view(target, nowMillis), TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
-        .orElse((asks ? TaskCode.TARGET_ASKS : TaskCode.TARGET_NOT_STARTED).reason());
+    Optional<PeerView> view = node.board().view(target, nowMillis);
+    return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
+        .orElseGet(TaskCode.TARGET_NOT_STARTED::reason);
+  }
+
+  /** Returns why a reachable peer does not start a task, in the order in which it decides. */
+  private Optional<Reason> heldBack(TaskView task, PeerView peer) {
+    String mode = peer.author().flatMap(node::card).map(Card::remediation).orElse("");
+    boolean changes = !ActionCatalog.isHarmless(task.body().action());
+    Optional<Reason> pause = pauses.ofMachine(peer);
+    if (pause.isPresent()) {
+      return Optional.of(new Reason(TaskCode.TARGET_PAUSED, pause.get().fields()));
+    } else if (changes && node.roster().paused()) {
+      String resumeOn = node.ledger().operator(node.self()) ? "" : operators();
+      return Optional.of(TaskCode.TARGET_SWARM_PAUSED.reason().with("operators", resumeOn));
+    } else if (mode.equals(RemedyMode.OFF.word())) {
+      return Optional.of(TaskCode.TARGET_OFF.reason());
+    }
+    boolean mayAsk = changes && mode.equals(RemedyMode.APPROVE.word()) && !task.approved();
+    return Optional.of(TaskCode.TARGET_ASKS.reason())
+        .filter(asks -> mayAsk || RepairNote.isWaiting(task));
   }
 
   /** Returns a reason if a node was never seen, or is gone. */
@@ -219,11 +239,12 @@ final class TaskReasons {
         .findFirst();
   }
 
-  /** Returns a reason if the node of this name is not there. */
+  /** Returns a reason if the node of this name is not there, or holds the task back. */
   private Optional<Reason> forNamed(TaskView task, String name) {
     Optional<PeerView> view = peers.stream().filter(peer -> peer.label().equals(name)).findFirst();
-    String invite = node.roster().open() ? "" : name;
+    String invite = node.roster().open() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
     return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
         .filter(reason -> !name.equals(node.nameOf(node.self())))
         .map(reason -> about(task, reason).with("node", name).with("invite", invite));
   }
@@ -233,13 +254,25 @@ final class TaskReasons {
         withAble(
             task, about(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()), here);
     boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isThere());
-    Reason reason = isAlone ? open.with("peers", 0) : open;
+    Reason reason = isAlone ? open.with("peers", 0) : open.with("paused", pausedTakers(task));
     Reason known = here.map(why -> reason.with("here", why)).orElse(reason);
     return here.filter(why -> why.is(WaitCode.WAIT_REFUSED))
         .map(refused -> failure(task, refused.text("text")))
         .filter(StoredFailure::needsNewTask)
         .map(failure -> known.with("cause", failure))
         .orElse(known);
+  }
+
+  /** Returns the reachable peers with a task's labels, if all of them are paused. */
+  private List<String> pausedTakers(TaskView task) {
+    List<PeerView> takers =
+        peers.stream()
+            .filter(view -> view.state().isThere())
+            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
+            .toList();
+    return takers.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
+        ? takers.stream().map(PeerView::label).toList()
+        : List.of();
   }
 
   /** Adds a reachable peer that has a task's labels, or the fact that no known node has them. */
@@ -254,7 +287,7 @@ final class TaskReasons {
     return able.isEmpty()
         ? open.with("unlabelled", task.body().labels())
         : able.stream()
-            .filter(view -> view.state().isThere())
+            .filter(view -> view.state().isThere() && pauses.ofMachine(view).isEmpty())
             .findFirst()
             .map(view -> open.with("able", view.label()))
             .orElse(open);

@@ -68,6 +68,11 @@ public final class ActionCatalog {
         Action.of(CLEAN_OWN_TEMP, CLEAN_DIRECTORY, RiskClass.R1, ownFolder, List.of(olderThan)));
   }
 
+  /** Returns whether an action changes nothing on any node, so that it needs no approval. */
+  public static boolean isHarmless(ActionName action) {
+    return List.of(NOTIFY, COLLECT_DIAGNOSTICS).contains(action.text());
+  }
+
   public Orders orders() {
     return orders.get();
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
@@ -192,6 +193,6 @@ class HealthReasonsTest {
             .flatMap(key -> first.core().ledger().task(key).stream())
             .findFirst()
             .orElseThrow();
-    return new TaskDocuments(first.core(), nowMillis()).why(task);
+    return new TaskDocuments(first.core(), new AlarmBook(), nowMillis()).why(task);
   }
 }

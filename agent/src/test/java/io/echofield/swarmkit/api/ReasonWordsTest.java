@@ -65,11 +65,13 @@ class ReasonWordsTest {
   @Test
   @Tag("words")
   void aFailureSaysWhatMustChange() {
+    String cancel = "; echofield task cancel 3f2a, so that it no longer counts as failed";
     assertThat(next("parameter port is missing"))
-        .isEqualTo("add it again with this parameter: ADD --param port=VALUE");
+        .isEqualTo("add it again with this parameter: ADD --param port=VALUE" + cancel);
     assertThat(next("unsupported"))
         .isEqualTo(
-            "put a script of that name into /etc/echofield/actions.d on van, or name the action in its configuration and restart it; then echofield task retry 3f2a");
+            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), or name the action in its configuration and restart it; then echofield task retry 3f2a"
+                + cancel);
   }
 
   private static String next(String stored) {
@@ -78,6 +80,7 @@ class ReasonWordsTest {
             .with("add", "ADD")
             .with("node", "van")
             .with("task", "3f2a");
-    return ReasonParts.next(TaskCode.TASK_GIVEN_UP.reason().with("cause", cause));
+    return ReasonParts.next(
+        TaskCode.TASK_GIVEN_UP.reason().with("task", "3f2a").with("cause", cause));
   }
 }

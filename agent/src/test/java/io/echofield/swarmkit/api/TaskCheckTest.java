@@ -3,6 +3,9 @@ package io.echofield.swarmkit.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Spec;
@@ -62,7 +65,7 @@ class TaskCheckTest {
         "reset-modm | - | - | van has no action \"reset-modm\" | did you mean \"reset-modem\"? All:"
             + " echofield task actions van",
         "frobnicate | - | - | van has no action \"frobnicate\" | on van, put a script at "
-            + "/etc/echofield/actions.d/frobnicate and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
+            + "/etc/echofield/actions.d/frobnicate (if it is no service: actions.d in its data folder) and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
         "reset-modem | prot | a | reset-modem has no parameter \"prot\" | did you mean \"port\"? "
             + "All: echofield task actions van",
         "reset-modem | port | c | port must be one of a, b, but this is \"c\" | "
@@ -92,6 +95,16 @@ class TaskCheckTest {
         .isEqualTo(TaskCheck.Found.GOOD);
     assertThat(check(base, "reset-modem", Map.of(), base.author()).fault())
         .isEqualTo("base has no action \"reset-modem\"");
+  }
+
+  @Test
+  void aTaskForAPausedNodeIsAddedWithANotice() {
+    van.machine = () -> Findings.of(List.of(new Reading("pause", 0, HealthState.OK)));
+    begin();
+    assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
+        .isEqualTo(
+            TaskCheck.Found.notice(
+                named("van is paused: the task waits until the pause ends", van)));
   }
 
   @Test

@@ -2,6 +2,13 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -62,8 +69,16 @@ class TaskReasonsTest {
     return (nowMillis() - HybridTime.BASE_MILLIS) / 1_000;
   }
 
+  private TaskDocuments documents(VirtualNode node) {
+    AlarmBook book = new AlarmBook();
+    while (!node.core().ledger().listNext() || !book.follow(node.core())) {
+      // continues
+    }
+    return new TaskDocuments(node.core(), book, nowMillis());
+  }
+
   private Map<String, Object> why(VirtualNode node, TaskId task) {
-    return new TaskDocuments(node.core(), nowMillis()).why(node.task(task).orElseThrow());
+    return documents(node).why(node.task(task).orElseThrow());
   }
 
   /** Returns the task as lists show it. */
@@ -73,8 +88,7 @@ class TaskReasonsTest {
       // continues
     }
     TaskPlace place = node.core().ledger().place(task.key()).orElseThrow();
-    return (Map<String, Object>)
-        new TaskDocuments(node.core(), nowMillis()).rows(List.of(place), TaskFilter.ALL).get(0);
+    return (Map<String, Object>) documents(node).rows(List.of(place), TaskFilter.ALL).get(0);
   }
 
   private static String brief(TaskId task) {
@@ -177,6 +191,73 @@ class TaskReasonsTest {
     Body.RosterItem.Item revoke = new Body.RosterItem.Revoke(second.author(), List.of());
     first.importEntries(List.of(swarm.parts().rosterItem(2, 1, revoke)));
     reason(first, task, TaskCode.TARGET_REMOVED);
+  }
+
+  /** Keeps the second node from starting further tasks, as its real gate would. */
+  private void occupySecond() {
+    second.remedyMillis = 600 * MINUTE;
+    addFor(second, 0);
+    swarm.run(MINUTE);
+  }
+
+  @Test
+  void aTaskForAPausedNodeNamesThePause() {
+    second.labels.put("site", "north");
+    second.card = Optional.of(new Card(second.labels, "approve", "", List.of(), false));
+    second.restart();
+    occupySecond();
+    second.machine = () -> Findings.of(List.of(new Reading("pause", 120_000, HealthState.OK)));
+    long until = nowMillis() + 120 * MINUTE;
+    second.command(AlarmTasks.pause(second.author(), Announcement.State.PAUSED, until, "pump"));
+    TaskId task = addFor(second, 0);
+    TaskId north = add("noop", List.of("site=north"), Optional.empty(), false);
+    swarm.run(2 * MINUTE);
+    assertThat(reason(first, task, TaskCode.TARGET_PAUSED))
+        .containsEntry("note", "pump")
+        .containsKey("until");
+    assertThat(reason(first, north, TaskCode.TASK_UNCLAIMED))
+        .containsEntry("paused", List.of(first.core().nameOf(second.author())))
+        .doesNotContainKey("able");
+
+    second.machine = () -> Findings.of(List.of(new Reading("web_pause", 0, HealthState.OK)));
+    swarm.run(11 * MINUTE);
+    reason(first, task, TaskCode.TARGET_ASKS);
+  }
+
+  @Test
+  void aTaskNamesAPausedSwarmAndAModeThatHoldItBack() {
+    second.card = Optional.of(new Card(new TreeMap<>(), "off", "", List.of(), false));
+    second.restart();
+    occupySecond();
+    TaskId task = addFor(second, 0);
+    reason(first, task, TaskCode.TARGET_OFF);
+    first.importEntries(
+        List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Pause(2, true))));
+    reason(first, task, TaskCode.TARGET_SWARM_PAUSED);
+  }
+
+  @Test
+  void aHarmlessTaskIsNotSaidToWaitForApproval() {
+    second.card = Optional.of(new Card(new TreeMap<>(), "approve", "", List.of(), false));
+    second.restart();
+    occupySecond();
+    Spec spec = Spec.of(new TreeMap<>());
+    TaskId task = id(new Command.AddTask(new ActionName("notify"), second.author(), spec, false));
+    reason(first, task, TaskCode.TARGET_NOT_STARTED);
+  }
+
+  @Test
+  @Tag("words")
+  void noAdviceAssumesHowAnotherMachineStartsItsNode() {
+    swarm.run(5_000);
+    second.goodbye();
+    swarm.run(5_000);
+    for (TaskId task :
+        List.of(addFor(second, 0), add("noop", List.of("node=ship"), Optional.empty(), false))) {
+      assertThat(why(first, task).get("next").toString())
+          .contains("echofield doctor")
+          .doesNotContain("agent run");
+    }
   }
 
   @Test

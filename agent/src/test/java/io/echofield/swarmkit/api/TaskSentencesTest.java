@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.AlarmBook;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -149,6 +150,7 @@ class TaskSentencesTest {
   }
 
   private TaskDocuments documents(VirtualNode node) {
-    return new TaskDocuments(node.core(), VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
+    return new TaskDocuments(
+        node.core(), new AlarmBook(), VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.home;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.node.DueRepairs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,9 +38,10 @@ public final class HomeDevices {
   /** Time to receive the retained messages first, so that existing devices keep their parts. */
   static final long SETTLE_MILLIS = 2_000;
 
-  /** Numbers in the health document that are not readings. */
+  /** Numbers in the health document that get no sensor. */
   private static final Set<String> NO_READINGS =
-      Set.of("v", "score", "outbox", "peers", "tasks_open", "uptime_s", "session");
+      Set.of(
+          DueRepairs.READING, "v", "score", "outbox", "peers", "tasks_open", "uptime_s", "session");
 
   // fixed
   private final String deviceBeginning;

@@ -264,6 +264,7 @@ final class HealthReporter {
   private List<Reading> readings(Now now) {
     List<Reading> readings = new ArrayList<>(found.readings());
     readings.addAll(ownReadings());
+    readings.addAll(new DueRepairs(node, repairs).readings(readings, now));
     readings.addAll(repairs.readings(now));
     return readings;
   }

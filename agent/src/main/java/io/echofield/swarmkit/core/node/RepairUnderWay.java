@@ -23,7 +23,7 @@ public record RepairUnderWay(
     boolean stuck,
     long sinceMillis) {
 
-  private static final long PATIENCE_MILLIS = 600_000;
+  static final long PATIENCE_MILLIS = 600_000;
 
   /** Whether the machine may still repair itself without a person. */
   public boolean isFresh(long nowMillis) {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.heal.Turn;
+import io.echofield.swarmkit.core.node.DueRepairs;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class HealthyReadings {
           Map.entry("store_full", NONE),
           Map.entry("temp_c", new Span(20, 50)),
           Map.entry("undervoltage", new Span(0, 0)),
+          Map.entry(DueRepairs.READING, NONE),
           Map.entry(Turn.READING, NONE));
 
   private static final Map<String, Span> OF_ALL = Map.of("_up", UP, "_waits", NONE, "_pause", NONE);

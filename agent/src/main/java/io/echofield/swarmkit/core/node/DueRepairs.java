@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.heal.Healer;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Scoring;
+import java.util.List;
+
+/**
+ * Reports that this node's rules are about to repair its worst readings. The ledger shows a repair
+ * only once its rule has fired, and peers do not know the rules. One thread.
+ */
+public final class DueRepairs {
+  /** Name of the reading that carries this. Its value is 1 and its state OK. */
+  public static final String READING = "repair_due";
+
+  private final NodeContext node;
+  private final RepairRecorder repairs;
+
+  DueRepairs(NodeContext node, RepairRecorder repairs) {
+    this.node = node;
+    this.repairs = repairs;
+  }
+
+  /**
+   * Returns whether a report announces the repair of one of its readings.
+   *
+   * @param ageMillis of the report
+   */
+  public static boolean covers(HealthReport report, Reading reading, long ageMillis) {
+    return ageMillis < RepairUnderWay.PATIENCE_MILLIS
+        && reading.state() == report.state()
+        && report.readings().stream().anyMatch(each -> each.name().equals(READING));
+  }
+
+  /** Returns {@link #READING} if a rule soon repairs each of the worst readings; else nothing. */
+  List<Reading> readings(List<Reading> measured, Now now) {
+    HealthState worst = Scoring.of(measured).state();
+    boolean isDue =
+        worst != HealthState.OK
+            && !node.roster.paused()
+            && measured.stream().noneMatch(each -> each.name().equals(HealthReport.PAUSE))
+            && measured.stream()
+                .filter(each -> each.state() == worst)
+                .allMatch(each -> isDue(each, now));
+    return isDue ? List.of(new Reading(READING, 1_000, HealthState.OK)) : List.of();
+  }
+
+  private boolean isDue(Reading reading, Now now) {
+    return repairs.healer().episodes().stream()
+        .filter(episode -> episode.rule().trouble().reading().equals(reading.name()))
+        .anyMatch(episode -> episode.holdsNow() && needsNoPerson(episode) && isSoon(episode, now));
+  }
+
+  private boolean needsNoPerson(Episode episode) {
+    ExecutionGate gate = node.parts.gate();
+    String rule = episode.rule().name();
+    return episode.phase() != Phase.FINISHED
+        && !gate.asksForEach(rule)
+        && episode.rule().steps().stream()
+            .anyMatch(
+                step -> gate.precautions(step).changes() && gate.whyPassive(rule, step).isEmpty());
+  }
+
+  /** Whether the rule acts within the time for which a machine may try without a person. */
+  private boolean isSoon(Episode episode, Now now) {
+    long run = repairs.state(now).run();
+    long unitMillis =
+        episode.rule().trouble().hold().millis() > 0 ? 1 : node.settings.healthMillis();
+    long barredRun =
+        repairs
+            .healer()
+            .held(episode, false, repairs.guard().alone(now), run)
+            .map(Healer.Held::untilRun)
+            .orElse(run);
+    long waitMillis =
+        Math.max(
+            episode.missing() * unitMillis, Math.max(barredRun, episode.state().notBefore()) - run);
+    return waitMillis <= RepairUnderWay.PATIENCE_MILLIS - episode.troubleMillis(now.monoMillis());
+  }
+}
