@@ -19,13 +19,18 @@ import java.util.Optional;
 public final class ReleasedAgent {
   private ReleasedAgent() {}
 
-  /** Arguments: the node's name, its data folder, the folder that it shares. */
+  /**
+   * Arguments: the node's name, its data folder, the folder that it shares, and optionally its
+   * configuration.
+   */
   public static void main(String[] arguments) throws Exception {
     // That release cannot be told to ignore the load of the host.
     Path config =
         Files.writeString(
             Path.of(arguments[0] + "-released.yaml"),
-            "health: {checks: {load: {degraded: 900, critical: 1000}}}\n");
+            arguments.length > 3
+                ? arguments[3]
+                : "health: {checks: {load: {degraded: 900, critical: 1000}}}\n");
     AgentFlags flags =
         AgentFlags.none()
             .with(Flag.CONFIG, config.toAbsolutePath().toString())

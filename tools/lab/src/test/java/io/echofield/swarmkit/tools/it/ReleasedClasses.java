@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs programs with the classes of the first release, 4e193fa.
+ * Runs programs with the classes of an earlier release.
  *
- * <p>{@code released/agent-4e193fa.tar.xz} has its modules agent and proto, compiled without debug
- * information; the libraries are those of today.
+ * <p>{@code released/agent-COMMIT.tar.xz} has its compiled modules agent and proto; the libraries
+ * are those of today.
  */
 final class ReleasedClasses {
   private final Lab lab;
@@ -25,10 +25,15 @@ final class ReleasedClasses {
     this.classes = classes;
   }
 
+  /** Unpacks the first release, 4e193fa. */
   static ReleasedClasses unpack(Lab lab) throws Exception {
+    return unpack(lab, "4e193fa");
+  }
+
+  static ReleasedClasses unpack(Lab lab, String commit) throws Exception {
     Path classes = Files.createDirectory(lab.folder().resolve("released"));
     Path archive =
-        Path.of(ReleasedClasses.class.getResource("/released/agent-4e193fa.tar.xz").toURI());
+        Path.of(ReleasedClasses.class.getResource("/released/agent-" + commit + ".tar.xz").toURI());
     Lab.Result unpacked =
         lab.runProgram(
             List.of("tar", "--extract", "--file", archive.toString(), "-C", classes.toString()));
