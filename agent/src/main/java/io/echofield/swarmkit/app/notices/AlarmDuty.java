@@ -70,6 +70,7 @@ public final class AlarmDuty implements AutoCloseable {
   private final AlarmTexts texts = new AlarmTexts(times);
   private final WaitingFile file;
   private final AlarmWatch watch;
+  private final RuleDuty rules;
   private final ScheduledExecutorService thread = Daemons.timer("notices");
 
   /** When each message was tried first. */
@@ -102,6 +103,7 @@ public final class AlarmDuty implements AutoCloseable {
     this.office = office;
     this.file = new WaitingFile(folder);
     this.watch = new AlarmWatch(settings(settings), file.read());
+    this.rules = new RuleDuty(settings, node, driver, office, watch.book());
   }
 
   /**
@@ -136,6 +138,7 @@ public final class AlarmDuty implements AutoCloseable {
       declare();
       if (office.hasReceivers()) {
         alarm();
+        rules.work();
       }
       office.deliver(this::isOver);
       workedNanos = System.nanoTime();
@@ -345,6 +348,7 @@ public final class AlarmDuty implements AutoCloseable {
       if (telling.filter(message -> message.accepted().isDone()).isPresent()) {
         settle();
       }
+      rules.settle(0);
     } catch (TimeoutException | ExecutionException e) {
       LOG.debug("notices=not-recorded reason=\"{}\"", e.toString());
     } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.testing.Needs;
@@ -15,14 +16,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** One alert from real agents, to a webhook. {@link AlarmIT} has the long form. */
+/** Alerts from real agents, to a webhook. {@link AlarmIT} has the long form. */
 @Needs.Nothing
 class AlertIT extends InLab {
   /** A node sends no alert in the first minute after its link came up. */
   private static final Duration ALERT_MAX = Duration.ofMinutes(2);
 
   @Test
-  void aKilledNodeRaisesAnAlert() throws Exception {
+  void aRuleAndAKilledNodeEachRaiseAnAlert() throws Exception {
     List<String> alerts = new CopyOnWriteArrayList<>();
     HttpServer webhook = webhook(alerts);
     try {
@@ -30,6 +31,11 @@ class AlertIT extends InLab {
           """
           broker: {enabled: true}
           sync: {interval: 1s}
+          health: {interval: 2s}
+          remediation:
+            rules:
+              - {when: mem > 0.1%% for 1 cycles, do: {notify: memory is low}}
+              - {when: mem > 0.2%% for 1 cycles, do: {notify: not for all, topic: alarms/own}}
           notices: {to: "http://127.0.0.1:%s/", silent_after: 10s}
           """
               .formatted(webhook.getAddress().getPort());
@@ -42,6 +48,10 @@ class AlertIT extends InLab {
       mast.kill9();
       await("an alert", ALERT_MAX)
           .until(() -> alerts.stream().anyMatch(text -> text.contains("mast has been silent")));
+      await("the rule's text", ALERT_MAX)
+          .until(() -> alerts.stream().anyMatch(text -> text.contains("base: memory is low")));
+      assertThat(alerts).filteredOn(text -> text.contains("memory is low")).hasSize(1);
+      assertThat(alerts).noneMatch(text -> text.contains("not for all"));
     } finally {
       webhook.stop(0);
     }
