@@ -2,7 +2,8 @@
 
 Prints its port and writes each mail to FOLDER. MODE is plain, starttls or tls. The user is ops@example.org with the
 password "right one". It refuses receivers whose names begin with no, and is busy for those that begin with busy. For the user busy it
-cannot check passwords now.
+cannot check passwords now. It confirms a mail to slow after 12 s and one to mute never, takes one to strict only from a client that
+gives an address as its name, and relays none to far.
 """
 import asyncio
 import pathlib
@@ -26,6 +27,10 @@ class Mails:
             return f"550 5.1.1 <{address}>: there is nobody of this name"
         if address.startswith("busy"):
             return "451 4.7.1 Greylisted, try again later"
+        if address.startswith("strict") and not session.host_name.startswith("["):
+            return "504 5.5.2 Helo command rejected: need fully-qualified hostname"
+        if address.startswith("far"):
+            return "550-5.7.1 Relay from example.org denied, your\r\n550 5.7.1 address is not on the list"
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
@@ -34,6 +39,10 @@ class Mails:
         envelope_lines = f"X-Hello: {session.host_name}\nX-Tls: {session.ssl is not None}\nX-To: {envelope.rcpt_tos}\n"
         file = pathlib.Path(folder, f"{Mails.count}.eml")
         file.write_bytes(envelope_lines.encode() + envelope.content)
+        if envelope.rcpt_tos[0].startswith("slow"):
+            await asyncio.sleep(12)
+        if envelope.rcpt_tos[0].startswith("mute"):
+            server.transport.abort()
         return "250 2.0.0 Ok: queued as 4711"
 
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.testkit;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLContext;
 
 /** A web service on this machine that keeps what it is sent. */
@@ -104,6 +106,31 @@ public final class WebStandIn implements AutoCloseable {
           exchange.getResponseHeaders().set("Location", location);
           exchange.sendResponseHeaders(302, -1);
         };
+  }
+
+  /** From now on, every request is refused with this {@code Retry-After}. */
+  public void busy(int status, String retryAfter) {
+    answer =
+        exchange -> {
+          exchange.getResponseHeaders().set("Retry-After", retryAfter);
+          exchange.sendResponseHeaders(status, -1);
+        };
+  }
+
+  /** From now on, connections end without an answer. */
+  public void hangUp() {
+    answer = exchange -> {};
+  }
+
+  /** Answers only when the latch is counted down, which must happen before {@link #close}. */
+  public CountDownLatch hold() {
+    CountDownLatch latch = new CountDownLatch(1);
+    answer =
+        exchange -> {
+          Uninterruptibles.awaitUninterruptibly(latch);
+          exchange.sendResponseHeaders(200, -1);
+        };
+    return latch;
   }
 
   public void answerForever() {

@@ -28,6 +28,9 @@ public final class LinkNotices implements NoticePublisher {
   /** Time limit for all brokers together, the same as for a webhook. */
   private static final long ANSWER_SECONDS_MAX = 10;
 
+  /** For notices that are sent again if no broker answers. */
+  private static final long QUEUED_ANSWER_SECONDS_MAX = 60;
+
   private final String topicRoot;
   private final List<MqttLink> links = new CopyOnWriteArrayList<>();
 
@@ -45,6 +48,14 @@ public final class LinkNotices implements NoticePublisher {
 
   @Override
   public void publish(String topic, String json, long deadlineNanos) throws RemedyException {
+    publishUntil(topic, json, end(deadlineNanos, ANSWER_SECONDS_MAX));
+  }
+
+  private static long end(long deadlineNanos, long secondsMax) {
+    return Math.min(deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
+  }
+
+  private void publishUntil(String topic, String json, long end) throws RemedyException {
     Optional<String> illegal = NoticeTopic.fault(topic, topicRoot);
     if (illegal.isPresent()) {
       throw new RemedyException("topic " + topic + " " + illegal.get());
@@ -52,8 +63,6 @@ public final class LinkNotices implements NoticePublisher {
     Bytes payload = Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8));
     Map<LinkName, Future<Optional<String>>> answers = new TreeMap<>();
     links.forEach(link -> answers.put(link.name(), link.publish(topic, payload)));
-    long end =
-        Math.min(deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS_MAX));
     List<String> faults = new ArrayList<>();
     for (Map.Entry<LinkName, Future<Optional<String>>> answer : answers.entrySet()) {
       fault(answer.getValue(), end)
@@ -77,10 +86,13 @@ public final class LinkNotices implements NoticePublisher {
     if (illegal.isPresent()) {
       throw new WayException("topic " + topic + " " + illegal.get(), true, null);
     }
+    long end = end(deadlineNanos, QUEUED_ANSWER_SECONDS_MAX);
     try {
-      publish(topic, json, deadlineNanos);
+      publishUntil(topic, json, end);
     } catch (RemedyException e) {
-      throw new WayException(e.getMessage(), links.isEmpty(), e);
+      throw System.nanoTime() - end >= 0
+          ? WayException.unknown(e.getMessage(), e)
+          : new WayException(e.getMessage(), links.isEmpty(), e);
     }
   }
 

@@ -34,6 +34,11 @@ public final class ClientProxies {
     if (System.getProperty(disabled) == null) {
       System.setProperty(disabled, "");
     }
+    // Lets a request ask for the end of its connection. The JDK reads this once, too.
+    String allowed = "jdk.httpclient.allowRestrictedHeaders";
+    if (System.getProperty(allowed) == null) {
+      System.setProperty(allowed, "connection");
+    }
   }
 
   private final Proxies proxies;

@@ -33,6 +33,11 @@ record AddressWay(
   }
 
   @Override
+  public Way only(String receiver) {
+    return new AddressWay(destination, to -> services.apply(to).only(receiver), proxies);
+  }
+
+  @Override
   public boolean isOpen(long deadlineNanos) {
     try {
       Address to = address(destination.address());

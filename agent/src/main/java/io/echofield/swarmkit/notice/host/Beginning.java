@@ -8,10 +8,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 
 /** Takes the beginning of an answer, which may never end. */
 final class Beginning implements HttpResponse.BodySubscriber<String> {
-  static final int BYTES_MAX = 400;
+  static final int BYTES_MAX = 8_192;
+
+  /** After this time, the status and what has arrived of the body are the answer. */
+  private static final long SECONDS_MAX = 60;
 
   private final CompletableFuture<String> text = new CompletableFuture<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -25,6 +29,8 @@ final class Beginning implements HttpResponse.BodySubscriber<String> {
   @Override
   public void onSubscribe(Flow.Subscription given) {
     subscription = given;
+    CompletableFuture.delayedExecutor(SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
+        .execute(this::cut);
     given.request(Long.MAX_VALUE);
   }
 
@@ -36,8 +42,14 @@ final class Beginning implements HttpResponse.BodySubscriber<String> {
       bytes.writeBytes(next);
     }
     if (bytes.size() == BYTES_MAX) {
-      subscription.cancel();
+      cut();
+    }
+  }
+
+  private void cut() {
+    if (!text.isDone()) {
       onComplete();
+      subscription.cancel();
     }
   }
 

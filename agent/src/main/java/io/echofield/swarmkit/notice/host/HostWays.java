@@ -61,7 +61,7 @@ public final class HostWays implements Ways {
     return switch (address.service()) {
       case NTFY -> new NtfyWay(web);
       // Not before a mail is sent: only then Java has to load the library.
-      case MAIL -> new MailWay(tls);
+      case MAIL -> new MailWay(tls, "");
       case TELEGRAM -> new TelegramWay(web);
       case WEBHOOK -> new WebhookWay(web, destination);
     };
@@ -84,6 +84,11 @@ public final class HostWays implements Ways {
               notice.time(),
               notice.urgent()),
           deadlineNanos);
+    }
+
+    @Override
+    public Way only(String receiver) {
+      return new CleanWay(way.only(receiver));
     }
 
     @Override

@@ -33,11 +33,11 @@ final class InTime {
       return task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       task.cancel(true);
-      throw new WayException(name + " did not answer in time", e);
+      throw WayException.unknown(name + " did not answer in time", e);
     } catch (InterruptedException e) {
       task.cancel(true);
       Thread.currentThread().interrupt();
-      throw new WayException("interrupted before " + name + " answered", e);
+      throw WayException.unknown("interrupted before " + name + " answered", e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof WayException known) {
         throw known;

@@ -4,130 +4,228 @@ import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.host.SmtpDialogue.Reply;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
-import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
-import org.eclipse.angus.mail.smtp.SMTPTransport;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
-/** Gives mails to a mail server. */
-record MailWay(Tls tls) implements Service {
-  private static final String CONNECT_MILLIS_MAX = "5000";
-  private static final String ANSWER_MILLIS_MAX = "10000";
+/**
+ * Gives mails to a mail server.
+ *
+ * @param receiver the only one who gets them; empty: all of the address
+ */
+record MailWay(Tls tls, String receiver) implements Service {
+  private static final int WORDS_CHARACTERS_MAX = 240;
+
+  /** Postfix and others refuse a name only when they are given the receivers. */
+  private static final Pattern ABOUT_NAME =
+      Pattern.compile("\\b(helo|ehlo|fqdn)\\b|qualified host", Pattern.CASE_INSENSITIVE);
+
+  /** Each line of a reply repeats the codes. */
+  private static final Pattern NEXT_LINE =
+      Pattern.compile("\\R[0-9]{3}[ -]([245]\\.[0-9]+\\.[0-9]+ )?");
+
+  /** How one connection ended. */
+  private record Attempt(SmtpDialogue dialogue, Optional<MessagingException> failure) {}
+
+  @Override
+  public Service only(String one) {
+    return new MailWay(tls, one);
+  }
 
   @Override
   public String send(Address to, Notice notice) throws WayException {
-    Secrets secrets = new Secrets(to, List.of());
-    Session session = session(to);
-    try (SMTPTransport transport =
-        (SMTPTransport) session.getTransport(to.tls() ? "smtps" : "smtp")) {
-      MimeMessage mail = NoticeMail.of(session, notice, to.options().get("from"));
-      InternetAddress[] receivers = InternetAddress.parse(to.options().get("to"));
-      mail.setRecipients(MimeMessage.RecipientType.TO, receivers);
-      mail.saveChanges();
-      transport.connect(
-          to.host(),
-          to.port(),
-          to.user().isEmpty() ? null : to.user(),
-          to.password().isEmpty() ? null : to.password());
-      try {
-        transport.sendMessage(mail, receivers);
-      } catch (SendFailedException e) {
-        // Sent again, those who have it would get it twice.
-        if (e.getValidSentAddresses() == null || e.getValidSentAddresses().length == 0) {
-          throw e;
-        }
-        return "accepted for "
-            + e.getValidSentAddresses().length
-            + " of "
-            + receivers.length
-            + " receivers; refused: "
-            + secrets.words(answer(e));
+    List<String> receivers =
+        all(to).stream().filter(each -> receiver.isEmpty() || each.equals(receiver)).toList();
+    if (receivers.isEmpty()) {
+      return "not sent: the receiver was removed";
+    }
+    Optional<String> name = OwnName.find();
+    Attempt attempt = attempt(to, notice, receivers, name);
+    if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
+      // A strict server wants a name that it can look up, or else an address.
+      Attempt second = attempt(to, notice, receivers, Optional.empty());
+      attempt = refusesName(second.dialogue(), receivers.size()) ? attempt : second;
+    }
+    if (attempt.dialogue().receipt().isEmpty()) {
+      throw failed(attempt, to, receivers.size());
+    }
+    return accepted(attempt.dialogue(), to, receivers);
+  }
+
+  private static List<String> all(Address to) {
+    return Stream.of(to.options().get("to").split(",", -1)).distinct().toList();
+  }
+
+  private Attempt attempt(Address to, Notice notice, List<String> receivers, Optional<String> name)
+      throws WayException {
+    // Unlike other sockets, that of a channel is closed when its thread is interrupted.
+    try (SocketChannel channel = SocketChannel.open()) {
+      Socket socket = channel.socket();
+      // The library checks the certificate against this name, and would otherwise look one up.
+      InetAddress host =
+          InetAddress.getByAddress(to.host(), InetAddress.getByName(to.host()).getAddress());
+      socket.connect(new InetSocketAddress(host, to.port()), Reachable.CONNECT_MILLIS_MAX);
+      socket.setSoTimeout(SmtpDialogue.COMMAND_MILLIS_MAX);
+      Session session =
+          session(
+              to,
+              name.orElse(OwnName.literal(socket.getLocalAddress())),
+              to.isLocal() && host.isLoopbackAddress());
+      SmtpDialogue dialogue = new SmtpDialogue(session, to, socket);
+      try (dialogue) {
+        MimeMessage mail = NoticeMail.of(session, notice, to.options().get("from"));
+        mail.setRecipients(MimeMessage.RecipientType.TO, addresses(all(to)));
+        mail.saveChanges();
+        dialogue.connect(to.tls() ? secured(socket, to) : socket);
+        dialogue.sendMessage(mail, addresses(receivers));
+      } catch (MessagingException e) {
+        return new Attempt(dialogue, Optional.of(e));
       }
-      return "accepted: " + secrets.words(transport.getLastServerResponse());
-    } catch (MessagingException e) {
-      throw failed(e, to, secrets);
+      return new Attempt(dialogue, Optional.empty());
+    } catch (IOException e) {
+      throw new WayException(Reachable.reason(e, to), e);
     }
   }
 
-  private Session session(Address to) throws WayException {
-    Properties settings = new Properties();
-    String prefix = to.tls() ? "mail.smtps." : "mail.smtp.";
+  private static InternetAddress[] addresses(List<String> receivers) throws MessagingException {
+    return InternetAddress.parse(String.join(",", receivers));
+  }
+
+  private Socket secured(Socket socket, Address to) throws IOException {
+    SSLSocket secure = (SSLSocket) tls.over(socket, to.host(), to.port());
+    SSLParameters parameters = secure.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    secure.setSSLParameters(parameters);
+    secure.startHandshake();
+    return secure;
+  }
+
+  private Session session(Address to, String name, boolean local) throws IOException {
     boolean hasAccount = !to.user().isEmpty();
-    // A server on this machine mostly has a certificate for another name, and nobody listens there.
-    String encrypts = to.options().getOrDefault("tls", to.isLocal() ? "no" : "");
-    settings.put(prefix + "auth", String.valueOf(hasAccount));
-    settings.put(prefix + "starttls.enable", String.valueOf(!encrypts.equals("no")));
+    String encrypts = to.tls() ? "no" : to.options().getOrDefault("tls", "");
+    // Nobody listens on this machine, but many servers take a login only after STARTTLS.
+    boolean relaxed = local && encrypts.isEmpty();
+    Properties settings = new Properties();
+    settings.put("mail.smtp.auth", String.valueOf(hasAccount));
     settings.put(
-        prefix + "starttls.required",
-        String.valueOf(encrypts.equals("yes") || (encrypts.isEmpty() && hasAccount)));
-    settings.put(prefix + "ssl.checkserveridentity", "true");
-    settings.put(prefix + "connectiontimeout", CONNECT_MILLIS_MAX);
-    settings.put(prefix + "timeout", ANSWER_MILLIS_MAX);
-    settings.put(prefix + "writetimeout", ANSWER_MILLIS_MAX);
-    settings.put(prefix + "sendpartial", "true");
-    // The machine's own name would need a name service; mail programs say this too.
-    settings.put(prefix + "localhost", "[127.0.0.1]");
-    try {
-      settings.put(prefix + "ssl.socketFactory", tls.context().getSocketFactory());
-    } catch (IOException e) {
-      throw new WayException(e.getMessage(), e);
+        "mail.smtp.starttls.enable", String.valueOf(relaxed ? hasAccount : !encrypts.equals("no")));
+    settings.put(
+        "mail.smtp.starttls.required",
+        String.valueOf(encrypts.equals("yes") || (encrypts.isEmpty() && hasAccount && !local)));
+    settings.put("mail.smtp.ssl.checkserveridentity", String.valueOf(!relaxed));
+    if (relaxed) {
+      // Its certificate is mostly self-signed, or for its public name.
+      settings.put("mail.smtp.ssl.trust", "*");
+    } else {
+      settings.put("mail.smtp.ssl.socketFactory", tls.context().getSocketFactory());
     }
+    settings.put("mail.smtp.sendpartial", "true");
+    settings.put("mail.smtp.localhost", name);
     return Session.getInstance(settings);
   }
 
-  private static WayException failed(MessagingException e, Address to, Secrets secrets) {
-    int code = code(e);
-    String words = secrets.words(answer(e));
-    if (e instanceof AuthenticationFailedException) {
+  /** Returns the result of a mail that at least one receiver gets. */
+  private static String accepted(SmtpDialogue dialogue, Address to, List<String> receivers)
+      throws WayException {
+    List<Reply> replies = dialogue.receivers();
+    Optional<Reply> worst =
+        replies.stream().filter(Reply::isRefusal).max(Comparator.comparing(Reply::isPermanent));
+    if (worst.isEmpty()) {
+      return "accepted: " + words(dialogue.receipt().orElseThrow(), to);
+    }
+    List<String> deferred = new ArrayList<>();
+    for (int i = 0; i < replies.size(); i++) {
+      if (replies.get(i).isRefusal() && !replies.get(i).isPermanent()) {
+        deferred.add(receivers.get(i));
+      }
+    }
+    throw WayException.partly(
+        to.name()
+            + " accepted the mail for "
+            + replies.stream().filter(reply -> !reply.isRefusal()).count()
+            + " of "
+            + receivers.size()
+            + " receivers; "
+            + (worst.get().isPermanent() ? "refused" : "deferred")
+            + " for receiver "
+            + (replies.indexOf(worst.get()) + 1)
+            + ": "
+            + words(worst.get().text(), to),
+        deferred,
+        worst.get().isPermanent());
+  }
+
+  /** Returns why nobody gets the mail; a temporary reason if one receiver may get it later. */
+  private static Optional<Reply> refusal(SmtpDialogue dialogue, int receivers) {
+    List<Reply> replies = dialogue.receivers();
+    boolean all = replies.size() == receivers && replies.stream().allMatch(Reply::isRefusal);
+    return dialogue
+        .refusal()
+        .or(
+            () ->
+                replies.stream()
+                    .filter(reply -> all || reply.code() == 421)
+                    .min(Comparator.comparing(Reply::isPermanent)));
+  }
+
+  private static boolean refusesName(SmtpDialogue dialogue, int receivers) {
+    return !dialogue.isHandedOver()
+        && refusal(dialogue, receivers)
+            .filter(
+                reply ->
+                    (reply.command().matches("EHLO|HELO") && reply.isPermanent())
+                        || ABOUT_NAME.matcher(reply.text()).find())
+            .isPresent();
+  }
+
+  private WayException failed(Attempt attempt, Address to, int receivers) {
+    MessagingException e = attempt.failure().orElseThrow();
+    Optional<Reply> refusal = refusal(attempt.dialogue(), receivers);
+    String message = String.valueOf(e.getMessage());
+    if (refusal.isPresent()) {
+      Reply reply = refusal.get();
+      String whom = receiver.isEmpty() ? "" : " for receiver " + (all(to).indexOf(receiver) + 1);
+      String what =
+          e instanceof AuthenticationFailedException ? "user or password" : "the mail" + whom;
       return new WayException(
-          to.name() + " refuses user or password: " + words, !words.startsWith("4"), e);
-    } else if (code > 0) {
-      return new WayException(to.name() + " refuses the mail: " + words, code >= 500, e);
-    } else if (e.getMessage() != null && e.getMessage().contains("STARTTLS is required")) {
+          to.name() + " refuses " + what + ": " + words(reply.text(), to), reply.isPermanent(), e);
+    } else if (attempt.dialogue().isHandedOver()) {
+      return WayException.unknown(to.name() + " did not confirm the mail; it may have arrived", e);
+    } else if (message.contains("STARTTLS is required")) {
       return new WayException(
           to.name()
               + " offers no encryption, so it gets no password; write smtps://, or ask its"
               + " operator",
           true,
           e);
+    } else if (e instanceof AuthenticationFailedException && to.password().isEmpty()) {
+      return new WayException(to.name() + " has a user without a password; add it", true, e);
+    } else if (message.contains("No authentication mechanisms")) {
+      return new WayException(
+          to.name() + " offers no login with a password; ask its operator", true, e);
     }
     return new WayException(Reachable.reason(e, to), e);
   }
 
-  private static String answer(MessagingException e) {
-    MessagingException best = e;
-    for (Exception next = e;
-        next instanceof MessagingException one;
-        next = one.getNextException()) {
-      best = code(one) > 0 ? one : best;
-    }
-    return String.valueOf(best.getMessage());
-  }
-
-  /** The server's code for the refusal; 0 if it refused nothing. */
-  private static int code(MessagingException e) {
-    for (Exception next = e;
-        next instanceof MessagingException one;
-        next = one.getNextException()) {
-      int code =
-          one instanceof SMTPSendFailedException sending
-              ? sending.getReturnCode()
-              : one instanceof SMTPAddressFailedException address
-                  ? address.getReturnCode()
-                  : one instanceof SMTPSenderFailedException sender ? sender.getReturnCode() : 0;
-      if (code > 0) {
-        return code;
-      }
-    }
-    return 0;
+  private static String words(String reply, Address to) {
+    return new Secrets(to, List.of())
+        .hide(NEXT_LINE.matcher(reply).replaceAll(" "), WORDS_CHARACTERS_MAX);
   }
 }

@@ -16,6 +16,8 @@ import java.util.function.Function;
  * @param input what the program reads
  */
 record ProgramWay(String name, String command, Function<Notice, String> input) implements Way {
+  /** A mailer may wait this long for its server. Source: RFC 5321, 4.5.3.2.6. */
+  private static final long RUN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
   @Override
   public String send(Notice notice, long deadlineNanos) throws WayException {
@@ -23,24 +25,26 @@ record ProgramWay(String name, String command, Function<Notice, String> input) i
     if (line instanceof Decoded.Rejected<CommandLine> wrong) {
       throw new WayException("the command " + wrong.reason(), true, null);
     }
+    long now = System.nanoTime();
+    // So that there is time to kill it.
+    long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
     Program.Ended ended;
     try {
       ended =
           Program.tell(
               ((Decoded.Accepted<CommandLine>) line).value().words(),
               input.apply(notice),
-              // So that there is time to kill it.
-              deadlineNanos - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX));
+              now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
       throw new WayException(name + " does not run: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WayException(name + " was interrupted", e);
+      throw WayException.unknown(name + " was interrupted", e);
     }
-    if (ended.late() || ended.exit() != 0) {
-      throw new WayException(
-          name + (ended.late() ? " did not end in time" : " ended with exit code " + ended.exit()),
-          null);
+    if (ended.late()) {
+      throw WayException.unknown(name + " did not end in time", null);
+    } else if (ended.exit() != 0) {
+      throw new WayException(name + " ended with exit code " + ended.exit(), null);
     }
     return "took it";
   }

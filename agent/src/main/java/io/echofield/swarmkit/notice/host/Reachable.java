@@ -19,7 +19,8 @@ import javax.net.ssl.SSLException;
 
 /** Tells whether a server can be reached, and why not. */
 final class Reachable {
-  private static final int CONNECT_MILLIS_MAX = 3_000;
+  /** Enough for a satellite link, or a modem that has to wake up. */
+  static final int CONNECT_MILLIS_MAX = 30_000;
 
   private Reachable() {}
 

@@ -5,13 +5,13 @@ import io.echofield.swarmkit.notice.Address.Service;
 import io.echofield.swarmkit.notice.NoticeText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,45 +22,65 @@ final class Secrets {
   /** Names in addresses, which servers use in their answers too. */
   private static final Set<String> OPTIONS = Set.of("from", "to", "tls", "token", "server");
 
-  private static final int WORDS_CHARACTERS_MAX = 100;
+  private static final String HIDDEN = "...";
   private static final int SECRET_CHARACTERS_MIN = 3;
 
-  /** Shorter words in headers are Basic and Bearer. */
-  private static final int HEADER_CHARACTERS_MIN = 8;
-
-  /** Fields in which web services explain themselves, best first. */
-  private static final List<Pattern> REASONS =
-      List.of(
-          reason("description"), reason("errorDescription"), reason("error"), reason("message"));
+  /**
+   * Shorter words in headers are Basic and Bearer. A shorter secret is hidden only where it stands
+   * alone, not within a word.
+   */
+  private static final int LONG_CHARACTERS_MIN = 8;
 
   /** Usual words in a path, such as {@code api} and {@code v3}. */
   private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|[a-z][0-9]|[a-z.]{1,16}");
 
-  private static final Pattern MAIL_ADDRESS = Pattern.compile("[^\\s<>]+@[^\\s<>]+");
+  private static final Pattern MAIL_ADDRESS = Pattern.compile("(?<![^\\s<>])[^\\s<>@]*+@[^\\s<>]+");
 
-  private final Set<String> secrets = new TreeSet<>();
+  /** Longest first, because one may be a part of another. */
+  private final Set<String> secrets =
+      new TreeSet<>(
+          Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
   /**
    * @param more other secrets, such as headers
    */
   Secrets(Address address, Collection<String> more) {
-    boolean isWebhook = address.service() == Service.WEBHOOK;
-    String own = address.url().replaceFirst("^[^:]+://", "").replace(address.host(), "/");
-    for (String part : own.split("[/?&=#@:,]", -1)) {
-      if (!OPTIONS.contains(part) && (!isWebhook || !WORD.matcher(part).matches())) {
-        secrets.add(part);
-        secrets.add(decoded(part));
-      }
+    if (address.service() == Service.MAIL) {
+      // A server may repeat a line of the login that it did not understand.
+      secrets.add(base64(address.password()));
+      secrets.add(base64(address.user() + "\0" + address.user() + "\0" + address.password()));
+    } else {
+      addParts(address);
     }
     secrets.add(address.user());
     secrets.add(address.password());
     secrets.add(address.path());
     for (String value : more) {
       Stream.of(value.split(" ", -1))
-          .filter(word -> word.length() >= HEADER_CHARACTERS_MIN)
+          .filter(word -> word.length() >= LONG_CHARACTERS_MIN)
           .forEach(secrets::add);
     }
     secrets.removeIf(secret -> secret.length() < SECRET_CHARACTERS_MIN);
+  }
+
+  private void addParts(Address address) {
+    boolean isWebhook = address.service() == Service.WEBHOOK;
+    String own =
+        address
+            .url()
+            .replaceFirst("^[^:]+://", "")
+            .replace(address.host() + ":" + address.port(), "/")
+            .replace(address.host(), "/");
+    for (String part : own.split("[/?&=#@:,]", -1)) {
+      if (!OPTIONS.contains(part) && (!isWebhook || !WORD.matcher(part).matches())) {
+        secrets.add(part);
+        secrets.add(decoded(part));
+      }
+    }
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String decoded(String part) {
@@ -71,28 +91,25 @@ final class Secrets {
     }
   }
 
-  private static Pattern reason(String field) {
-    return Pattern.compile("\"" + field + "\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)++)\"");
-  }
-
-  /** Returns what a server answered in a few words; empty if it explains nothing. */
-  String words(String answer) {
-    String words = answer.strip();
-    for (Pattern reason : REASONS) {
-      Matcher found = reason.matcher(answer);
-      if (found.find()) {
-        words = found.group(1).replaceAll("\\\\.", " ");
-        break;
-      }
+  /** Returns a server's words as one line, with dots in place of secrets and mail addresses. */
+  String hide(String answer, int charactersMax) {
+    String words = answer;
+    for (String secret : secrets) {
+      String same = Pattern.quote(secret);
+      words =
+          words.replaceAll(
+              secret.length() >= LONG_CHARACTERS_MIN
+                  ? "(?i)" + same
+                  : "(?<!\\p{Alnum})" + same + "(?!\\p{Alnum})",
+              HIDDEN);
     }
-    words = MAIL_ADDRESS.matcher(words).replaceAll("...");
-    String lower = words.toLowerCase(Locale.ROOT);
-    boolean isPage = words.startsWith("<") || words.startsWith("{") || words.startsWith("[");
-    boolean tells =
-        secrets.stream().anyMatch(secret -> lower.contains(secret.toLowerCase(Locale.ROOT)));
-    String clean = NoticeText.clean(words);
-    return isPage || tells
-        ? ""
-        : clean.substring(0, Math.min(clean.length(), WORDS_CHARACTERS_MAX)).strip();
+    words = MAIL_ADDRESS.matcher(words).replaceAll(HIDDEN);
+    // In parts, because a clean text is shorter than some reasons.
+    String clean =
+        Stream.of(words.split("\\s+", charactersMax))
+            .map(NoticeText::clean)
+            .collect(Collectors.joining(" "))
+            .strip();
+    return clean.substring(0, Math.min(clean.length(), charactersMax)).strip();
   }
 }

@@ -9,4 +9,9 @@ import io.echofield.swarmkit.notice.WayException;
 interface Service {
   /** As {@link io.echofield.swarmkit.notice.Way#send}; the caller keeps the deadline. */
   String send(Address to, Notice notice) throws WayException;
+
+  /** As {@link io.echofield.swarmkit.notice.Way#only}. */
+  default Service only(String receiver) {
+    return this;
+  }
 }

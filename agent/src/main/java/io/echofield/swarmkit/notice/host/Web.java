@@ -8,6 +8,7 @@ import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -16,16 +17,27 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Calls web services. Any thread. */
 final class Web {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+  private static final Duration CONNECT_MAX = Duration.ofMillis(Reachable.CONNECT_MILLIS_MAX);
+
+  /** HTTP sets no limit. Gateways answer when they have sent the message, as mail servers do. */
+  private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
+
+  private static final int WORDS_CHARACTERS_MAX = 110;
+
+  /** A proxy passed the request on and got no answer in time; 524 is Cloudflare's status. */
+  private static final Set<Integer> UNANSWERED = Set.of(504, 524);
 
   /** Refusals that pass: a slow request, and too many of them. */
   private static final Set<Integer> PASSING = Set.of(408, 425, 429);
@@ -72,6 +84,7 @@ final class Web {
                       ? HttpRequest.BodyPublishers.noBody()
                       : HttpRequest.BodyPublishers.ofString(body));
       headers.forEach(builder::setHeader);
+      closeAfterwards(builder);
       request = builder.build();
     } catch (IllegalArgumentException e) {
       // The exception shows the URL or the header.
@@ -83,14 +96,12 @@ final class Web {
     } catch (ProxyException e) {
       throw new WayException("no way to " + name + ": " + e.getMessage() + "; " + e.next(), e);
     } catch (IOException e) {
-      throw new WayException(reason(e, service), e);
+      throw failed(e, service);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new WayException(name + " did not answer in time", e);
+      throw WayException.unknown(name + " did not answer in time", e);
     }
     int status = answer.statusCode();
-    String words = new Secrets(service, headers.values()).words(answer.body());
-    String told = status + (words.isEmpty() ? "" : ": " + words);
     Optional<LoginPage> login =
         LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
     if (login.isPresent()) {
@@ -111,11 +122,63 @@ final class Web {
               + "; no redirect is followed, so write the new address",
           true,
           null);
-    } else if (status >= 400) {
-      throw new WayException(
-          name + " answered " + told, status < 500 && !PASSING.contains(status), null);
     }
-    return "answered " + told;
+    return judged(answer, service, new Secrets(service, headers.values()));
+  }
+
+  /** Routers forget an idle connection, and a request on it would wait for the whole timeout. */
+  private static void closeAfterwards(HttpRequest.Builder request) {
+    try {
+      request.setHeader("Connection", "close");
+    } catch (IllegalArgumentException e) {
+      // A program that embeds the agent used the JDK's client before ClientProxies allowed this.
+      return;
+    }
+  }
+
+  /** Returns the status and a few words of an answer that is a success. */
+  private static String judged(HttpResponse<String> answer, Address service, Secrets secrets)
+      throws WayException {
+    int status = answer.statusCode();
+    AnswerBody body = new AnswerBody(answer.body());
+    String words = secrets.hide(body.reason(), WORDS_CHARACTERS_MAX);
+    String rest = words.isEmpty() ? "" : ": " + words;
+    String answered = service.name() + " answered " + status;
+    if (UNANSWERED.contains(status) && retryAfter(answer, body).isZero()) {
+      throw WayException.unknown(answered + rest, null);
+    } else if (status >= 400) {
+      throw refused(
+          answered + rest, status < 500 && !PASSING.contains(status), retryAfter(answer, body));
+    } else if (body.isError()) {
+      String code =
+          body.code()
+              .map(each -> "error " + secrets.hide(each, WORDS_CHARACTERS_MAX))
+              .orElse("an error");
+      throw refused(answered + " with " + code + rest, !body.isPassing(), retryAfter(answer, body));
+    } else if (body.isUptimeKuma()) {
+      throw new WayException(
+          answered + " with the dashboard of Uptime Kuma; write the URL of a push monitor",
+          true,
+          null);
+    } else if (body.isPage() && service.service() != Address.Service.WEBHOOK) {
+      throw new WayException(
+          answered + " with a web page; check the host, and whether this network asks for a login",
+          null);
+    }
+    return "answered " + status + rest;
+  }
+
+  private static Duration retryAfter(HttpResponse<?> answer, AnswerBody body) {
+    return Collections.max(
+        List.of(RetryAfter.of(answer.headers(), Instant.now()), body.retryAfter()));
+  }
+
+  private static WayException refused(String message, boolean lasting, Duration retryAfter) {
+    long seconds = retryAfter.toSeconds();
+    String time = seconds < 120 ? seconds + " s" : retryAfter.toMinutes() + " min";
+    return retryAfter.isZero()
+        ? new WayException(message, lasting, null)
+        : WayException.busy(message + "; it asked to wait " + time, retryAfter);
   }
 
   /** Sends a request through the proxy, and directly if one of the environment does not help. */
@@ -202,12 +265,21 @@ final class Web {
     }
   }
 
-  private static String reason(IOException e, Address service) {
+  private static WayException failed(IOException e, Address service) {
+    String name = service.name();
     if (e instanceof HttpConnectTimeoutException) {
-      return "no connection to " + service.name() + " within " + CONNECT_MAX.toSeconds() + " s";
+      return new WayException(
+          "no connection to " + name + " within " + CONNECT_MAX.toSeconds() + " s", e);
     } else if (e instanceof HttpTimeoutException) {
-      return service.name() + " did not answer within " + ANSWER_MAX.toSeconds() + " s";
+      return WayException.unknown(
+          name + " did not answer within " + ANSWER_MAX.toMinutes() + " min", e);
     }
-    return Reachable.reason(e, service);
+    String reason = Reachable.reason(e, service);
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ConnectException || cause instanceof SSLHandshakeException) {
+        return new WayException(reason, e); // before the request was sent
+      }
+    }
+    return WayException.unknown(reason, e);
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.Way;
 import io.echofield.swarmkit.notice.WayException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +75,48 @@ class OutletTest {
     assertThat(outlet.send(NOTICE, 0)).isEqualTo("fine");
     assertThat(outlet.needsSomebody()).isFalse();
     assertThat(outlet.fault()).isEmpty();
+  }
+
+  @Test
+  void onlyAttemptsThatMayHaveArrivedCountAgainstTheHourlyLimit() {
+    for (boolean unknown : List.of(false, true)) {
+      fault =
+          Optional.of(unknown ? WayException.unknown("no", null) : new WayException("no", null));
+      for (int i = 0; i < Outlet.HOUR_MAX; i++) {
+        assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("no");
+      }
+      minutes(10);
+      assertThat(outlet.isReady()).isEqualTo(!unknown);
+    }
+    minutes(50);
+    assertThat(outlet.isReady()).isTrue();
+  }
+
+  @Test
+  void nothingIsSentForAsLongAsTheServiceAsks() throws WayException {
+    fault = Optional.of(WayException.busy("too many", Duration.ofHours(2)));
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("too many");
+    fault = Optional.empty();
+    minutes(119);
+    outlet.endBackoff();
+    assertThat(outlet.isReady()).isFalse();
+    assertThat(outlet.needsSomebody()).isTrue();
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("too many");
+    minutes(1);
+    assertThat(outlet.isReady()).isTrue();
+    assertThat(outlet.send(NOTICE, 0)).isEqualTo("fine");
+  }
+
+  /** Otherwise the dead man's switch would be called while alerts do not get out. */
+  @Test
+  void aServerThatCanBeReachedButFailsDoesNotCountAsWorking() {
+    fault = Optional.of(new WayException("answered 500", null));
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("answered 500");
+    fault = Optional.empty();
+    minutes(1);
+    outlet.look(0);
+    assertThat(outlet.openNanos()).isPresent();
+    assertThat(outlet.isWorking()).isFalse();
   }
 
   /** Otherwise {@code status} would wait for a server that does not answer. */

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.notice.Destination.Kind;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.Way;
 import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.WayException.Outcome;
 import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.BrokerKeys;
 import io.echofield.swarmkit.testkit.WebStandIn;
@@ -199,9 +200,45 @@ class HostWaysTest {
         .hasMessage("webhook at 127.0.0.1 answered 403: a Bearer token is missing");
     server.answer(403, "bad signature a+b/c");
     assertThat(refused("http://HOST/?sig=a%2Bb%2Fc"))
-        .hasMessage("webhook at 127.0.0.1 answered 403");
+        .hasMessage("webhook at 127.0.0.1 answered 403: bad signature ...");
     server.answer(404, "there is no /T0K3N");
-    assertThat(refused("http://HOST/T0K3N")).hasMessage("webhook at 127.0.0.1 answered 404");
+    assertThat(refused("http://HOST/T0K3N"))
+        .hasMessage("webhook at 127.0.0.1 answered 404: there is no /...");
+    server.answer(403, "{\"error\":\"forbidden\"}");
+    assertThat(refused("ntfy+http://HOST/bid"))
+        .hasMessage("ntfy at 127.0.0.1 answered 403: forbidden");
+  }
+
+  @Test
+  void anErrorInTheBodyIsAFailureWhateverTheStatus() {
+    server.answer(200, "{\"errcode\":4711,\"errmsg\":\"wrong kind of text\"}");
+    WayException e = refused("http://HOST/robot/send");
+    assertThat(e)
+        .hasMessage("webhook at 127.0.0.1 answered 200 with error 4711: wrong kind of text");
+    assertThat(e.isLasting()).isTrue();
+    server.answer(200, "<!doctype html><title>Hotel</title>");
+    assertThat(refused("ntfy+http://HOST/t")).hasMessageContaining("200 with a web page");
+  }
+
+  @Test
+  void aServiceMayAskForTime() {
+    server.busy(503, "600");
+    WayException e = refused("http://HOST/");
+    assertThat(e).hasMessage("webhook at 127.0.0.1 answered 503; it asked to wait 10 min");
+    assertThat(e.retryAfter()).hasMinutes(10);
+    server.answer(429, "{\"ok\":false,\"parameters\":{\"retry_after\":35}}");
+    assertThat(refused("telegram://1:AB/@c?server=http://HOST").retryAfter()).hasSeconds(35);
+  }
+
+  @Test
+  void theOutcomeIsUnknownOnlyIfTheRequestWasSent() {
+    server.hangUp();
+    assertThat(refused("http://HOST/").outcome()).isEqualTo(Outcome.UNKNOWN);
+    assertThat(server.only().header("Connection")).isEqualTo("close");
+    server.answer(504, "");
+    assertThat(refused("http://HOST/").outcome()).isEqualTo(Outcome.UNKNOWN);
+    server.close();
+    assertThat(refused("http://HOST/").outcome()).isEqualTo(Outcome.TEMPORARY);
   }
 
   @Test
@@ -322,6 +359,6 @@ class HostWaysTest {
     server.answer(404, "{\"ok\":false,\"msg\":\"Monitor not found or not active.\"}");
     assertThat(
             catchThrowableOfType(WayException.class, () -> alive.call(url, ampleDeadlineNanos())))
-        .hasMessage("webhook at 127.0.0.1 answered 404");
+        .hasMessage("webhook at 127.0.0.1 answered 404: Monitor not found or not active.");
   }
 }

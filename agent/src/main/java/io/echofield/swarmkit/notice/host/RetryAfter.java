@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.notice.host;
+
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads how long a service wants no request; zero if it does not say. Source: RFC 9110, 10.2.3. */
+final class RetryAfter {
+  /** A mistaken service must not silence a destination for longer. */
+  private static final Duration MAX = Duration.ofDays(1);
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
+
+  /** The three forms of RFC 9110, 5.6.7, without the name of the day. */
+  private static final List<DateTimeFormatter> DATES =
+      List.of(
+          form("d MMM uuuu HH:mm:ss 'GMT'"),
+          form("dd-MMM-uu HH:mm:ss 'GMT'"),
+          form("MMM d HH:mm:ss uuuu"));
+
+  private RetryAfter() {}
+
+  private static DateTimeFormatter form(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(ZoneOffset.UTC);
+  }
+
+  /** A date is compared with the server's clock if it names its time, since ours may be wrong. */
+  static Duration of(HttpHeaders headers, Instant now) {
+    String value = headers.firstValue("Retry-After").orElse("").strip();
+    Instant from = headers.firstValue("Date").flatMap(RetryAfter::date).orElse(now);
+    return date(value)
+        .map(until -> bounded((double) Duration.between(from, until).toSeconds()))
+        .orElseGet(() -> seconds(value));
+  }
+
+  static Duration seconds(String number) {
+    return bounded(parsed(number));
+  }
+
+  static Duration millis(String number) {
+    return bounded(parsed(number) / 1_000);
+  }
+
+  private static double parsed(String number) {
+    return NUMBER.matcher(number).matches() ? Double.parseDouble(number) : 0;
+  }
+
+  private static Duration bounded(double seconds) {
+    return Duration.ofSeconds(Math.max(0, Math.min((long) Math.ceil(seconds), MAX.toSeconds())));
+  }
+
+  private static Optional<Instant> date(String text) {
+    String rest = text.strip().replaceFirst("^[A-Za-z]+,? +", "").replaceAll(" +", " ");
+    return DATES.stream().flatMap(form -> date(rest, form).stream()).findFirst();
+  }
+
+  private static Optional<Instant> date(String text, DateTimeFormatter form) {
+    try {
+      return Optional.of(form.parse(text, Instant::from));
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
+  }
+}

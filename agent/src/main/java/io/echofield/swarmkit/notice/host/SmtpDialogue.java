@@ -1,0 +1,139 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.notice.Address;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.URLName;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+
+/**
+ * One connection to a mail server, which remembers the replies. The library's exceptions omit some
+ * of them, and do not show whether the server may have the mail. One thread.
+ */
+final class SmtpDialogue extends SMTPTransport {
+  /** The longest that RFC 5321, 4.5.3.2, asks for the greeting and for commands. */
+  static final int COMMAND_MILLIS_MAX = 5 * 60_000;
+
+  /** The same for the reply to the mail: giving up earlier causes duplicates. */
+  private static final int MAIL_MILLIS_MAX = 10 * 60_000;
+
+  /** The result is known before RSET and QUIT. */
+  private static final int CLOSING_MILLIS_MAX = 2_000;
+
+  /** The server's reply to a command; the command of its greeting is empty. */
+  record Reply(String command, int code, String text) {
+    boolean isRefusal() {
+      return code >= 400;
+    }
+
+    /** 552 to RCPT is an old code for 452. Source: RFC 5321, 4.5.3.1.10. */
+    boolean isPermanent() {
+      return code >= 500 && !(code == 552 && command.equals("RCPT"));
+    }
+
+    /** The text may contain secrets. */
+    @Override
+    public String toString() {
+      return command + " " + code;
+    }
+  }
+
+  // fixed
+  private final Address server;
+  private final Socket socket;
+
+  // the dialogue so far
+  private final List<Reply> receivers = new ArrayList<>();
+  private String command = "";
+  private Optional<Reply> refusal = Optional.empty();
+  private boolean handedOver;
+  private Optional<String> receipt = Optional.empty();
+
+  /** {@code socket}: the connection below TLS. */
+  SmtpDialogue(Session session, Address server, Socket socket) {
+    super(session, new URLName("smtp", server.host(), server.port(), null, null, null));
+    this.server = server;
+    this.socket = socket;
+  }
+
+  @Override
+  protected synchronized boolean protocolConnect(
+      String host, int port, String user, String password) throws MessagingException {
+    return super.protocolConnect(
+        host,
+        port,
+        server.user().isEmpty() ? null : server.user(),
+        server.password().isEmpty() ? null : server.password());
+  }
+
+  @Override
+  protected void sendCommand(String line) throws MessagingException {
+    command = line.split(" ", 2)[0];
+    if (isClosing()) {
+      patience(CLOSING_MILLIS_MAX);
+    }
+    super.sendCommand(line);
+  }
+
+  private boolean isClosing() {
+    return command.equals("RSET") || command.equals("QUIT");
+  }
+
+  private void patience(int millis) throws MessagingException {
+    try {
+      socket.setSoTimeout(millis);
+    } catch (IOException e) {
+      throw new MessagingException("the connection is closed", e);
+    }
+  }
+
+  @Override
+  protected int readServerResponse() throws MessagingException {
+    int code = super.readServerResponse();
+    if (code > 0 && !isClosing()) {
+      Reply reply = new Reply(command, code, getLastServerResponse());
+      if (command.equals("RCPT")) {
+        receivers.add(reply);
+      } else if (!reply.isRefusal()) {
+        refusal = Optional.empty();
+      } else if (refusal.isEmpty() || refusal.get().isPermanent()) {
+        // After "try later" to EHLO, the library tries HELO, and that reply says less.
+        refusal = Optional.of(reply);
+      }
+    }
+    return code;
+  }
+
+  @Override
+  protected void finishData() throws IOException, MessagingException {
+    patience(MAIL_MILLIS_MAX);
+    handedOver = true;
+    super.finishData();
+    receipt = Optional.of(getLastServerResponse());
+  }
+
+  /** Returns the reply with which the server accepted the mail; empty if it did not. */
+  Optional<String> receipt() {
+    return receipt;
+  }
+
+  /** Returns the reply that ended the dialogue, other than those about receivers. */
+  Optional<Reply> refusal() {
+    return refusal;
+  }
+
+  /** Returns the replies about the receivers, in their order. */
+  List<Reply> receivers() {
+    return List.copyOf(receivers);
+  }
+
+  /** Whether the whole mail was sent, so that the server may have it without saying so. */
+  boolean isHandedOver() {
+    return handedOver;
+  }
+}
