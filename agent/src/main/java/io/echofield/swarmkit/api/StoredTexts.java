@@ -53,6 +53,7 @@ final class StoredTexts {
       case "swarm-alarm" -> facts.getOrDefault("alarm", "an alert was sent");
       case "swarm-notices" ->
           creator + ("yes".equals(facts.get("sends")) ? " sends alerts" : " sends no alerts");
+      case "swarm-notify" -> "alert of a rule" + after(": ", facts, "text");
       case "swarm-presence" -> presence(facts, nowMillis) + after(": ", facts, "reason");
       case "swarm-settings" ->
           (facts.containsKey("text")

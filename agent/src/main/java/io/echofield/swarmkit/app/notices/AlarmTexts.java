@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.alarm.Machine;
 import io.echofield.swarmkit.core.alarm.Statement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.time.Spans;
@@ -64,7 +66,7 @@ final class AlarmTexts {
                 !statement.subject().isEmpty()
                     ? "The link " + statement.subject() + " is down: " + silent
                     : silent
-                        + (statement.over().isEmpty()
+                        + (statement.over().isEmpty() || OwnLinks.has(statement.over())
                             ? ""
                             : ", last heard over " + statement.over());
             yield where
@@ -123,7 +125,11 @@ final class AlarmTexts {
           stalled.action() + " waits for your approval: echofield task approve " + task;
       case REPAIR ->
           "the repair of "
-              + stalled.repair().map(RepairNote::reading).orElse(stalled.action())
+              + stalled
+                  .repair()
+                  .map(RepairNote::reading)
+                  .map(ReadingText::subject)
+                  .orElse(stalled.action())
               + " does not help: echofield why task "
               + task;
       case FAILED ->
@@ -132,7 +138,7 @@ final class AlarmTexts {
               + " has failed"
               + (stalled.reason().isEmpty()
                   ? ""
-                  : ", " + clipped(stalled.reason(), REASON_CHARACTERS_MAX))
+                  : ", " + clipped(RepairNote.plain(stalled.reason()), REASON_CHARACTERS_MAX))
               + ": echofield why task "
               + task;
     };
@@ -180,11 +186,7 @@ final class AlarmTexts {
   }
 
   private static String checks(List<String> readings) {
-    return NoticeReport.joined(
-        readings.stream()
-            .map(name -> name.replaceFirst("_(up|pct|c)$", "").replace('_', ' '))
-            .distinct()
-            .toList());
+    return NoticeReport.joined(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
   private String over(Statement statement, Instant now) {

@@ -16,6 +16,7 @@ public final class InternalTasks {
       Set.of(
           "swarm-alarm",
           "swarm-notices",
+          "swarm-notify",
           "swarm-presence",
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());

@@ -31,9 +31,9 @@ class RepairsTest {
     assertThat(repairs.next(van.core())).isEmpty();
     van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     swarm.run(300_000);
-    assertThat(repairs.next(van.core()))
-        .extracting(Happening::state)
-        .containsExactly("running", "degraded");
+    List<Happening> begun = repairs.next(van.core());
+    assertThat(begun).extracting(Happening::state).containsExactly("running", "degraded");
+    assertThat(begun.get(0).text()).startsWith("van has a problem: web is down.");
     van.machine = VirtualMachine.WELL;
     swarm.run(1_200_000);
     assertThat(repairs.next(van.core()))

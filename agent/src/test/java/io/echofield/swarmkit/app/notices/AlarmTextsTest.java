@@ -71,6 +71,24 @@ class AlarmTextsTest {
   }
 
   @Test
+  void doesNotNameTheLinkToTheOwnBroker() {
+    Statement silent =
+        new Statement(
+            Stage.BEGUN,
+            Optional.empty(),
+            "q68j",
+            Kind.SILENT,
+            "",
+            masts(4),
+            List.of(),
+            "local",
+            SINCE,
+            0,
+            1);
+    assertThat(texts.of(silent, NOW)).isEqualTo("mast-4 has been silent since 02:10");
+  }
+
+  @Test
   void describesASilentMachine() {
     Machine mast =
         machine("mast-4", HealthState.OK, new Reading("battery_pct", 4_200, HealthState.CRITICAL));
@@ -142,7 +160,7 @@ class AlarmTextsTest {
     assertThat(begun(StalledTask.For.APPROVAL))
         .isEqualTo("van-2: clean-video waits for your approval: echofield task approve 2eea1f53");
     assertThat(begun(StalledTask.For.REPAIR))
-        .isEqualTo("van-2: the repair of disk_free_pct does not help: echofield why task 2eea1f53");
+        .isEqualTo("van-2: the repair of the disk does not help: echofield why task 2eea1f53");
     assertThat(begun(StalledTask.For.FAILED))
         .isEqualTo(
             "van-2: the task clean-video has failed, no such folder: echofield why task 2eea1f53");

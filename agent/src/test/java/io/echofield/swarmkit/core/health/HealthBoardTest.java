@@ -38,7 +38,7 @@ class HealthBoardTest {
     PeerView view = view(1, T + 10);
     assertThat(view.label()).isEqualTo("node-1");
     assertThat(view.state()).isEqualTo(PeerState.DEGRADED);
-    assertThat(view.reason()).isEqualTo("disk_pct 95 degraded");
+    assertThat(view.reason()).isEqualTo("the disk is 95 % full");
     assertThat(view.sinceWallMillis()).isEqualTo(T + 5);
   }
 

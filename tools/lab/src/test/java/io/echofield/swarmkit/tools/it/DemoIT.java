@@ -56,7 +56,9 @@ class DemoIT extends InLab {
     assertThat(demo.doc("cut").flag("ledgers_differed")).isTrue();
     assertThat(result.err()).contains("mosquitto_sub -h 127.0.0.1 -p").contains("Converged");
     assertThat(result.err()).contains("Watch it in a browser: http://127.0.0.1:");
-    assertThat(page).content().contains("All 3 nodes have the same tasks again.", "cured: shop_up");
+    assertThat(page)
+        .content()
+        .contains("All 3 nodes have the same tasks again.", "cured: shop is up");
     assertThat(result.err().lines()).allMatch(line -> line.length() <= 80);
     nothingIsLeft();
   }

@@ -46,7 +46,7 @@ class FailingDiskIT {
     await("the peer sees it", SECONDS).until(() -> peer.sees("card").equals("critical"));
     // The check of the disk may be the first to notice.
     await("and why", SECONDS)
-        .until(() -> lab.run("node", "list", "-n", "peer").out().contains("store_failed"));
+        .until(() -> lab.run("node", "list", "-n", "peer").out().contains("the disk is failing"));
     Lab.Result status = lab.run("status", "-n", "card");
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
     assertThat(status.out()).contains("card is critical", "the disk takes no writes");

@@ -146,7 +146,7 @@ class FullDiskIT {
     assertThat(health.exit()).isEqualTo(2);
     assertThat(health.out()).contains("store_full", "critical", "no space left");
     Lab.Result nodes = lab.run("node", "list", "-n", "large");
-    assertThat(nodes.out()).contains("store_full");
+    assertThat(nodes.out()).contains("the disk is full");
   }
 
   private static long deferred(Lab.Node node) {
