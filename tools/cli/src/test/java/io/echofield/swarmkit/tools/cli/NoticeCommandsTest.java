@@ -94,6 +94,31 @@ class NoticeCommandsTest {
   }
 
   @Test
+  void showsWhyTheDeadMansSwitchFails() throws IOException {
+    agent.answers(
+        "notices.list",
+        """
+        {"node":"base","running":true,"destinations":[%s],
+         "alive":{"fault":"webhook at u answered 404","next":"correct notices.alive"}}
+        """
+            .formatted(GOOD));
+    assertThat(agent.run("notices")).isZero();
+    assertThat(agent.out().lines())
+        .endsWith(
+            "The dead man's switch fails: webhook at u answered 404",
+            "  next: correct notices.alive");
+
+    agent.answers(
+        "notices.test",
+        """
+        {"node":"base","accepted":false,"destinations":[],
+         "alive":{"to":"webhook at u","accepted":false,"answer":"webhook at u answered 404"}}
+        """);
+    assertThat(agent.run("notices", "test")).isEqualTo(1);
+    assertThat(agent.out()).contains("failed  dead man's switch: webhook at u answered 404");
+  }
+
+  @Test
   void anAbsenceLastsSevenDaysByDefault() throws IOException {
     Instant week = Instant.now().plus(Duration.ofDays(7));
     agent.answers("node.away", "{\"node\":\"van-2\",\"until\":\"%s\"}".formatted(week));
