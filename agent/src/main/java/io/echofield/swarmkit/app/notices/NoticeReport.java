@@ -77,6 +77,6 @@ public final class NoticeReport {
   public static String next(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
         ? "correct " + setting + " in the configuration, restart the node, then test it" + TEST
-        : "check the network of this machine, then test it" + TEST;
+        : "check the service and the network, then test it" + TEST;
   }
 }

@@ -42,6 +42,9 @@ final class Outlet {
   /** While a message waits, the next attempt comes sooner after the backoff. */
   private static final long TRYING_NANOS = 2 * PAUSE_NANOS_MAX;
 
+  /** If no attempt follows the backoff within this time, probably no message waits. */
+  private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   /** Ends a call whatever happens; each way has shorter timeouts for its steps. */
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
@@ -101,17 +104,17 @@ final class Outlet {
    */
   synchronized boolean needsSomebody() {
     long until = quietNanos - failedNanos > 0 ? quietNanos : failedNanos;
-    return refuses() || (isFailing() && until - failingNanos >= HOUR_NANOS);
+    return refuses() || (isFailing(TRYING_NANOS) && until - failingNanos >= HOUR_NANOS);
   }
 
-  /** Whether the last attempt failed, and further ones follow. */
-  private synchronized boolean isFailing() {
-    return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < TRYING_NANOS);
+  /** Whether the last attempt failed, and the next one is not overdue by this time. */
+  private synchronized boolean isFailing(long overdueNanos) {
+    return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < overdueNanos);
   }
 
   /** Whether a message would probably be accepted now. */
   synchronized boolean isWorking() {
-    return openNanos.isPresent() && !refuses() && !isFailing();
+    return openNanos.isPresent() && !refuses() && !isFailing(RETRY_NANOS);
   }
 
   /** Returns the reason if the last mail was accepted, but permanently refused for a receiver. */
@@ -159,7 +162,7 @@ final class Outlet {
 
   /** Begins the backoff for a receiver that a mail server deferred on another route. */
   synchronized void defer(String reason) {
-    if (!isFailing()) {
+    if (!isFailing(RETRY_NANOS)) {
       fails(reason, false, false);
     }
   }

@@ -117,6 +117,8 @@ class OutletTest {
     outlet.look(0);
     assertThat(outlet.openNanos()).isPresent();
     assertThat(outlet.isWorking()).isFalse();
+    minutes(1);
+    assertThat(outlet.isWorking()).as("nothing waits any more").isTrue();
   }
 
   /** Otherwise {@code status} would wait for a server that does not answer. */
