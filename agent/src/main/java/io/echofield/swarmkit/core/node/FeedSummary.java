@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Reports all other nodes in the feeds that this node sends: what is new at once, the rest now and
@@ -50,6 +52,9 @@ final class FeedSummary {
 
   /** What was reported last, for each link that is up; used only while this node sends a feed. */
   private final SortedMap<LinkName, Told> links = new TreeMap<>();
+
+  /** The peers that said last that they send a feed too. */
+  private final SortedSet<Author> rivals = new TreeSet<>();
 
   private long lookMono;
 
@@ -121,6 +126,18 @@ final class FeedSummary {
   /** Returns when {@link #pump} has something to do. */
   long dueMono() {
     return links.keySet().stream().anyMatch(engine::feeds) ? lookMono : Long.MAX_VALUE;
+  }
+
+  /**
+   * Call for each new live beacon. When a second feed ends, all is reported again: its sender may
+   * have been stalled or cut off, and have reported running nodes as lost.
+   */
+  void heard(LinkName link, Author sender, Message.Beacon.Feeding feeding) {
+    if (feeding == Message.Beacon.Feeding.SENDS && engine.feeds(link)) {
+      rivals.add(sender);
+    } else if (rivals.remove(sender)) {
+      introduced(link);
+    }
   }
 
   /** Finds nodes that fell silent. */

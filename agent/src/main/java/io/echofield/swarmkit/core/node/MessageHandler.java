@@ -137,6 +137,9 @@ final class MessageHandler {
         if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
           feeds.introduced(received.link());
         }
+        if (newer && live) {
+          feeds.heard(received.link(), sender, beacon.manner().feeding());
+        }
         far.spoke(received.link(), sender, beacon, node.now);
         beacon.far().forEach(other -> far(sender, beacon, other));
         boolean equal = link.beacon(sender, beacon, live, node.now.monoMillis());
