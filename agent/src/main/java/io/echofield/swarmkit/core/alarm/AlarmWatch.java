@@ -89,7 +89,7 @@ public final class AlarmWatch {
     List<Author> paused = finder.paused(views, node.roster().paused(), now);
     List<Trouble> troubles =
         finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
-    returns.follow(views);
+    returns.follow(views, now.wallMillis());
     Scene scene = Scene.of(node, now, views, troubles, paused, returns, readings);
     patience.at(node, now, openSinceMono);
     List<Statement> statements = new ArrayList<>();

@@ -21,20 +21,35 @@ final class Returns {
    */
   private static final long STEADY_FED_MILLIS = 900_000;
 
-  /** When the first message arrived after a silence, by this node's wall clock. */
-  private final SortedMap<Author, Long> first = new TreeMap<>();
+  /**
+   * The first message after a silence, by this node's wall clock.
+   *
+   * @param seenMillis when it arrived; a retained one was sent long before
+   */
+  private record First(long sentMillis, long seenMillis) {
+    First earlier(First other) {
+      return new First(
+          Math.min(sentMillis, other.sentMillis), Math.min(seenMillis, other.seenMillis));
+    }
+  }
+
+  private final SortedMap<Author, First> first = new TreeMap<>();
 
   /** The machines on which another one reported every change. */
   private final SortedSet<Author> fed = new TreeSet<>();
 
-  void follow(List<PeerView> views) {
+  void follow(List<PeerView> views, long nowWallMillis) {
     for (PeerView view : views) {
       Author machine = Machine.idOf(view);
       if (fed.remove(machine) && !view.fed()) {
         first.remove(machine); // from now on only its own messages count
       }
       if (view.state().isThere()) {
-        view.peer().ifPresent(peer -> first.merge(machine, peer.heardWallMillis(), Math::min));
+        view.peer()
+            .ifPresent(
+                peer ->
+                    first.merge(
+                        machine, new First(peer.heardWallMillis(), nowWallMillis), First::earlier));
       } else {
         first.remove(machine);
       }
@@ -55,6 +70,7 @@ final class Returns {
         .flatMap(
             (Peer peer) ->
                 Optional.ofNullable(first.get(peer.author()))
-                    .filter(since -> peer.heardWallMillis() - since >= steadyMillis));
+                    .filter(since -> peer.heardWallMillis() - since.seenMillis() >= steadyMillis)
+                    .map(First::sentMillis));
   }
 }

@@ -403,7 +403,9 @@ public final class AlarmSchedule {
         sender.watch.book().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
     for (Station other : stations) {
       long before = other.reported.getOrDefault(about, -1L);
-      boolean same = before >= 0 && missing >= 0 && missing <= before && back < before;
+      // The ledger has whole seconds.
+      boolean same =
+          before >= 0 && missing >= 0 && missing <= before && back < before / 1_000 * 1_000;
       boolean apart = !other.equals(sender) && !isSteady(sender, other, before - 60_000);
       boolean crashed =
           Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
@@ -467,7 +469,11 @@ public final class AlarmSchedule {
         boolean can = one.canReach(other);
         if (can) {
           one.saidGoodbye.remove(other);
-          one.metMillis.put(other, now);
+          long since = one.reaches.getOrDefault(other, -1L);
+          // A metered node may miss a short visit.
+          if (now - (since < 0 ? now : since) >= laterMillis(one, other)) {
+            one.metMillis.put(other, now);
+          }
         } else {
           one.missedMillis.put(other, now);
         }
