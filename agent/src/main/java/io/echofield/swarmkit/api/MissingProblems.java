@@ -2,6 +2,8 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.alarm.Absences;
 import io.echofield.swarmkit.core.alarm.Known;
+import io.echofield.swarmkit.core.alarm.Machine;
+import io.echofield.swarmkit.core.alarm.Maintenance;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
@@ -50,6 +52,7 @@ final class MissingProblems {
   List<Problem> all(List<PeerView> peers) {
     List<PeerView> early = new ArrayList<>();
     List<PeerView> lasting = new ArrayList<>();
+    List<PeerView> down = new ArrayList<>();
     for (PeerView view : peers) {
       if (view.state().isThere() || presence.isAway(view)) {
         continue;
@@ -67,7 +70,15 @@ final class MissingProblems {
         found.add(problem(ProblemCode.JUST_STARTED.reason(), List.of(view)));
       } else if (view.peer().filter(Peer::hasLeft).isEmpty()) {
         lasting.add(view);
+      } else if (staysDown(view)) {
+        down.add(view);
+      } else if (isExpectedBack(view)) {
+        found.add(problem(ProblemCode.MAY_BE_RESTARTING.reason(), List.of(view)));
       }
+    }
+    for (Absences.Group group : new Absences(sight.memory().links(), any -> false).byCause(down)) {
+      long at = group.machines().get(0).sinceWallMillis();
+      found.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
     }
     if (!early.isEmpty()) {
       found.add(problem(ProblemCode.NOT_HEARD_YET.reason(), early));
@@ -76,7 +87,8 @@ final class MissingProblems {
     Absences absences = new Absences(sight.memory().links(), broken::containsKey);
     for (Absences.Group group : absences.byCause(lasting)) {
       Optional<LinkStatus> link = group.link().map(unblamed::remove);
-      found.add(link.map(down -> cutOff(down, group)).orElseGet(() -> silent(group.machines())));
+      found.add(
+          link.map(status -> cutOff(status, group)).orElseGet(() -> silent(group.machines())));
     }
     unblamed.values().forEach(link -> found.add(down(link)));
     List<PeerView> behind = sight.differing();
@@ -84,6 +96,18 @@ final class MissingProblems {
       found.add(problem(ProblemCode.LEDGER_DIFFERS.reason(), behind).since(0));
     }
     return found;
+  }
+
+  /** Whether a machine that shut down has an alert, or would have one with a sender here. */
+  private boolean staysDown(PeerView view) {
+    long downMillis = sight.nowMillis() - view.sinceWallMillis();
+    return sight.book().isMissed(Machine.idOf(view))
+        || (isExpectedBack(view) && downMillis >= sight.info().alarms().silentAfterMillis());
+  }
+
+  private boolean isExpectedBack(PeerView view) {
+    return sight.info().alarms().expectsBack(view)
+        && Maintenance.endMillis(view) <= sight.nowMillis();
   }
 
   /** {@code orStarted}: whether it is enough that this node is new. */

@@ -55,6 +55,8 @@ public enum ProblemCode implements Reason.Code {
   SPARE_LINK_DOWN(NOBODY, "down"),
   SILENT(ON_SITE, "silent"),
   GONE(ON_SITE, "offline"),
+  SHUT_DOWN(ON_SITE, "offline"),
+  MAY_BE_RESTARTING(NOBODY, "suspect"),
   NEVER_HEARD(ON_SITE, "silent"),
   NOT_HEARD_YET(NOBODY),
   JUST_STARTED(NOBODY),

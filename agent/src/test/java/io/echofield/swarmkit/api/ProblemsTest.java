@@ -155,6 +155,18 @@ class ProblemsTest {
     return rows().get(0);
   }
 
+  @Test
+  void aMachineThatShutDownUnaskedNeedsSomebodyIfItStaysAway() {
+    van.terminated();
+    swarm.run(1_000);
+    van.leave();
+    run(9);
+    assertThat(brief()).containsExactly("may-be-restarting [van] nobody");
+
+    run(2);
+    assertThat(only()).containsEntry("code", "shut-down").containsEntry("by_itself", false);
+  }
+
   private static void reads(VirtualNode node, Reading... readings) {
     node.machine = () -> Findings.of(List.of(readings));
   }
