@@ -229,7 +229,13 @@ public final class AgentApi implements AgentCalls {
   private ApiAnswer whyHealth() {
     asking.untilTrue(node -> node.ledger().listNext());
     List<TaskPlace> newest =
-        ask(node -> node.ledger().page(TaskFilter.ALL, Optional.empty(), CuresElsewhere.TASKS_MAX));
+        ask(
+            node ->
+                node.ledger()
+                    .page(
+                        TaskFilter.ALL.withoutInternal(),
+                        Optional.empty(),
+                        CuresElsewhere.TASKS_MAX));
     CuresElsewhere elsewhere = new CuresElsewhere();
     asking.inSlices(
         newest,

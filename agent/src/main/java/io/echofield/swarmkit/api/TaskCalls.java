@@ -164,8 +164,10 @@ final class TaskCalls {
     int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
     asking.untilTrue(node -> node.ledger().listNext());
+    boolean internal = !arguments.flag("hide_internal");
     TaskFilter filter =
-        new TaskFilter(status, action, arguments.optionalText("node").map(this::nodeKeys));
+        new TaskFilter(
+            status, action, arguments.optionalText("node").map(this::nodeKeys), internal);
     Optional<TaskPlace> after =
         arguments.optionalText("after").map(text -> asking.ask(node -> place(text, node)));
     TaskSearch.Found found =
@@ -178,7 +180,8 @@ final class TaskCalls {
     asking.inSlices(
         found.places(), (node, slice) -> tasks.addAll(documentsOf(node).rows(slice, filter)));
     return Documents.of("task.list")
-        .with("counts", asking.ask(node -> TaskCounts.of(node, System.currentTimeMillis())))
+        .with(
+            "counts", asking.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis())))
         .with("tasks", tasks)
         .with("next", found.next().map(TaskPlace::toString))
         .ok();

@@ -163,6 +163,7 @@ final class TaskDocuments {
     document.put("created", Documents.time(task.create().hlc().wallMillis()));
     document.put("updated", Documents.time(task.updated().wallMillis()));
     document.put("reason", task.reason());
+    document.with("summary", new StoredTexts(names).summary(task, nowMillis));
     Reason reason = reasons.of(task);
     document.put(
         "why",

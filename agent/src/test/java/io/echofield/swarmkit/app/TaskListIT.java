@@ -5,6 +5,9 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +99,37 @@ class TaskListIT {
                   "under_way",
                   2L));
     }
+  }
+
+  @Test
+  void internalTasksAreHiddenBeforeLimitsAndCountsApply() throws Exception {
+    try (Agent started = TestAgents.start(folder, "base", "file:" + folder.resolve("shared"))) {
+      agent = started;
+      String script = record("swarm-update", Map.of());
+      String stays = record("swarm-presence", Map.of("is", "stays"));
+      String sends = record("swarm-notices", Map.of("sends", "no"));
+
+      ApiAnswer hidden = ok(agent, "task.list", Map.of("hide_internal", true, "limit", 1));
+      assertThat(hidden.rows("tasks")).extracting(row -> row.get("id")).containsExactly(script);
+      assertThat(hidden.document()).doesNotContainKey("next");
+      assertThat(hidden.text("counts", "done")).isEqualTo("1");
+      assertThat(list(Map.of("hide_internal", true, "search", "swarm"))).containsExactly(script);
+      assertThat(list(Map.of("hide_internal", true, "node", "base"))).containsExactly(script);
+
+      ApiAnswer all = ok(agent, "task.list", Map.of());
+      assertThat(list(Map.of())).containsExactly(sends, stays, script);
+      assertThat(all.text("counts", "done")).isEqualTo("3");
+      assertThat(all.rows("tasks").get(0))
+          .containsEntry("parameters", Map.of("sends", "no"))
+          .containsEntry("summary", "base sends no alerts");
+      assertThat(all.rows("tasks").get(2)).doesNotContainKey("summary");
+    }
+  }
+
+  private String record(String action, Map<String, String> parameters) {
+    Command record = new Command.RecordTask(new ActionName(action), new TreeMap<>(parameters));
+    Reply.Result result = agent.node().driver().command(record).join();
+    return ((Reply.Accepted) result).task().orElseThrow().toString();
   }
 
   /** The node that the last one is for may come back. */

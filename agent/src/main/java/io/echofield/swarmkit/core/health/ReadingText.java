@@ -3,7 +3,6 @@ package io.echofield.swarmkit.core.health;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,6 +26,18 @@ public final class ReadingText {
   private record Form(String name, String subject, String says) {
     boolean fits(String reading) {
       return subject.isEmpty() ? reading.endsWith(name) : reading.equals(name);
+    }
+
+    /** Returns {@link #says}, unless this value has words of its own. */
+    String at(long milli) {
+      return switch (name) {
+        case UP -> milli == 0 ? "is down" : says;
+        case LINKS_UP -> milli == 0 ? "has no link up" : says;
+        case "undervoltage" -> milli == 0 ? "is normal" : says;
+        case "_procs" -> milli == 1_000 ? "has 1 process" : says;
+        case "_starts" -> milli == 1_000 ? "started once in the last hour" : says;
+        default -> says;
+      };
     }
   }
 
@@ -61,13 +72,6 @@ public final class ReadingText {
           new Form("_ms", "", "takes # ms"),
           new Form("_c", "", "is at # °C"));
 
-  /** What a form says at the value 0, where that differs. */
-  private static final Map<String, String> AT_ZERO =
-      Map.of(UP, "is down", LINKS_UP, "has no link up", "undervoltage", "is normal");
-
-  private static final Map<String, String> AT_ONE =
-      Map.of("_procs", "has 1 process", "_starts", "started once in the last hour");
-
   private ReadingText() {}
 
   /** Returns {@code nginx is down} or {@code the disk has 4.2 % free}. */
@@ -80,9 +84,7 @@ public final class ReadingText {
 
   /** Like {@link #of(Reading)}, where the state is not known. */
   public static String of(String name, long milli) {
-    Map<String, String> special = milli == 0 ? AT_ZERO : milli == 1_000 ? AT_ONE : Map.of();
-    String says =
-        form(name).map(form -> special.getOrDefault(form.name(), form.says())).orElse("is at #");
+    String says = form(name).map(form -> form.at(milli)).orElse("is at #");
     return subject(name) + " " + says.replace("#", rounded(milli));
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import java.util.Set;
+import java.util.List;
 
 /**
  * The finished tasks in which nodes store alerts, absences and shared settings. Lists for people
@@ -10,10 +10,10 @@ import java.util.Set;
 public final class InternalTasks {
   /**
    * No prefix decides, because a script may be called {@code swarm-update}. Stored {@link TaskRows}
-   * depend on this set: a change needs a new {@code Ledger.MEMORY_FORMAT}.
+   * depend on this list: a change needs a new {@code Ledger.MEMORY_FORMAT}.
    */
-  private static final Set<String> ACTIONS =
-      Set.of(
+  private static final List<String> ACTIONS =
+      List.of(
           "swarm-alarm",
           "swarm-notices",
           "swarm-notify",

@@ -135,7 +135,12 @@ final class WatchScreen {
     overview = new Doc(answer.document());
     answeredNanos = System.nanoTime();
     if (view == View.TASKS) {
-      tasks = new Doc(agent.get().call("task.list", Map.of("limit", TASKS_MAX)).document());
+      tasks =
+          new Doc(
+              agent
+                  .get()
+                  .call("task.list", Map.of("limit", TASKS_MAX, "hide_internal", true))
+                  .document());
     }
   }
 

@@ -212,6 +212,17 @@ class PageFleetIT {
   }
 
   @Test
+  void internalTasksShowOnlyOnRequest() {
+    base.ask("node.away", Map.of("node", "base", "until", "2099-01-01T00:00:00Z"));
+    base.ask("node.back", Map.of("node", "base"));
+    browser.show("tasks?all=yes");
+    browser.awaitText("#view", "base is not away any more");
+    browser.show("tasks");
+    browser.awaitText("#view", "Show internal tasks");
+    assertThat(browser.text("#view")).doesNotContain("swarm-presence");
+  }
+
+  @Test
   void theLedgerViewComparesTheNodeOnlyWithOthers() {
     browser.show("ledger");
     assertThat(browser.texts(".names .name"))
