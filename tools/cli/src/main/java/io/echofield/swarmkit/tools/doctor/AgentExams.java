@@ -9,6 +9,7 @@ import io.echofield.swarmkit.tools.show.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ public final class AgentExams {
     }
     exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
     exams.addAll(links(answers.getOrDefault("link.list", none)));
-    exams.add(peers(answers.getOrDefault("node.list", none)));
+    exams.add(overdue(status).orElseGet(() -> peers(answers.getOrDefault("node.list", none))));
     exams.add(health(answers.getOrDefault("health.show", none)));
     return exams;
   }
@@ -111,6 +112,18 @@ public final class AgentExams {
                 "add one",
                 "echofield agent run --sync-path DIR"))
         : exams;
+  }
+
+  /** Returns the first machine that should be back by now. */
+  private static Optional<Exam> overdue(Doc status) {
+    return status.docs("problems").stream()
+        .filter(problem -> List.of("shut-down", "late").contains(problem.text("code")))
+        .filter(problem -> !problem.flag("by_itself"))
+        .findFirst()
+        .map(
+            problem ->
+                Exam.fix(
+                    "peers", problem.text("what"), problem.text("next"), problem.text("command")));
   }
 
   private static Exam peers(Doc answer) {

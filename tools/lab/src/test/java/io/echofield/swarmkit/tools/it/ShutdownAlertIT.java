@@ -42,8 +42,9 @@ class ShutdownAlertIT extends InLab {
     assertThat(alerts("base"))
         .singleElement(as(STRING))
         .matches("van shut down at .* and has not come back #\\w{4}");
-    Lab.Result check = lab.run("check", "swarm", "-n", "base");
-    assertThat(check.out()).as("%s", check).startsWith("CRITICAL").contains("van shut down");
+    Lab.Result check = lab.run("check", "swarm", "-v", "-n", "base");
+    assertThat(check.out()).as("%s", check).contains("WARNING", "van shut down");
+    assertThat(lab.run("doctor", "-n", "base").out()).contains("van shut down");
     String incident = incidents(base).get(0);
     int entries = base.ask("task.history", Map.of("id", incident)).docs("entries").size();
 
