@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.text.Reason;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The base of a virtual swarm lists each problem once, with who must act. */
 @Campaign
@@ -263,6 +266,99 @@ class ProblemsTest {
         .containsEntry("by_itself", false)
         .extractingByKey("command", STRING)
         .matches("echofield task approve [0-9a-f]{8}");
+  }
+
+  /** Lets a web server fail whose rule has not fired two minutes later. */
+  private void webFailsBeforeItsRule(VirtualNode node, String action, long holdMinutes) {
+    Term down = Term.down("web", Hold.time(holdMinutes * MINUTE));
+    node.rules = List.of(new Rule("web", List.of(down), List.of(new ActionName(action))));
+    node.remedyMillis = 30 * MINUTE;
+    node.restart();
+    reads(node, WEB_DOWN);
+    run(2);
+  }
+
+  @Test
+  void aProblemThatARuleIsAboutToRepairNeedsNoPersonAtAnyTime() {
+    webFailsBeforeItsRule(van, "noop", 5);
+    assertThat(only().get("details").toString()).contains("repair-due");
+    for (int second = 0; second < 300; second++) {
+      swarm.run(1_000);
+      assertThat(brief()).containsExactly("service-down [van] nobody");
+    }
+    assertThat(only().get("details").toString()).contains("repair-runs");
+  }
+
+  @Test
+  void thisNodeKnowsOfItsOwnDueRepair() {
+    webFailsBeforeItsRule(base, "noop", 5);
+    assertThat(brief()).containsExactly("service-down [base] nobody");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "noop, 60, false, false",
+    "notify, 5, false, false",
+    "noop, 5, true, false",
+    "noop, 5, false, true"
+  })
+  void aRuleThatActsLateOrNotByItselfLeavesTheProblemToAPerson(
+      String action, long holdMinutes, boolean asks, boolean dryRun) {
+    van.asks = asks;
+    van.tells = dryRun;
+    webFailsBeforeItsRule(van, action, holdMinutes);
+    assertThat(brief()).containsExactly("service-down [van] on-site");
+  }
+
+  @Test
+  void aDueRepairHidesNoOtherFaultAndEndsWithAPause() {
+    webFailsBeforeItsRule(base, "noop", 8);
+    reads(base, WEB_DOWN, FULL);
+    run(2);
+    assertThat(brief()).containsExactly("disk-low [base] you");
+    reads(base, WEB_DOWN, new Reading("pause", 0, HealthState.OK));
+    run(2);
+    assertThat(brief()).containsExactly("service-down [base] you");
+  }
+
+  @Test
+  void anApprovalIsNotOfferedForAnotherFault() {
+    repairsWeb(true);
+    reads(van, FULL, WEB_DOWN);
+    run(2);
+    assertThat(rows())
+        .extracting(row -> row.get("code"))
+        .containsExactly("disk-low", "needs-approval");
+    assertThat(rows().get(0)).doesNotContainKeys("command", "stuck");
+    assertThat(rows().get(1).get("command").toString()).startsWith("echofield task approve ");
+  }
+
+  @Test
+  @Tag("words")
+  void anOrderIsNotCalledARepair() {
+    van.asks = true;
+    van.restart();
+    base.add(van, "noop");
+    van.add(van, "restart");
+    run(2);
+    assertThat(rows())
+        .hasSize(2)
+        .allSatisfy(
+            row -> {
+              assertThat(row).containsEntry("code", "needs-approval");
+              assertThat(row.toString()).doesNotContain("repair");
+            });
+  }
+
+  @Test
+  @Tag("words")
+  void aFailedOrderSaysHowItLeavesTheList() {
+    TaskId task = base.add(van, "broken", 1).orElseThrow();
+    run(2);
+    assertThat(only().get("next").toString())
+        .contains("echofield task cancel " + task.key().brief());
+    base.cancel(task);
+    assertThat(rows()).isEmpty();
   }
 
   @Test
