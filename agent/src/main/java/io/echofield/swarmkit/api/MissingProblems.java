@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
@@ -154,6 +155,7 @@ final class MissingProblems {
     List<Optional<LinkName>> last = views.stream().map(sight.memory().links()::of).toList();
     last.get(0)
         .filter(link -> last.stream().distinct().count() == 1)
+        .filter(link -> !OwnLinks.has(link.text()))
         .ifPresent(link -> problem.and(Phrase.LAST_LINK.reason().with("link", link.text())));
     if (sight.memory().of(first.author().orElseThrow()).filter(s -> !s.watched()).isPresent()) {
       problem.and(Phrase.UNWATCHED.reason().with("self", sight.self().name()));

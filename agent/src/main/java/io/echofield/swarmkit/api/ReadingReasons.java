@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.text.Reason;
 
 /** Says which problem an unwell reading or a pause is. Pure. */
@@ -48,7 +49,7 @@ public final class ReadingReasons {
     }
     return name.endsWith("_free_pct")
         ? ofCheck(ProblemCode.OTHER_DISK_LOW, name, "_free_pct")
-        : code.reason();
+        : code.reason().with("says", ReadingText.of(reading));
   }
 
   private static Reason ofCheck(ProblemCode code, String reading, String ending) {

@@ -90,8 +90,13 @@ final class Repairs {
                   false)
               .byRule(rule.get().condition()));
     }
-    Optional<String> cured = RepairNote.cured(task.get()).map(RepairNote::plainSeen);
-    Optional<String> back = RepairNote.back(task.get()).map(RepairNote::plainSeen);
+    // By this note, not by the task: several notes may arrive together.
+    String noted = entry.body() instanceof Body.Note note ? note.text() : "";
+    Optional<String> cured = RepairNote.curedIn(noted).map(RepairNote::plainSeen);
+    Optional<String> back = RepairNote.backIn(noted).map(RepairNote::plainSeen);
+    if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {
+      return Optional.empty();
+    }
     boolean rehearsed = isInMode("dry-run", entry, node);
     String text =
         cured

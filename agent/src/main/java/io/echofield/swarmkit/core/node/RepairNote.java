@@ -89,6 +89,25 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return USELESS + seen;
   }
 
+  /** Returns whether a note says why a rule fired. */
+  public static boolean isFired(String note) {
+    return TEXT.matcher(note).matches();
+  }
+
+  /** Returns the reading in a note, if that says that the trouble ended. */
+  public static Optional<String> curedIn(String note) {
+    return after(CURED, note);
+  }
+
+  /** Returns the reading in a note, if that says that the trouble returned. */
+  public static Optional<String> backIn(String note) {
+    return after(BACK, note);
+  }
+
+  private static Optional<String> after(String begin, String note) {
+    return note.startsWith(begin) ? Optional.of(note.substring(begin.length())) : Optional.empty();
+  }
+
   /** Returns the note on why a rule fired. */
   static String fired(Rule rule, String seen) {
     return "rule " + rule.text() + ": " + seen;
@@ -223,8 +242,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return notes(task)
         .filter(text -> text.startsWith(CURED) || text.startsWith(BACK))
         .reduce((first, second) -> second)
-        .filter(text -> text.startsWith(begin))
-        .map(text -> text.substring(begin.length()));
+        .flatMap(text -> after(begin, text));
   }
 
   /** Returns what the action would have done, if it was a dry run. */

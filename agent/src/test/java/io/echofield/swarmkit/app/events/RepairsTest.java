@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.Job;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -17,6 +18,41 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RepairsTest {
+  @Test
+  void notesThatArriveTogetherAreOneEventEach() {
+    VirtualSwarm swarm = VirtualSwarm.closed(5);
+    VirtualNode van = swarm.node("van", swarm.cell("lan"));
+    van.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+    van.machine =
+        new VirtualMachine() {
+          private boolean up;
+
+          @Override
+          public Findings look() {
+            HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
+            return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
+          }
+
+          @Override
+          public boolean carriesOut(Job.RunRemedy job) {
+            up = true;
+            return true;
+          }
+        };
+    van.start();
+    Repairs repairs = new Repairs(null);
+    assertThat(repairs.next(van.core())).isEmpty();
+    swarm.run(1_200_000);
+    assertThat(repairs.next(van.core()))
+        .extracting(Happening::text)
+        .containsExactly(
+            "van has a problem: web is down. It tries restart.",
+            "van repaired itself: web is up. It used restart.");
+  }
+
   @Test
   void aRecoveryBeforeAnyActionDoesNotCountAsARepair() {
     VirtualSwarm swarm = VirtualSwarm.closed(5);

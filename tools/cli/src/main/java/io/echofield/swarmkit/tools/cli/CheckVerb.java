@@ -122,7 +122,7 @@ final class CheckVerb extends Subcommand {
         case SWARM -> swarm(overview);
         case LEDGER -> ledger(overview);
         case OUTBOX -> outbox(overview, agent);
-        case TASKS -> tasks(overview);
+        case TASKS -> tasks(overview, agent);
       };
     } catch (Failure e) {
       if (e.exit() == Exit.USAGE || e.exit() == Exit.CONFIG) {
@@ -223,8 +223,10 @@ final class CheckVerb extends Subcommand {
         owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
   }
 
-  private int tasks(Doc overview) {
-    Doc tasks = overview.doc("tasks");
+  private int tasks(Doc overview, AgentCalls agent) {
+    Doc list =
+        new Doc(agent.call("task.list", Map.of("limit", 1L, "hide_internal", true)).document());
+    Doc tasks = list.has("counts") ? list.doc("counts") : overview.doc("tasks");
     long failed = tasks.number("failed");
     result.data("failed", "" + failed, "", warning, critical, "0", "");
     for (String status : List.of("open", "claimed", "running", "done", "cancelled")) {

@@ -69,6 +69,15 @@ class ListsForPeopleTest {
   }
 
   @Test
+  void theCheckCountsNoInternalTasks() throws IOException {
+    agent.answers("overview", "{\"tasks\":{\"done\":18}}");
+    agent.answers("task.list", "{\"counts\":{\"done\":7}}");
+    assertThat(agent.run("check", "tasks")).isZero();
+    assertThat(agent.asked).last().asString().contains("hide_internal=true");
+    assertThat(agent.out()).contains("done=7;");
+  }
+
+  @Test
   void anInternalTaskSaysWhatItMeans() throws IOException {
     agent.answers("task.show", "{\"task\":" + PRESENCE + "}");
     assertThat(agent.run("task", "show", "aaaa")).isZero();
