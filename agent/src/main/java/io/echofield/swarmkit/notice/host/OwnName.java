@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.notice.host;
 
+import io.echofield.swarmkit.machine.FileText;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /** What this machine calls itself when it greets a mail server. Source: RFC 5321, 4.1.1.1. */
 final class OwnName {
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+  private static final int BYTES_MAX = 256;
   private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
   private static final Pattern DOMAIN = Pattern.compile(LABEL + "(\\." + LABEL + ")*");
 
@@ -21,7 +22,7 @@ final class OwnName {
   /** Returns the host name, with its domain if the name service knows one. */
   static Optional<String> find() {
     try {
-      String host = Files.readString(HOST_NAME).strip();
+      String host = FileText.read(HOST_NAME, BYTES_MAX).strip();
       return of(host, host.contains(".") ? host : canonical());
     } catch (IOException e) {
       // Not Linux.

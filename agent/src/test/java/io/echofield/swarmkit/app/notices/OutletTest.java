@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class OutletTest {
-  private static final Notice NOTICE = new Notice("base", "hello", "", Instant.EPOCH, false);
+  private static final Notice NOTICE = new Notice("base", "hello", "a1", Instant.EPOCH, false);
 
   private long nanos = 5;
   private Optional<WayException> fault = Optional.empty();
