@@ -72,6 +72,10 @@ final class Reachable {
         return "there is no route to " + service.name();
       } else if (cause instanceof SSLException) {
         String why = last(cause);
+        if (why.contains("plaintext connection") && service.service() == Address.Service.NTFY) {
+          // In Apprise, ntfy:// means plain HTTP.
+          return service.name() + " answers without TLS; for such a server write ntfy+http://";
+        }
         return why.contains("certification path")
             ? "this machine does not trust the certificate of " + service.name() + LoginPage.MAYBE
             : "no secure connection to " + service.name() + ": " + why;

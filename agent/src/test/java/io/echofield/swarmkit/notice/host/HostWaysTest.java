@@ -20,6 +20,7 @@ import io.echofield.swarmkit.testkit.WebStandIn.Request;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,6 +93,8 @@ class HostWaysTest {
                 + Base64.getEncoder().encodeToString("anna:p:w".getBytes(StandardCharsets.UTF_8)));
     send("ntfy+http://HOST/north-sea?token=tk_1");
     assertThat(server.only().header("Authorization")).isEqualTo("Bearer tk_1");
+    send("ntfy+http://tk_2@HOST/north-sea");
+    assertThat(server.only().header("Authorization")).isEqualTo("Bearer tk_2");
   }
 
   @Test
@@ -104,6 +107,12 @@ class HostWaysTest {
         .containsEntry("chat_id", "-100")
         .containsEntry("text", TEXT)
         .doesNotContainKey("parse_mode");
+    send("tgram://123:ABC/-100:45?server=http://HOST");
+    assertThat(server.only().json())
+        .containsEntry("chat_id", "-100")
+        .containsEntry("message_thread_id", 45);
+    send("tgram://123:ABC/-100:1?server=http://HOST");
+    assertThat(server.only().json()).doesNotContainKey("message_thread_id");
   }
 
   @Test
@@ -290,6 +299,21 @@ class HostWaysTest {
             .hasMessageStartingWith(
                 "this machine does not trust the certificate of ntfy at 127.0.0.1;");
         assertThat(secure.requests()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void anNtfyServerWithoutTlsIsNamedAsOne() throws Exception {
+    try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String address = "ntfy://127.0.0.1:" + plain.getLocalPort() + "/t";
+      CompletableFuture<WayException> refusal =
+          CompletableFuture.supplyAsync(() -> refused(address));
+      try (Socket client = plain.accept()) {
+        client
+            .getOutputStream()
+            .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(refusal.get()).hasMessageEndingWith("write ntfy+http://");
       }
     }
   }
