@@ -26,7 +26,7 @@ class EarlierReleaseIT extends InLab {
         """);
     Lab.Node node = lab.agent("field", "-c", config.toString());
     node.addNotify("check the pump");
-    await("the rule has fired", Lab.START_MAX).until(() -> node.taskIds().size() == 2);
+    await("the rule has recorded its text", Lab.START_MAX).until(() -> node.taskIds().size() == 3);
     List<String> tasks = List.copyOf(node.taskIds());
     Path snapshot = folder.resolve("ledger.snapshot");
     Lab.Result copied = lab.run("ledger", "snapshot", snapshot.toString(), "-n", "field");
