@@ -16,7 +16,6 @@ import io.echofield.swarmkit.tools.show.StatusPage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +86,8 @@ final class AgentProcess {
             "run it again, or check the links: echofield link list");
       }
       Map<String, Object> all = Map.of("removed_links", true);
-      document = new LinkedHashMap<>(running.api().call("status", all).document());
+      String start = StartAdvice.command(globals, loaded.settings());
+      document = StartAdvice.in(running.api().call("status", all).document(), start);
       // Nobody expects this node to keep running.
       ApiAnswer unused = running.api().call("stop", Map.of());
     } finally {

@@ -121,7 +121,7 @@ class CliIT extends InLab {
               assertThat(link.text("name")).isEqualTo("drop");
               assertThat(link.text("state")).isEqualTo("down");
               assertThat(link.text("reason")).isEqualTo("no agent runs");
-              assertThat(link.text("next")).isEqualTo("echofield agent run");
+              assertThat(link.text("next")).isEqualTo("echofield agent run --data-dir " + data);
               assertThat(link.number("owed")).isPositive();
             });
   }
