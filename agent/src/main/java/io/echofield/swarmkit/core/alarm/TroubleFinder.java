@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.alarm;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.DueRepairs;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.StalledTask;
 import java.util.ArrayList;
@@ -106,7 +107,16 @@ final class TroubleFinder {
       Repairing repairs,
       List<StalledTask> stalled,
       Now now) {
-    boolean alone = !repairs.tries(Machine.idOf(view), fault.reading().name());
+    boolean due =
+        fault.fineMono().isEmpty()
+            && view.peer()
+                .flatMap(Peer::report)
+                .filter(
+                    report ->
+                        DueRepairs.covers(
+                            report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
+                .isPresent();
+    boolean alone = !due && !repairs.tries(Machine.idOf(view), fault.reading().name());
     return new Trouble(
         view,
         Kind.CRITICAL,

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.node.RuleText;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -144,7 +145,7 @@ final class UnsentAlerts {
         new TaskFilter(
             Optional.empty(),
             Optional.of(AlarmTasks.NOTICES),
-            Optional.of(Set.of(node.self().toString())));
+            Optional.of(Collections.singleton(node.self().toString())));
     return node.ledger().page(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(task -> AlarmTasks.notices(task).orElse(false))

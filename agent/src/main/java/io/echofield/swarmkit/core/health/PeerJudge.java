@@ -73,7 +73,7 @@ final class PeerJudge {
     Peer peer = known.peer();
     long heard = peer.heardWallMillis();
     if (peer.goodbye()) {
-      return as(PeerState.OFFLINE, "it was shut down", heard, known);
+      return as(PeerState.OFFLINE, "its agent has stopped", heard, known);
     }
     if (known.suspectSince().isPresent()) {
       return disconnected(known, known.suspectSince().getAsLong(), now);

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -21,8 +22,10 @@ public record RuleText(String text, String via) {
   private static final int TEXT_BYTES_MAX = 400;
 
   Command.RecordTask record() {
-    return new Command.RecordTask(
-        ACTION, new TreeMap<>(Map.of("text", Utf8.clip(text, TEXT_BYTES_MAX), "via", via)));
+    SortedMap<String, String> facts = new TreeMap<>();
+    facts.put("text", Utf8.clip(text, TEXT_BYTES_MAX));
+    facts.put("via", via);
+    return new Command.RecordTask(ACTION, facts);
   }
 
   /** Reads the text of a task as its creator wrote it; empty if it carries none. */

@@ -214,7 +214,7 @@ class HealthBoardTest {
     assertThat(board.offer(goodbye)).isPresent();
     assertThat(view(1, T + 2 * MAX_AGE))
         .extracting(PeerView::state, PeerView::reason, PeerView::sinceWallMillis)
-        .containsExactly(PeerState.OFFLINE, "it was shut down", T + 7);
+        .containsExactly(PeerState.OFFLINE, "its agent has stopped", T + 7);
     offer(1, 2, 1, T + 9, HealthState.OK);
     assertThat(view(1, T + 9).sinceWallMillis()).isEqualTo(T + 9);
   }
