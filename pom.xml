@@ -64,6 +64,8 @@
     <jna.version>5.18.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
 
+    <!-- The version that Guava brings. -->
+    <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <!-- A baseline in benchmarks. -->
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
 
@@ -105,12 +107,45 @@
         <artifactId>echofield-agent</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The virtual swarm, for tests and the simulator. -->
       <dependency>
         <groupId>io.echofield.swarmkit</groupId>
-        <artifactId>echofield-agent</artifactId>
+        <artifactId>echofield-core</artifactId>
         <version>${project.version}</version>
-        <classifier>lab</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-links</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-api</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.echofield.swarmkit</groupId>
@@ -215,6 +250,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${error-prone-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
@@ -484,7 +524,6 @@
             <java>
               <includes>
                 <include>src/main/java/**/*.java</include>
-                <include>src/lab/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
               </includes>
               <googleJavaFormat>

@@ -31,7 +31,7 @@
   <properties>
     <dist>${project.basedir}/../target/dist</dist>
     <!-- The class path of the agent, collected by its module. -->
-    <agent.lib>${project.basedir}/../../agent/target/lib</agent.lib>
+    <agent.lib>${project.basedir}/../../agent/app/target/lib</agent.lib>
     <dist.keep>false</dist.keep>
   </properties>
 

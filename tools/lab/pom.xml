@@ -21,8 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>
-      <artifactId>echofield-agent</artifactId>
-      <classifier>lab</classifier>
+      <artifactId>echofield-sim</artifactId>
     </dependency>
     <!-- Found by its JDBC address. -->
     <dependency>
@@ -77,7 +76,7 @@
               <target>
                 <delete file="${dist}-lab.stamp"/>
                 <delete dir="${dist}/lib/lab"/>
-                <copy todir="${dist}/lib/lab" file="${io.echofield.swarmkit:echofield-agent:jar:lab}"/>
+                <copy todir="${dist}/lib/lab" file="${io.echofield.swarmkit:echofield-sim:jar}"/>
                 <copy todir="${dist}/lib/lab" file="${project.build.directory}/${project.build.finalName}.jar"/>
                 <!-- 1 MB for each platform: the kinds of machine that echofield runs on. -->
                 <zip destfile="${dist}/lib/lab/sqlite-jdbc-${sqlite-jdbc.version}.jar" modificationtime="${project.build.outputTimestamp}">

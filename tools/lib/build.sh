@@ -45,10 +45,10 @@ build() {
   fi
   if [[ -e $log ]] && ! grep -q 'BUILD SUCCESS' "$log"; then
     # Maven takes a half-written jar or class for up to date.
-    rm -rf "$root"/{proto,agent,broker-embed,tools/cli,tools/lab}/target
+    rm -rf "$root"/{proto,agent/*,broker-embed,tools/cli,tools/lab}/target
   elif [[ $1 == product ]]; then
     # Maven recompiles what depends on a changed module only in the same run.
-    rm -rf "$root"/{,tools/}*/target/test-classes "$root"/{tools/lab/target/classes,agent/target/classes/io/echofield/swarmkit/lab}
+    rm -rf "$root"/{,agent/,tools/}*/target/test-classes "$root"/{tools/lab,agent/sim,agent/fixtures}/target/classes
   fi
   trap 'exit 130' INT
   if ! (cd "$root" && mvn -B package "-Dechofield.build=$1" -pl "$module" -am </dev/null 2>&1 9<&-) | tee "$log" | show_progress; then

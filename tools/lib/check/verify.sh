@@ -8,7 +8,7 @@ verify() {
   if [[ ${ECHOFIELD_WORDS:-} == codes ]]; then goals+=('-Dtests.excluded=system,long,words'); fi
   lock_checkout
   shopt -s nullglob
-  rm -rf {.,tools}/*/target/{surefire,failsafe}-reports
+  rm -rf {.,agent,tools}/*/target/{surefire,failsafe}-reports
   mvn -B -ntp "${goals[@]}" "${@:2}" </dev/null 9<&- || status=1
 
   echo
@@ -18,7 +18,7 @@ verify() {
   echo '  tools/check --lint    format, Error Prone, linters of scripts'
   echo '  tools/check --system  packages, systemd, browser, other brokers (needs root)'
   echo '  tools/check --long    campaigns at full size, rare stories, benchmarks'
-  reports=({.,tools}/*/target/{surefire,failsafe}-reports/TEST-*.xml)
+  reports=({.,agent,tools}/*/target/{surefire,failsafe}-reports/TEST-*.xml)
   summarize "${reports[@]}" || status=1
   return "$status"
 }

@@ -16,8 +16,6 @@ from pathlib import Path
 
 from project import Module, Project
 
-# In the jar of the agent's laboratory; the other classes are in the agent's own.
-LAB_CLASSES = "io/echofield/swarmkit/lab/"
 WORKER = Path(__file__).with_name("TestWorker.java")
 COMPILER_FLAGS = (
     *("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xshare:auto"),
@@ -104,7 +102,7 @@ class Build:
         stale = False
         for module in self.project.modules:
             newest = max(file.stat().st_ctime_ns for file in module.classes.rglob("*") if file.is_file())
-            for jar in self.dist.glob(f"lib/**/echofield-{module.folder.name}-*.jar"):
+            for jar in self.dist.glob(f"lib/**/{module.artifact}-[0-9]*.jar"):
                 if jar.stat().st_mtime_ns < newest:
                     _repack(jar, module.classes)
                     stale = True
@@ -252,7 +250,6 @@ def _replace(classes: Path, new: Path, whole: bool) -> None:
 
 def _repack(jar: Path, classes: Path) -> None:
     """Puts the classes into a jar in place of those that it has."""
-    is_lab = jar.stem.endswith("-lab")
     fresh = jar.with_suffix(".new")
     files = {file.relative_to(classes).as_posix(): file for file in sorted(classes.rglob("*")) if file.is_file()}
     with zipfile.ZipFile(jar) as old, zipfile.ZipFile(fresh, "w", zipfile.ZIP_DEFLATED) as new:
@@ -260,6 +257,5 @@ def _repack(jar: Path, classes: Path) -> None:
             if entry.filename.startswith("META-INF/") and entry.filename not in files:
                 new.writestr(entry, old.read(entry))
         for name, file in files.items():
-            if name.startswith(LAB_CLASSES) == is_lab:
-                new.writestr(zipfile.ZipInfo(name), file.read_bytes(), zipfile.ZIP_DEFLATED)
+            new.writestr(zipfile.ZipInfo(name), file.read_bytes(), zipfile.ZIP_DEFLATED)
     os.replace(fresh, jar)

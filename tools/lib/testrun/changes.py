@@ -62,7 +62,7 @@ def breakable(project: Project, changed: list[Path], since: str) -> list[Test]:
                 distance[user] = distance[file] + 1
                 reached.append(user)
     far = max(distance.values(), default=0) + 1
-    in_program = any(re.search("/src/(main|lab)/", file.as_posix()) for file in changed)
+    in_program = any("/src/main/" in file.as_posix() for file in changed)
     for test in project.tests:
         runs_program = test.is_integration and test.module == project.modules[-1]
         if (runs_program and in_program) or (changed and test.checks_all):

@@ -26,6 +26,10 @@ class Module:
         return self.root / self.name
 
     @property
+    def artifact(self) -> str:
+        return ElementTree.parse(self.folder / "pom.xml").findtext(POM + "artifactId", "")
+
+    @property
     def target(self) -> Path:
         return self.folder / "target"
 
@@ -47,7 +51,7 @@ class Module:
 
     @property
     def source_roots(self) -> list[Path]:
-        return [root for root in (self.folder / "src/main/java", self.folder / "src/lab/java") if root.is_dir()]
+        return [root for root in (self.folder / "src/main/java",) if root.is_dir()]
 
     @property
     def all_source_roots(self) -> list[Path]:
@@ -101,8 +105,7 @@ class Project:
 
     def __init__(self, root: Path) -> None:
         self.root = root
-        names = ElementTree.parse(root / "pom.xml").iter(POM + "module")
-        self.modules = [Module(root, name.text or "") for name in names]
+        self.modules = [Module(root, folder.relative_to(root).as_posix()) for folder in _module_folders(root)]
 
     @cached_property
     def tests(self) -> list[Test]:
@@ -126,6 +129,12 @@ class Project:
         if not found:
             raise UnknownTest(f'there is no test "{name}"{_nearest(name, {test.name for test in self.tests})}')
         return _with_methods(found, methods) if methods else found
+
+
+def _module_folders(folder: Path) -> list[Path]:
+    """The modules with sources that a pom lists, itself or through other poms."""
+    names = [name.text or "" for name in ElementTree.parse(folder / "pom.xml").iter(POM + "module")]
+    return [found for name in names for found in _module_folders(folder / name)] or [folder]
 
 
 def _with_methods(tests: list[Test], wanted: str) -> list[Test]:

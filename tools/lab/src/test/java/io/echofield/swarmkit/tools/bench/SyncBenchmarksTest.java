@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.bench.FrameLog.Kind;
 import io.echofield.swarmkit.tools.measure.Benchmark;
 import io.echofield.swarmkit.tools.measure.Measurement;

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class AlarmPost implements AutoCloseable {
   // Another Python on the PATH lacks Debian's packages.
   private static final String PYTHON = "/usr/bin/python3";
-  private static final String SERVER = "../../../agent/src/test/resources/smtp/server.py";
+  private static final String SERVER = "../../../agent/fixtures/src/main/resources/smtp/server.py";
 
   /** The text, and the node that sent it. */
   private static final Pattern MAIL =

@@ -60,7 +60,7 @@ class LibraryPageIT {
       libraries.removeIf(name -> name.startsWith("echofield-agent-"));
       assertThat(libraries)
           .as("a project gets the libraries that the agent is tested with")
-          .isEqualTo(jars(checkout.resolve("agent/target/lib")));
+          .isEqualTo(jars(checkout.resolve("agent/app/target/lib")));
     }
   }
 
@@ -106,8 +106,10 @@ class LibraryPageIT {
     Path group = repository.resolve(GROUP);
     String version = version(lab.home().resolve("lib"));
     put(group, "echofield-parent", version, pom(checkout), "pom");
-    for (String module : List.of("proto", "agent")) {
-      String artifact = "echofield-" + module;
+    for (String name :
+        List.of("proto", "core", "runtime", "store", "links", "host", "api", "app")) {
+      String module = name.equals("proto") ? name : "agent/" + name;
+      String artifact = "echofield-" + (name.equals("app") ? "agent" : name);
       Path jar = lab.home().resolve("lib/" + artifact + "-" + version + ".jar");
       put(group, artifact, version, pom(checkout.resolve(module)), "pom");
       put(group, artifact, version, jar, "jar");

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Files;

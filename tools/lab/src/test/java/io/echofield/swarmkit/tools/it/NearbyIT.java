@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.api.Test;
 
 /** Machines that share a network and nothing else. It is made for them, and gone afterwards. */

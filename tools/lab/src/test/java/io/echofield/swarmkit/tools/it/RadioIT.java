@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

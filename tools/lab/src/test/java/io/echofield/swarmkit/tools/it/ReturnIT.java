@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

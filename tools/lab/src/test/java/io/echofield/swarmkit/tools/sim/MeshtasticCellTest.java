@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
-import io.echofield.swarmkit.tools.Shows;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,553 @@
+package io.echofield.swarmkit;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.echofield.swarmkit.api.AgentApi;
+import io.echofield.swarmkit.api.PointInTime;
+import io.echofield.swarmkit.app.Agent;
+import io.echofield.swarmkit.check.host.HostChecks;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.mqtt.MqttLink;
+import io.echofield.swarmkit.remedy.TimeSpan;
+import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may use whom. A deterministic core inside a thin shell: app, adapters, ports, core, JDK. */
+class ArchitectureTest {
+  private static final String ROOT = "io.echofield.swarmkit";
+  private static final String CORE = ROOT + ".core..";
+  private static final String WIRE = ROOT + ".wire";
+  private static final String SCHEMA = ROOT + ".wire.v1..";
+
+  private static final String[] PORTS =
+      in(
+          "link",
+          "link.tls",
+          "link.proxy",
+          "store",
+          "check",
+          "remedy",
+          "notice",
+          "broker",
+          "machine",
+          "web");
+
+  private static final List<String> ADAPTERS =
+      List.of(
+          "link.mqtt",
+          "link.http",
+          "link.drop",
+          "link.meshtastic",
+          "link.nearby",
+          "store.mapdb",
+          "check.host",
+          "remedy.host",
+          "notice.host",
+          "security",
+          "api");
+
+  /** The classes of the agent and of the virtual swarm; neither tests nor the generated schema. */
+  private static final JavaClasses MAIN =
+      new ClassFileImporter()
+          .importUrls(
+              Stream.of(
+                      SwarmNode.class,
+                      NodeDriver.class,
+                      VirtualSwarm.class,
+                      MapDbStore.class,
+                      MqttLink.class,
+                      HostChecks.class,
+                      AgentApi.class,
+                      Agent.class)
+                  .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                  .toList());
+
+  /** Exactly these packages of the JDK, not what lies below them. */
+  private static final DescribedPredicate<JavaClass> JDK_OF_CORE =
+      resideInAnyPackage(
+              "java.lang",
+              "java.lang.invoke",
+              "java.lang.runtime",
+              "java.math",
+              "java.nio.charset",
+              "java.util",
+              "java.util.function",
+              "java.util.random",
+              "java.util.regex",
+              "java.util.stream")
+          .or(
+              belongToAnyOf(
+                  // Bytes in memory: neither reads or writes anything else.
+                  java.io.ByteArrayOutputStream.class,
+                  java.nio.ByteBuffer.class,
+                  java.security.MessageDigest.class,
+                  java.security.GeneralSecurityException.class,
+                  Mac.class,
+                  SecretKeySpec.class))
+          .as("the white list of the JDK");
+
+  private static final DescribedPredicate<JavaClass> CLOCKS_CHANCE_AND_THE_MACHINE =
+      belongToAnyOf(
+              Thread.class,
+              ThreadGroup.class,
+              ThreadLocal.class,
+              InheritableThreadLocal.class,
+              Runtime.class,
+              Process.class,
+              ProcessBuilder.class,
+              ProcessHandle.class,
+              ClassLoader.class,
+              java.util.Random.class,
+              java.util.SplittableRandom.class,
+              java.util.UUID.class,
+              java.util.Date.class,
+              java.util.Calendar.class,
+              java.util.TimeZone.class,
+              java.util.Timer.class,
+              java.util.TimerTask.class,
+              java.util.Scanner.class,
+              java.util.ServiceLoader.class,
+              java.util.ResourceBundle.class)
+          .as("clocks, chance, threads, processes or files");
+
+  private static final DescribedPredicate<JavaClass> WITHOUT_ORDER =
+      belongToAnyOf(
+              java.util.HashMap.class,
+              java.util.HashSet.class,
+              java.util.Hashtable.class,
+              java.util.IdentityHashMap.class,
+              java.util.WeakHashMap.class)
+          .and(not(belongToAnyOf(java.util.LinkedHashMap.class, java.util.LinkedHashSet.class)))
+          .as("collections whose order differs from run to run");
+
+  private static String[] in(String... packages) {
+    return Stream.of(packages).map(name -> ROOT + "." + name).toArray(String[]::new);
+  }
+
+  private static void check(ArchRule rule) {
+    rule.check(MAIN);
+  }
+
+  @Test
+  void coreUsesOnlyAWhiteListOfTheJdk() {
+    check(
+        classes()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .onlyDependOnClassesThat(
+                resideInAPackage(CORE)
+                    .or(JDK_OF_CORE)
+                    // Only the compiler reads these.
+                    .or(resideInAPackage("com.google.errorprone.annotations"))));
+  }
+
+  @Test
+  void coreUsesNoClocksRandomnessThreadsOrFiles() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .dependOnClassesThat(CLOCKS_CHANCE_AND_THE_MACHINE));
+  }
+
+  @Test
+  void coreUsesNoUnorderedCollections() {
+    check(noClasses().that().resideInAPackage(CORE).should().dependOnClassesThat(WITHOUT_ORDER));
+  }
+
+  @ParameterizedTest(name = "{0}.{1}")
+  @CsvSource({
+    "java.lang.System, currentTimeMillis",
+    "java.lang.System, nanoTime",
+    "java.lang.System, identityHashCode",
+    "java.lang.System, getenv",
+    "java.lang.System, getProperty",
+    "java.lang.System, out",
+    "java.lang.System, err",
+    "java.lang.System, exit",
+    "java.lang.Math, random",
+    "java.lang.StrictMath, random",
+    "java.util.random.RandomGenerator, of",
+    "java.util.random.RandomGenerator, getDefault",
+    "java.util.Collections, shuffle",
+    "java.util.Locale, getDefault",
+    "java.nio.charset.Charset, defaultCharset",
+    "java.util.Set, of",
+    "java.util.Set, copyOf",
+    "java.util.Map, of",
+    "java.util.Map, ofEntries",
+    "java.util.Map, copyOf",
+    "java.util.stream.Collectors, toSet",
+    "java.util.stream.Collectors, toUnmodifiableSet",
+    "java.util.stream.Collectors, toMap",
+    "java.util.stream.Collectors, toUnmodifiableMap",
+    "java.util.stream.Collectors, toConcurrentMap",
+    "java.util.stream.Collectors, groupingBy",
+    "java.util.stream.Collectors, groupingByConcurrent",
+    "java.util.Collection, parallelStream",
+    "java.util.stream.BaseStream, parallel"
+  })
+  void coreNeverUsesForbiddenMembers(String owner, String member) {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .accessTargetWhere(target(owner, member)));
+  }
+
+  /** The packages that read what people write; other files are the agent's own or the system's. */
+  @ParameterizedTest(name = "Files.{0}")
+  @ValueSource(
+      strings = {
+        "readString",
+        "readAllLines",
+        "readAllBytes",
+        "lines",
+        "newBufferedReader",
+        "newInputStream"
+      })
+  void filesOfPeopleAreReadByFileText(String method) {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                in(
+                    "app.settings..",
+                    "app.links",
+                    "app.pause",
+                    "app.shared",
+                    "notice..",
+                    "link.tls"))
+            // These read /proc and a binary key store.
+            .and()
+            .haveNameNotMatching(".*\\.(ProgramObstacles|Tls)")
+            .should()
+            .accessTargetWhere(target("java.nio.file.Files", method)));
+  }
+
+  @ParameterizedTest(name = "{0}.parse")
+  @ValueSource(
+      strings = {
+        "Duration",
+        "Period",
+        "Instant",
+        "LocalDate",
+        "LocalTime",
+        "LocalDateTime",
+        "OffsetDateTime",
+        "ZonedDateTime"
+      })
+  void timesOfPeopleAreReadByTimeSpanAndPointInTime(String type) {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                in("api", "app.calls", "app.settings..", "app.pause", "check..", "remedy.."))
+            .and(not(belongToAnyOf(TimeSpan.class, PointInTime.class)))
+            .should()
+            .accessTargetWhere(target("java.time." + type, "parse")));
+  }
+
+  /** A method, a field or a method reference, on the type or on what inherits it. */
+  private static DescribedPredicate<JavaAccess<?>> target(String owner, String member) {
+    return DescribedPredicate.describe(
+        owner + "." + member,
+        access ->
+            access.getTarget().getName().equals(member)
+                && access.getTarget().getOwner().isAssignableTo(owner));
+  }
+
+  @ParameterizedTest(name = "only {0} sees {1}")
+  @CsvSource({
+    "wire link.meshtastic, com.google.protobuf..",
+    "link.meshtastic, io.echofield.swarmkit.wire.meshtastic..",
+    "wire, io.echofield.swarmkit.wire.v1..",
+    "link.mqtt, org.eclipse.paho..",
+    "link.nearby, javax.jmdns..",
+    "store.mapdb, org.mapdb..",
+    "notice.host, jakarta.mail..",
+    "notice.host, org.eclipse.angus..",
+    "app, com.google.inject..",
+    "app, jakarta.inject..",
+    "app, org.snakeyaml.."
+  })
+  void eachLibraryIsUsedByItsPackagesOnly(String rooms, String library) {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                Stream.of(rooms.split(" "))
+                    .map(room -> ROOT + "." + room + "..")
+                    .toArray(String[]::new))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(library));
+  }
+
+  @Test
+  void onlyTheLaboratorySignsWithArithmeticThatRevealsTheKey() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".lab..")
+            .should()
+            .accessClassesThat()
+            .haveFullyQualifiedName(ROOT + ".security.BasePoint"));
+  }
+
+  @Test
+  void theAgentKnowsNothingOfTheEmbeddedBroker() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(ROOT + "..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("com.hivemq..", ROOT + ".broker.hivemq.."));
+  }
+
+  static List<String> adapters() {
+    return ADAPTERS;
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("adapters")
+  void adaptersNeverSeeEachOther(String adapter) {
+    String[] others =
+        ADAPTERS.stream()
+            .filter(other -> !other.equals(adapter))
+            .map(other -> ROOT + "." + other + "..")
+            .toArray(String[]::new);
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(ROOT + "." + adapter + "..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(others));
+  }
+
+  /** Rooms below a port that are in no rule above would escape all of them. */
+  @Test
+  void everyPackageBelongsToAKnownLayer() {
+    List<String> known =
+        Stream.of(
+                Stream.of(PORTS),
+                ADAPTERS.stream().map(name -> ROOT + "." + name),
+                Stream.of(in("wire", "driver", "app", "lab", "lab.swarm", "store.mapdb.disk")))
+            .flatMap(names -> names)
+            .toList();
+    List<String> homeless =
+        MAIN.stream()
+            .map(JavaClass::getPackageName)
+            .distinct()
+            .filter(name -> !name.startsWith(ROOT + ".core."))
+            .filter(name -> !known.contains(name))
+            .filter(name -> !name.startsWith(ROOT + ".app."))
+            .sorted()
+            .toList();
+    assertThat(homeless).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"link", "store", "check", "remedy", "notice", "broker", "machine"})
+  void portsDependOnTheCoreAlone(String port) {
+    check(
+        classes()
+            .that()
+            .resideInAPackage(ROOT + "." + port)
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(ROOT + "." + port, CORE, "java..", "javax.crypto.."));
+  }
+
+  @Test
+  void codecsDependOnTheCoreAndTheSchemaAlone() {
+    check(
+        classes()
+            .that()
+            .resideInAPackage(WIRE)
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                WIRE, SCHEMA, CORE, "java..", "com.google.protobuf..", "com.fasterxml.jackson.."));
+  }
+
+  /** These packages share the settings of {@code app} and build the agent with it: one slice. */
+  private static final Set<String> OF_APP =
+      Set.of(
+          in(
+              "app.settings",
+              "app.settings.checks",
+              "app.settings.explain",
+              "app.settings.links",
+              "app.settings.rules",
+              "app.settings.shared",
+              "app.settings.yaml",
+              "app.shared",
+              "app.membership",
+              "app.membership.keys",
+              "app.membership.roster",
+              "app.links",
+              "app.calls",
+              "app.agents",
+              "app.jobs",
+              "app.ledger",
+              "app.notices",
+              "app.events",
+              "app.pause",
+              "app.root",
+              "app.traffic"));
+
+  private static final SliceAssignment ROOMS =
+      new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+          String room = type.getPackageName();
+          return SliceIdentifier.of(OF_APP.contains(room) ? ROOT + ".app" : room);
+        }
+
+        @Override
+        public String getDescription() {
+          return "packages, those of the agent as one";
+        }
+      };
+
+  @Test
+  void thereAreNoCyclesOfPackages() {
+    check(slices().assignedFrom(ROOMS).should().beFreeOfCycles());
+  }
+
+  /**
+   * The packages of {@code app} use each other, but no class needs itself by way of another one.
+   */
+  @Test
+  void noCycleOfClassesLeavesItsPackage() {
+    MutableGraph<JavaClass> uses = GraphBuilder.directed().allowsSelfLoops(true).build();
+    for (JavaClass type : MAIN.that(resideInAPackage(ROOT + ".app.."))) {
+      type.getDirectDependenciesFromSelf()
+          .forEach(use -> uses.putEdge(outermost(type), outermost(use.getTargetClass())));
+    }
+
+    assertThat(uses.edges())
+        .filteredOn(use -> !use.source().getPackageName().equals(use.target().getPackageName()))
+        .isNotEmpty()
+        .filteredOn(use -> Graphs.reachableNodes(uses, use.target()).contains(use.source()))
+        .isEmpty();
+  }
+
+  private static JavaClass outermost(JavaClass type) {
+    return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
+  }
+
+  @Test
+  void theClassesToCheckWereImported() {
+    assertThat(MAIN.size()).isGreaterThan(200);
+  }
+
+  @Test
+  void allDependenciesPointInwards() {
+    String[] adapters =
+        ADAPTERS.stream().map(name -> ROOT + "." + name + "..").toArray(String[]::new);
+    check(
+        layeredArchitecture()
+            .consideringOnlyDependenciesInAnyPackage(ROOT + "..")
+            .layer("app")
+            .definedBy(ROOT + ".app..")
+            .layer("api")
+            .definedBy(ROOT + ".api..")
+            .layer("driver")
+            .definedBy(ROOT + ".driver")
+            .layer("adapters")
+            .definedBy(adapters)
+            .layer("ports")
+            .definedBy(PORTS)
+            .layer("codecs")
+            .definedBy(WIRE)
+            .layer("core")
+            .definedBy(CORE)
+            .layer("lab")
+            .definedBy(ROOT + ".lab..")
+            .whereLayer("app")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("lab")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("api")
+            .mayOnlyBeAccessedByLayers("app", "adapters")
+            .whereLayer("adapters")
+            .mayOnlyBeAccessedByLayers("app", "api", "lab")
+            .whereLayer("driver")
+            .mayOnlyBeAccessedByLayers("app", "api", "adapters")
+            .whereLayer("ports")
+            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
+            .whereLayer("codecs")
+            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
+            .whereLayer("core")
+            .mayOnlyBeAccessedByLayers(
+                "app", "api", "driver", "adapters", "ports", "codecs", "lab"));
+  }
+
+  /** Signatures in a laboratory are those of the agent; everything else outside is made up. */
+  @Test
+  void theSimulatorUsesNoAdapterExceptSecurity() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(ROOT + ".lab..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                ADAPTERS.stream()
+                    .filter(name -> !name.equals("security"))
+                    .map(name -> ROOT + "." + name + "..")
+                    .toArray(String[]::new)));
+  }
+
+  @Test
+  void noAdapterButTheApiDrivesTheNode() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                ADAPTERS.stream()
+                    .filter(name -> !name.equals("api"))
+                    .map(name -> ROOT + "." + name + "..")
+                    .toArray(String[]::new))
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + ".driver"));
+  }
+}

@@ -1,0 +1,279 @@
+package io.echofield.swarmkit.check.host;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.check.CheckException;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.fixtures.TestMachine;
+import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests a real web server with an init script. */
+@Needs.Python
+@Needs.Tools
+class ServiceCheckIT {
+  private static final Reading UP = new Reading("web_up", 1_000, HealthState.OK);
+  private static final Reading DOWN = new Reading("web_up", 0, HealthState.CRITICAL);
+
+  private static final long LONG_START_MILLIS = Waits.ample().toMillis();
+  private static final String NO_ANSWER = "connected, no answer in 1 s";
+
+  private TestMachine machine;
+
+  @BeforeEach
+  void make(@TempDir Path root) throws Exception {
+    machine = new TestMachine(root);
+  }
+
+  @AfterEach
+  void end() throws IOException {
+    machine.close();
+  }
+
+  @Test
+  void aKilledServiceIsDownAndAStoppedOneIsNot() throws Exception {
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
+    assertThat(look(check).readings()).extracting(Reading::name).containsExactly("web_stopped");
+    machine.web("start");
+    awaitReading(check, UP);
+    assertThat(look(check).details())
+        .extracting(Reading::text)
+        .contains("web_procs 1 ok", "web_starts 1 ok");
+    machine.signal("KILL");
+    Findings killed = awaitReading(check, DOWN);
+    assertThat(killed.reasons()).containsEntry("web_up", "no process");
+    assertThat(killed.details()).extracting(Reading::text).contains("web_procs 0 ok");
+    machine.web("start");
+    awaitReading(check, UP);
+    assertThat(look(check).details()).extracting(Reading::text).contains("web_starts 2 ok");
+    machine.web("stop");
+    Findings stopped = look(check);
+    assertThat(stopped.readings())
+        .containsExactly(new Reading("web_stopped", 1_000, HealthState.DEGRADED));
+    assertThat(stopped.reasons().get("web_stopped")).startsWith("stopped, it seems");
+  }
+
+  @Test
+  void aHungServiceIsDownAlthoughItsPortAccepts() throws Exception {
+    machine.web("start");
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
+    awaitReading(check, UP);
+    machine.signal("STOP");
+    await(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> {
+              Findings hung = unanswered(check);
+              assertThat(hung.readings()).containsExactly(DOWN);
+              assertThat(hung.reasons()).containsEntry("web_up", NO_ANSWER);
+            });
+    machine.signal("CONT");
+    awaitReading(check, UP);
+  }
+
+  /** A restart would add to the work, however long that lasts. */
+  @Test
+  void aSlowServiceIsNotDownWhileItsMachineIsBusy() throws Exception {
+    Path server = machine.program("usr/sbin/mute", "");
+    Files.writeString(
+        server,
+        "#!/usr/bin/python3\nimport socket, time\ns = socket.create_server(('127.0.0.1', "
+            + machine.port()
+            + "))\ntime.sleep(1000)\n");
+    machine.daemon("ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.kill());
+    machine.web("start");
+    Path proc = Files.createDirectories(machine.root().resolve("proc"));
+    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 1/80 11206\n");
+    LocalService service = new LocalService("ef-web", url("/"), 0);
+    ServiceCheck check =
+        new ServiceCheck(
+            "web", service, new Services(machine.root()), new Shortage(proc, Path.of("/sys")));
+    await(Duration.ofSeconds(30))
+        .until(() -> NO_ANSWER.equals(unanswered(check).reasons().get("web_up")));
+
+    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 10001/80 11206\n");
+    Findings busy = unanswered(check);
+    assertThat(busy.readings()).isEmpty();
+    assertThat(busy.reasons().get("web_slow"))
+        .startsWith(NO_ANSWER + ", but this machine is busy: 10000 programs share ");
+    for (int i = 0; i < 3; i++) {
+      assertThat(unanswered(check).reasons()).containsOnlyKeys("web_slow");
+    }
+    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 1/80 11206\n");
+    assertThat(unanswered(check).readings()).containsExactly(DOWN);
+  }
+
+  /** Its time to start would never be over. */
+  @ParameterizedTest
+  @ValueSource(strings = {"success", "exit-code"})
+  void aServiceThatIsRestartedAgainAndAgainIsUpOnlyIfItAnswers(String result) throws Exception {
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    Path restarts = machine.root().resolve("restarts");
+    machine.program(
+        "usr/bin/systemctl",
+        "echo LoadState=loaded; echo ActiveState=activating; echo SubState=auto-restart\n"
+            + "echo Result="
+            + result
+            + "; echo NRestarts=$(cat "
+            + restarts
+            + ")");
+    Files.writeString(restarts, "40");
+    ServiceCheck check = check(url("/"), LONG_START_MILLIS);
+    assertThat(look(check).reasons()).containsKey("web_starting");
+    Files.writeString(restarts, "43");
+    Findings loop = look(check);
+    assertThat(loop.readings()).containsExactly(DOWN);
+    assertThat(loop.reasons().get("web_up"))
+        .startsWith("restarted 3 times in ")
+        .endsWith("; connection refused");
+    machine.web("start");
+    awaitReading(check, UP);
+  }
+
+  /** Otherwise, a service that its owner stopped would be started again. */
+  @Test
+  void aServiceIsNotDownIfAStopAndACrashLookTheSame() throws Exception {
+    machine.plain("&", machine.kill());
+    machine.web("start");
+    awaitReading(check(url("/"), 0), UP);
+    machine.web("stop");
+    Reading stopped = new Reading("web_stopped", 1_000, HealthState.DEGRADED);
+    assertThat(awaitReading(check(url("/"), 0), stopped).reasons())
+        .containsEntry(
+            "web_stopped",
+            "connection refused; stopped or failed? its script has no status and no pid file:"
+                + " let start write /run/ef-web.pid, and stop remove it");
+    assertThatThrownBy(() -> look(check(new Proof.Running(), 0)))
+        .isInstanceOf(CheckException.class)
+        .hasMessageStartingWith("cannot look: its script has no status and no pid file");
+  }
+
+  @Test
+  void aServiceThatAnswersIsUpWhateverItsPidFileSays() throws Exception {
+    machine.web("start");
+    awaitReading(check(url("/"), 0), UP);
+    String right = Files.readString(machine.pidFile());
+    Files.delete(machine.pidFile());
+    assertThat(look(check(url("/"), 0)).readings()).containsExactly(UP);
+    Files.writeString(machine.pidFile(), "999999999");
+    Files.deleteIfExists(machine.root().resolve("run/echofield-services/ef-web"));
+    Findings answers = look(check(url("/"), 0));
+    assertThat(answers.readings()).containsExactly(UP);
+    // Something answers, but nobody knows its process.
+    assertThat(answers.details()).extracting(Reading::name).containsExactly("web_starts");
+    assertThat(look(check(new Proof.Running(), 0)).readings()).containsExactly(DOWN);
+    Files.writeString(machine.pidFile(), right);
+  }
+
+  /** The kernel still accepts connections for a halted process. */
+  @Test
+  void anOpenPortProvesNothingForAHaltedProcess() throws Exception {
+    machine.web("start");
+    ServiceCheck check = check(target("tcp://127.0.0.1:" + machine.port()), 0);
+    awaitReading(check, UP);
+    machine.signal("STOP");
+    assertThat(awaitReading(check, DOWN).reasons().get("web_up")).endsWith("is halted by a signal");
+  }
+
+  @Test
+  void aProcessThatMayBeAnotherIsNotJudged() throws Exception {
+    Process other =
+        new ProcessBuilder("/usr/bin/python3", "-c", "import time; time.sleep(50)").start();
+    Files.writeString(machine.pidFile(), other.pid() + "\n");
+    Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
+    assertThatThrownBy(() -> look(check(new Proof.Running(), 0)))
+        .isInstanceOf(CheckException.class)
+        .hasMessageStartingWith("cannot look: cannot tell whether process " + other.pid());
+    assertThat(look(check(url("/"), 0)).readings()).containsExactly(DOWN);
+  }
+
+  @Test
+  void aBadAnswerMeansDownExceptDuringTheStartPeriod() throws Exception {
+    machine.web("start");
+    awaitReading(check(url("/"), LONG_START_MILLIS), UP);
+    Findings early = look(check(url("/missing"), LONG_START_MILLIS));
+    assertThat(early.readings()).isEmpty();
+    assertThat(early.reasons()).containsEntry("web_starting", "HTTP 404");
+    Findings late = look(check(url("/missing"), 0));
+    assertThat(late.readings()).containsExactly(DOWN);
+    assertThat(late.reasons()).containsEntry("web_up", "HTTP 404");
+  }
+
+  @Test
+  void onlyALogLineNewerThanTheStartProvesThatAServiceRuns() throws Exception {
+    Path log = Files.writeString(machine.root().resolve("web.log"), "old error\n");
+    Files.setLastModifiedTime(log, FileTime.fromMillis(System.currentTimeMillis() - 600_000));
+    machine.web("start");
+    awaitReading(check(url("/"), 0), UP);
+    ServiceCheck check = check(new Proof.WrittenFile(log, 3_600_000), 0);
+    assertThat(look(check).reasons()).containsEntry("web_starting", "web.log silent for 10 min");
+    Files.writeString(log, "new line\n");
+    assertThat(look(check).readings()).containsExactly(UP);
+  }
+
+  @Test
+  void anUnmanagedServiceIsJudgedByItsAnswersAlone() throws Exception {
+    machine.web("start");
+    awaitReading(check(url("/"), 0), UP);
+    Services services = new Services(machine.root());
+    LocalService answers = new LocalService("app", url("/"), 0);
+    assertThat(look(new ServiceCheck("web", answers, services)).readings()).containsExactly(UP);
+    LocalService runs = new LocalService("app", new Proof.Running(), 0);
+    assertThatThrownBy(() -> look(new ServiceCheck("web", runs, services)))
+        .isInstanceOf(CheckException.class)
+        .hasMessage("cannot look: no service app here: no unit, init script or container");
+  }
+
+  private Proof url(String path) {
+    return target("http://127.0.0.1:" + machine.port() + path);
+  }
+
+  private static Proof target(String url) {
+    return new Proof.Answer(
+        Target.parse(url)
+            .fold(
+                target -> target,
+                reason -> {
+                  throw new IllegalArgumentException(reason);
+                }));
+  }
+
+  private ServiceCheck check(Proof proof, long startMillis) {
+    LocalService service = new LocalService("ef-web", proof, startMillis);
+    return new ServiceCheck("web", service, new Services(machine.root()));
+  }
+
+  private static Findings look(ServiceCheck check) throws CheckException {
+    return check.look(Waits.ampleDeadlineNanos());
+  }
+
+  /** Checks a silent server with a timeout of 1 s; again if that was too short to connect. */
+  private static Findings unanswered(ServiceCheck check) {
+    return await(Duration.ofSeconds(30))
+        .until(
+            () -> check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(1)),
+            found -> found.reasons().values().stream().anyMatch(why -> why.startsWith(NO_ANSWER)));
+  }
+
+  private static Findings awaitReading(ServiceCheck check, Reading reading) {
+    return await(Duration.ofSeconds(30))
+        .until(() -> look(check), found -> found.readings().contains(reading));
+  }
+}

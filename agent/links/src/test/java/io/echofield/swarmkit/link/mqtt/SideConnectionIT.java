@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import static io.echofield.swarmkit.link.mqtt.ChangedSettings.withTimes;
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
+import io.echofield.swarmkit.testing.Needs;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the connection with a real Mosquitto. */
+@Needs.Mosquitto
+class SideConnectionIT {
+  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final String TOPIC = "homeassistant/device/a/config";
+
+  @TempDir Path folder;
+  private SideConnection side;
+
+  /** Publishes the given messages and records the received ones. */
+  private static final class Talk implements SideConnection.Talk {
+    final Queue<String> heard = new ConcurrentLinkedQueue<>();
+    final Queue<Retained> next = new ConcurrentLinkedQueue<>();
+
+    @Override
+    public List<String> filters() {
+      return List.of("homeassistant/#");
+    }
+
+    @Override
+    public void connected() {
+      heard.add("connected");
+    }
+
+    @Override
+    public void arrived(String topic, Bytes payload) {
+      heard.add(topic + " " + new String(payload.toArray(), StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public List<Retained> look() {
+      Retained one = next.poll();
+      return one == null ? List.of() : List.of(one);
+    }
+
+    void say(String text) {
+      next.add(new Retained(TOPIC, Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8))));
+    }
+  }
+
+  @AfterEach
+  void close() {
+    side.close();
+  }
+
+  private void start(Mosquitto broker, Talk talk) {
+    MqttLinkSettings link =
+        withTimes(
+            MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", broker.port(), "swarm"),
+            10_000,
+            100,
+            500);
+    side = SideConnection.start(link, "van-home", talk, new Random(7));
+  }
+
+  @Test
+  void retainedMessagesArriveAgainAfterEachConnection() {
+    Talk talk = new Talk();
+    String kept = folder + "/";
+    try (Mosquitto broker =
+        Mosquitto.start(
+            folder, "allow_anonymous true", "persistence true", "persistence_location " + kept)) {
+      start(broker, talk);
+      talk.say("one");
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
+      broker.stop();
+      talk.heard.clear();
+      broker.restart();
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));
+      assertThat(talk.heard.peek()).isEqualTo("connected");
+      talk.say("");
+      await(SOON).until(() -> talk.heard.contains(TOPIC + " "));
+    }
+  }
+
+  @Test
+  void aDeniedTopicDoesNotEndTheConnection() throws Exception {
+    Talk talk = new Talk();
+    Path rights = Files.writeString(folder.resolve("rights"), "topic read homeassistant/#\n");
+    try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + rights)) {
+      start(broker, talk);
+      talk.say("one");
+      await(SOON).until(() -> broker.log().contains("Denied PUBLISH from van-home"));
+      talk.say("two");
+      await(SOON).until(talk.next::isEmpty);
+      assertThat(talk.heard).containsExactly("connected");
+    }
+  }
+}

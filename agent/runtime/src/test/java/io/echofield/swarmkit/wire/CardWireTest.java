@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.testing.Shows;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Cards on the wire: as much as fits, and nothing that could mislead a reader. */
+@Shows("X-47")
+class CardWireTest {
+  private static final SortedMap<String, String> LABELS =
+      new TreeMap<>(Collections.singletonMap("site", "north"));
+
+  @Test
+  void everyKindOfParameterIsReadAsItWasWritten() {
+    List<Card.Parameter> parameters = new ArrayList<>();
+    for (Card.Kind kind : Card.Kind.values()) {
+      parameters.add(
+          new Card.Parameter(
+              kind.name().toLowerCase(Locale.ROOT),
+              kind,
+              -5,
+              7_000_000_000L,
+              List.of("a", "ä"),
+              usual(kind),
+              "é"));
+    }
+    Card card =
+        card("https://van-1.example:8443/", List.of(action("restart-web", "x", parameters)));
+    assertThat(CardWire.fromProto(CardWire.toProto(card))).contains(card);
+  }
+
+  private static Optional<String> usual(Card.Kind kind) {
+    return kind == Card.Kind.TEXT ? Optional.empty() : Optional.of("");
+  }
+
+  @Test
+  void anOversizedCardDropsHelpLinesFirstThenActions() {
+    List<Card.Action> actions = new ArrayList<>();
+    for (int i = 10; i < 40; i++) {
+      actions.add(action("action-" + i, "h".repeat(80), List.of()));
+    }
+    Card fitting = CardWire.fit(card("", actions));
+    assertThat(CardWire.toProto(fitting).getSerializedSize()).isLessThanOrEqualTo(2_048);
+    assertThat(fitting.actions()).hasSize(30);
+    assertThat(fitting.partial()).isFalse();
+    assertThat(fitting.actions().get(0).help()).isNotEmpty();
+    assertThat(fitting.actions().get(29).help()).isEmpty();
+
+    for (int i = 100; i < 300; i++) {
+      actions.add(action("b-long-name-of-an-action-" + i, "", List.of()));
+    }
+    Card many = CardWire.fit(card("", actions));
+    assertThat(many.actions()).hasSizeBetween(31, 64);
+    assertThat(many.partial()).isTrue();
+    assertThat(CardWire.fromProto(CardWire.toProto(many))).contains(many);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "javascript:alert(1)",
+        "file:///etc/passwd",
+        "van-1.example",
+        "https://a b",
+        "https://a\u001b[2J"
+      })
+  void aCardWhosePageIsNoWebAddressIsIgnored(String page) {
+    assertThat(CardWire.fromProto(CardWire.toProto(card(page, List.of())))).isEmpty();
+  }
+
+  @Test
+  void aCardThatBreaksARuleIsIgnored() {
+    Card.Action one = action("a", "", List.of());
+    Card.Parameter parameter =
+        new Card.Parameter("p", Card.Kind.TRUTH, 0, 0, List.of(), Optional.empty(), "");
+    for (Card bad :
+        List.of(
+            card("", List.of(one, one)),
+            card("", List.of(action("a", "two\nlines", List.of()))),
+            card("", List.of(action("a", "", List.of(parameter, parameter)))),
+            card("", List.of(action("a", "x".repeat(2_048), List.of()))))) {
+      assertThat(CardWire.fromProto(CardWire.toProto(bad))).as(bad.toString()).isEmpty();
+    }
+    assertThat(
+            CardWire.fromProto(
+                io.echofield.swarmkit.wire.v1.Card.newBuilder()
+                    .addActions(
+                        io.echofield.swarmkit.wire.v1.Card.Action.newBuilder().setName("No Name"))
+                    .build()))
+        .isEmpty();
+  }
+
+  @Test
+  void aParameterKindOfALaterVersionIsReadAsOther() {
+    io.echofield.swarmkit.wire.v1.Card later =
+        io.echofield.swarmkit.wire.v1.Card.newBuilder()
+            .addActions(
+                io.echofield.swarmkit.wire.v1.Card.Action.newBuilder()
+                    .setName("fly")
+                    .addParameters(
+                        io.echofield.swarmkit.wire.v1.Card.Parameter.newBuilder()
+                            .setName("height")
+                            .setKindValue(99)))
+            .build();
+    assertThat(CardWire.fromProto(later))
+        .hasValueSatisfying(
+            card ->
+                assertThat(card.actions().get(0).parameters().get(0).kind())
+                    .isEqualTo(Card.Kind.OTHER));
+  }
+
+  private static Card card(String page, List<Card.Action> actions) {
+    return new Card(LABELS, "approve", page, actions, false);
+  }
+
+  private static Card.Action action(String name, String help, List<Card.Parameter> parameters) {
+    return new Card.Action(new ActionName(name), help, parameters, true, false);
+  }
+}
