@@ -253,7 +253,7 @@ class ArchitectureTest {
                     "link.tls"))
             // These read /proc and a binary key store.
             .and()
-            .haveNameNotMatching(".*\\.(ProgramObstacles|Tls)")
+            .haveNameNotMatching(".*\\.(ProgramPreflight|Tls)")
             .should()
             .accessTargetWhere(target("java.nio.file.Files", method)));
   }

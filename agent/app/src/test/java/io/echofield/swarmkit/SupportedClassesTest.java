@@ -9,7 +9,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.BrokerFactory;
-import io.echofield.swarmkit.app.HttpDoors;
+import io.echofield.swarmkit.app.HttpServers;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
@@ -81,7 +81,7 @@ class SupportedClassesTest {
           AgentNode.class,
           NodeHost.class,
           NodeHost.Change.class,
-          HttpDoors.class,
+          HttpServers.class,
           ClosedService.class,
           Entry.class);
 

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
 import io.echofield.swarmkit.core.alarm.Announcement.State;
 import io.echofield.swarmkit.core.id.Author;
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 
 /** Declares machines away, and here again. Any thread but the node's own. */
 final class AbsenceCalls {
-  private final Asking asking;
+  private final NodeClient client;
   private final AgentInfo info;
-  private final AlarmBook book;
+  private final AlarmIndex book;
 
-  AbsenceCalls(Asking asking, AgentInfo info, AlarmBook book) {
-    this.asking = asking;
+  AbsenceCalls(NodeClient client, AgentInfo info, AlarmIndex book) {
+    this.client = client;
     this.info = info;
     this.book = book;
   }
@@ -28,7 +28,7 @@ final class AbsenceCalls {
     if (!until.isAfter(Instant.now())) {
       return ApiAnswer.error(
           Exit.USAGE,
-          ComingTime.exact(until, ZoneId.systemDefault()) + " has passed",
+          ReturnTimeFormat.exact(until, ZoneId.systemDefault()) + " has passed",
           "give a later time");
     }
     // The ledger has whole seconds.
@@ -41,19 +41,19 @@ final class AbsenceCalls {
   }
 
   private ApiAnswer declare(String typed, State state, long untilMillis) {
-    asking.untilTrue(book::follow);
-    Author machine = asking.ask(node -> new Lookup(node).node(typed, info.node()));
-    asking.run(node -> requireRight(node, machine, "when %s is away"));
+    client.untilTrue(book::follow);
+    Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
+    client.run(node -> requireRight(node, machine, "when %s is away"));
     String verb = state == State.AWAY ? "node.away" : "node.back";
-    boolean changes = state == State.AWAY || asking.ask(node -> book.away(machine).isPresent());
-    long session = asking.ask(node -> machine.equals(node.self()) ? node.session() : 0);
+    boolean changes = state == State.AWAY || client.ask(node -> book.away(machine).isPresent());
+    long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
-            ? asking.command(AlarmTasks.presence(machine, state, untilMillis, session), verb)
+            ? client.command(AlarmTasks.presence(machine, state, untilMillis, session), verb)
             : Documents.of(verb).ok();
     if (!answer.isError()) {
       Map<String, Object> document = answer.document();
-      document.put("node", asking.ask(node -> node.nameOf(machine)));
+      document.put("node", client.ask(node -> node.nameOf(machine)));
       document.put("key", machine.toString());
       if (state == State.AWAY) {
         document.put("until", Documents.time(untilMillis));
@@ -79,7 +79,7 @@ final class AbsenceCalls {
         NodeNames.operators(node).filter(name -> !name.equals(named)).sorted().toList();
     List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
     String fault = " is not an operator, so it cannot say " + what.replace("%s", named);
-    throw new Refusal(
+    throw new CallRefusal(
         Exit.DENIED,
         node.nameOf(node.self()) + fault,
         "type the same on " + String.join(" or ", able));

@@ -34,11 +34,11 @@ public final class AgentApi implements AgentCalls {
 
   private final NodeDriver driver;
 
-  private final Asking asking;
+  private final NodeClient client;
   private final KnownProblems known;
   private final AgentInfo info;
   private final Runnable stop;
-  private final FleetMemory memory = new FleetMemory();
+  private final FleetHistory memory = new FleetHistory();
   private final SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
 
   /**
@@ -49,8 +49,8 @@ public final class AgentApi implements AgentCalls {
    */
   public AgentApi(NodeDriver driver, AgentInfo info, KnownActions actions, Runnable stop) {
     this.driver = driver;
-    this.asking = new Asking(driver);
-    this.known = new KnownProblems(asking, memory, this::problems);
+    this.client = new NodeClient(driver);
+    this.known = new KnownProblems(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
     verbs.put("status", a -> status(a.flag("removed_links")));
@@ -63,12 +63,12 @@ public final class AgentApi implements AgentCalls {
     verbs.put("outbox.show", a -> links(docs -> docs.outbox(a.optionalText("link"))));
     verbs.put("metrics", a -> metrics());
     verbs.put("health.show", this::healthShow);
-    verbs.put("health.run", a -> asking.command(new Command.CheckNow(), "health.run"));
+    verbs.put("health.run", a -> client.command(new Command.CheckNow(), "health.run"));
     verbs.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
     verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     verbs.put("ledger.compact", a -> ledgerCompact());
-    verbs.putAll(new TaskCalls(asking, info, actions, memory.book()).verbs());
-    AbsenceCalls absences = new AbsenceCalls(asking, info, memory.book());
+    verbs.putAll(new TaskCalls(client, info, actions, memory.book()).verbs());
+    AbsenceCalls absences = new AbsenceCalls(client, info, memory.book());
     verbs.put("node.away", absences::away);
     verbs.put("node.back", absences::back);
     verbs.put("ack", known::ack);
@@ -84,12 +84,12 @@ public final class AgentApi implements AgentCalls {
     }
     try {
       return answer.apply(new Arguments(arguments));
-    } catch (Refusal e) {
+    } catch (CallRefusal e) {
       return e.answer();
     } catch (IllegalArgumentException e) {
       return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
     } catch (StoreRefusedException e) {
-      return Asking.refused(e);
+      return NodeClient.refused(e);
     }
   }
 
@@ -114,11 +114,11 @@ public final class AgentApi implements AgentCalls {
   /** Computes the hash and reads changed tasks, in as few steps as possible. */
   private void readAll() {
     Function<SwarmNode, Boolean> hash = towardsHash();
-    asking.untilTrue(node -> hash.apply(node) && (!info.live() || memory.book().follow(node)));
+    client.untilTrue(node -> hash.apply(node) && (!info.live() || memory.book().follow(node)));
   }
 
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
-    asking.untilTrue(towardsHash());
+    client.untilTrue(towardsHash());
     return answer.get();
   }
 
@@ -132,46 +132,46 @@ public final class AgentApi implements AgentCalls {
   }
 
   private NodeDocuments documents(SwarmNode node) {
-    return new NodeDocuments(sight(node));
+    return new NodeDocuments(snapshot(node));
   }
 
-  private Sight sight(SwarmNode node) {
-    return Sight.of(node, info, statuses(), memory, System.currentTimeMillis());
+  private NodeSnapshot snapshot(SwarmNode node) {
+    return NodeSnapshot.of(node, info, statuses(), memory, System.currentTimeMillis());
   }
 
   /** Reads changed tasks in small steps. */
   private void readTasks() {
-    asking.untilTrue(node -> node.ledger().listNext() && memory.book().follow(node));
+    client.untilTrue(node -> node.ledger().listNext() && memory.book().follow(node));
   }
 
   /** Answers with the list of problems, which on a running node depends on all tasks. */
-  private <T> T problems(BiFunction<Sight, List<Problem>, T> answer) {
+  private <T> T problems(BiFunction<NodeSnapshot, List<Problem>, T> answer) {
     if (info.live()) {
       readTasks();
     }
     return problemsNow(answer);
   }
 
-  private <T> T problemsNow(BiFunction<Sight, List<Problem>, T> answer) {
+  private <T> T problemsNow(BiFunction<NodeSnapshot, List<Problem>, T> answer) {
     List<Reason> outside = new ArrayList<>(info.problems().get());
     driver
         .storeNotices()
         .forEach(fault -> outside.add(ProblemCode.STORE_FAULT.reason().with("cause", fault)));
     return ask(
         node -> {
-          Sight sight = sight(node);
-          return answer.apply(sight, Problems.of(sight, outside));
+          NodeSnapshot snapshot = snapshot(node);
+          return answer.apply(snapshot, Problems.of(snapshot, outside));
         });
   }
 
   private ApiAnswer status(boolean withRemoved) {
     readAll();
-    return problemsNow((sight, all) -> new NodeDocuments(sight).status(withRemoved, all));
+    return problemsNow((snapshot, all) -> new NodeDocuments(snapshot).status(withRemoved, all));
   }
 
   /** Continues with what an earlier process knew about the causes of problems. */
-  public void recall(FleetMemory.Kept kept) {
-    asking.run(node -> memory.recall(kept));
+  public void recall(FleetHistory.Kept kept) {
+    client.run(node -> memory.recall(kept));
   }
 
   /**
@@ -180,7 +180,7 @@ public final class AgentApi implements AgentCalls {
    *
    * @return what to keep for a later process; empty if no state changed since the last call
    */
-  public Optional<FleetMemory.Kept> glance() {
+  public Optional<FleetHistory.Kept> glance() {
     known.endWhatIsOver();
     return ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
   }
@@ -197,7 +197,7 @@ public final class AgentApi implements AgentCalls {
     String text;
     try {
       readTasks();
-      text = problemsNow((sight, all) -> Metrics.of(sight, all, faults));
+      text = problemsNow((snapshot, all) -> Metrics.of(snapshot, all, faults));
     } catch (StoreRefusedException e) {
       text = Metrics.withoutStore(info, statuses(), faults);
     }
@@ -210,10 +210,10 @@ public final class AgentApi implements AgentCalls {
    */
   private ApiAnswer overview(Arguments arguments) {
     if (!arguments.flag("quick")) {
-      asking.untilTrue(towardsHash());
+      client.untilTrue(towardsHash());
       readTasks();
     }
-    return problemsNow((sight, all) -> OverviewDocument.of(sight, all).ok());
+    return problemsNow((snapshot, all) -> OverviewDocument.of(snapshot, all).ok());
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
@@ -227,7 +227,7 @@ public final class AgentApi implements AgentCalls {
 
   /** Reads the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
-    asking.untilTrue(node -> node.ledger().listNext());
+    client.untilTrue(node -> node.ledger().listNext());
     List<TaskPlace> newest =
         ask(
             node ->
@@ -235,9 +235,9 @@ public final class AgentApi implements AgentCalls {
                     .page(
                         TaskFilter.ALL.withoutInternal(),
                         Optional.empty(),
-                        CuresElsewhere.TASKS_MAX));
-    CuresElsewhere elsewhere = new CuresElsewhere();
-    asking.inSlices(
+                        PeerRepairCounts.TASKS_MAX));
+    PeerRepairCounts elsewhere = new PeerRepairCounts();
+    client.inSlices(
         newest,
         (node, slice) ->
             slice.stream()
@@ -247,7 +247,7 @@ public final class AgentApi implements AgentCalls {
   }
 
   private ApiAnswer nodeList() {
-    asking.untilTrue(memory.book()::follow);
+    client.untilTrue(memory.book()::follow);
     return nodes(NodeDocuments::nodes);
   }
 
@@ -255,7 +255,7 @@ public final class AgentApi implements AgentCalls {
     String name = arguments.text("node");
     Author peer = ask(node -> new Lookup(node).node(name, info.node()));
     String shown = ask(node -> node.nameOf(peer));
-    ApiAnswer done = asking.command(new Command.ForgetPeer(peer), "node.forget");
+    ApiAnswer done = client.command(new Command.ForgetPeer(peer), "node.forget");
     if (!done.isError()) {
       done.document().put("node", shown);
       done.document().put("key", peer.toString());
@@ -294,7 +294,7 @@ public final class AgentApi implements AgentCalls {
     } catch (StoreException e) {
       boolean full = e.reason() == StoreException.Reason.NO_SPACE;
       return full
-          ? ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), Asking.MAKE_SPACE)
+          ? ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), NodeClient.MAKE_SPACE)
           : ApiAnswer.error(Exit.FAILED, e.getMessage(), "");
     }
   }
@@ -308,6 +308,6 @@ public final class AgentApi implements AgentCalls {
   }
 
   private <T> T ask(Function<SwarmNode, T> question) {
-    return asking.ask(question);
+    return client.ask(question);
   }
 }

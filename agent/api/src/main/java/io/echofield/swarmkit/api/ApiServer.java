@@ -166,7 +166,7 @@ public final class ApiServer implements AutoCloseable {
   private static Map<String, Object> ignored(String verb, byte[] body, URI uri) {
     try {
       return CheckedCall.allIgnored(verb, CallBody.arguments(body, uri));
-    } catch (Refusal e) {
+    } catch (CallRefusal e) {
       return Map.of("warning", e.getMessage());
     }
   }
@@ -175,7 +175,7 @@ public final class ApiServer implements AutoCloseable {
     try {
       Map<String, Object> arguments = CallBody.arguments(body, uri);
       return CallThreads.work(() -> calls.call(verb, arguments));
-    } catch (Refusal e) {
+    } catch (CallRefusal e) {
       return e.answer();
     } catch (NodeStoppedException e) {
       return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");

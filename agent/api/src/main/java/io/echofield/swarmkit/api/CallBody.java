@@ -39,7 +39,7 @@ final class CallBody {
   /**
    * Returns the arguments in the body and the URL.
    *
-   * @throws Refusal if the body is no JSON object, or too large a one
+   * @throws CallRefusal if the body is no JSON object, or too large a one
    */
   static Map<String, Object> arguments(byte[] body, URI uri) {
     Map<String, Object> arguments = new LinkedHashMap<>(object(body));
@@ -60,12 +60,12 @@ final class CallBody {
       Map<String, Object> object = body.length == 0 ? null : READER.mapFrom(body);
       return object == null ? Map.of() : object;
     } catch (StreamConstraintsException e) {
-      throw new Refusal(
+      throw new CallRefusal(
           Exit.USAGE,
           "the call's body has too many values, or one that is too long or too deeply nested",
           "send only the arguments that the call takes");
     } catch (IOException e) {
-      throw new Refusal(Exit.USAGE, "the call's body is not a JSON object", "");
+      throw new CallRefusal(Exit.USAGE, "the call's body is not a JSON object", "");
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.api.CallForm.Argument;
-import io.echofield.swarmkit.api.CallForm.JsonType;
+import io.echofield.swarmkit.api.CallSignature.Argument;
+import io.echofield.swarmkit.api.CallSignature.JsonType;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the arguments of one call with its {@link CallForm}, before anything is done.
+ * Compares the arguments of one call with its {@link CallSignature}, before anything is done.
  *
  * <p>A call gets only the arguments of its form, each within its bound. The answer names all others
  * in {@code ignored_arguments}, and its {@code warning} says why.
@@ -40,17 +40,17 @@ public final class CheckedCall {
   /** Answers a call whose arguments were checked. */
   public interface Answerer {
     /** With {@code dryRun} it must change nothing. */
-    ApiAnswer answer(CallForm form, Map<String, Object> arguments, boolean dryRun);
+    ApiAnswer answer(CallSignature form, Map<String, Object> arguments, boolean dryRun);
   }
 
-  private final CallForm form;
+  private final CallSignature form;
   private final SortedMap<String, Object> given = new TreeMap<>();
   private final SortedMap<String, Object> used = new TreeMap<>();
   private final List<String> ignored = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private boolean dryRun;
 
-  private CheckedCall(CallForm form, Map<String, Object> arguments) {
+  private CheckedCall(CallSignature form, Map<String, Object> arguments) {
     this.form = form;
     arguments.forEach(
         (key, value) -> {
@@ -67,14 +67,14 @@ public final class CheckedCall {
    */
   public static ApiAnswer answer(
       String verb, Map<String, Object> arguments, NodeId self, Answerer answerer) {
-    Optional<CallForm> form = CallForm.named(verb);
+    Optional<CallSignature> form = CallSignature.named(verb);
     if (form.isEmpty()) {
       return unknown(verb);
     }
     CheckedCall call = new CheckedCall(form.get(), arguments);
     try {
       call.read(self);
-    } catch (Refusal e) {
+    } catch (CallRefusal e) {
       return e.answer();
     }
     ApiAnswer answer = answerer.answer(call.form, call.used, call.dryRun);
@@ -92,16 +92,16 @@ public final class CheckedCall {
 
   /** Returns the fields that name the arguments of a call that takes none. */
   public static Map<String, Object> allIgnored(String verb, Map<String, Object> arguments) {
-    CheckedCall call = new CheckedCall(new CallForm(verb, List.of(), "", ""), arguments);
+    CheckedCall call = new CheckedCall(new CallSignature(verb, List.of(), "", ""), arguments);
     call.given.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
     return call.notes();
   }
 
   static ApiAnswer unknown(String verb) {
     String shown = shown(verb);
-    List<String> names = SupportedCalls.ALL.stream().map(CallForm::name).toList();
+    List<String> names = SupportedCalls.ALL.stream().map(CallSignature::name).toList();
     String next =
-        Nearest.of(shown, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
+        DidYouMean.of(shown, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
     return ApiAnswer.error(
         Exit.USAGE, "this agent does not know the call " + shown, next + "update the agent");
   }
@@ -116,7 +116,7 @@ public final class CheckedCall {
 
   private void read(NodeId self) {
     if (given.size() > ARGUMENTS_MAX) {
-      throw new Refusal(
+      throw new CallRefusal(
           Exit.USAGE,
           Texts.format(
               "a call has at most %d arguments, but this has %d", ARGUMENTS_MAX, given.size()),
@@ -124,7 +124,7 @@ public final class CheckedCall {
     }
     given.forEach(this::read);
     if (form.arguments().equals(SupportedCalls.TASK_ADD.arguments())) {
-      new TaskMistakes(given, used, self).judge(this::ignore);
+      new MisspeltArguments(given, used, self).judge(this::ignore);
     }
     for (Argument argument : form.arguments()) {
       String other = argument.needs();
@@ -150,16 +150,18 @@ public final class CheckedCall {
     String text = value.toString();
     String name = "`" + argument.name() + "`";
     if (text.length() > argument.charactersMax()) {
-      throw new Refusal(
+      throw new CallRefusal(
           Exit.USAGE,
           Texts.format(
               "%s may have %d characters, but has %d",
               name, argument.charactersMax(), text.length()),
           "shorten it");
     } else if (argument.type() == JsonType.TIME && isOutOfRange(text)) {
-      throw new Refusal(Exit.USAGE, name + " must be in the years 0 to 9999", "give another time");
+      throw new CallRefusal(
+          Exit.USAGE, name + " must be in the years 0 to 9999", "give another time");
     } else if (value instanceof Number number && Double.isNaN(number.doubleValue())) {
-      throw new Refusal(Exit.USAGE, name + " is not a number", "give " + argument.type().word());
+      throw new CallRefusal(
+          Exit.USAGE, name + " is not a number", "give " + argument.type().word());
     }
   }
 
@@ -201,7 +203,7 @@ public final class CheckedCall {
         flag(value)
             .orElseThrow(
                 () ->
-                    new Refusal(
+                    new CallRefusal(
                         Exit.USAGE,
                         "`" + shown(key) + "` must be true or false; nothing was changed",
                         "send \"dry_run\": true"));
@@ -230,7 +232,7 @@ public final class CheckedCall {
   private void ignoreUnknown(String key) {
     List<String> names = form.argumentNames();
     String why =
-        Nearest.of(shown(key), names.stream().filter(name -> !given.containsKey(name)).toList())
+        DidYouMean.of(shown(key), names.stream().filter(name -> !given.containsKey(name)).toList())
             .map(word -> "did you mean `" + word + "`?")
             .orElse(form.name() + " has no such argument.");
     ignore(key, key.startsWith(CallBody.IN_URL) ? "arguments belong in the body." : why);

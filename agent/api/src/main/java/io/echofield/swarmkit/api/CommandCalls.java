@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.api.CallForm.Argument;
-import io.echofield.swarmkit.api.CallForm.JsonType;
+import io.echofield.swarmkit.api.CallSignature.Argument;
+import io.echofield.swarmkit.api.CallSignature.JsonType;
 import java.util.List;
 
 /** The calls that only the command line and the dashboard make; see {@link SupportedCalls}. */
@@ -15,9 +15,9 @@ final class CommandCalls {
   private static final Argument REASON = text("reason");
   private static final Argument UNTIL = Argument.of("until", JsonType.TIME, "");
 
-  static final List<CallForm> ALL =
+  static final List<CallSignature> ALL =
       List.of(
-          new CallForm("task.check", SupportedCalls.TASK_ADD.arguments(), "", ""),
+          new CallSignature("task.check", SupportedCalls.TASK_ADD.arguments(), "", ""),
           call("why.health"),
           call("health.run").changing("run the health checks"),
           call("metrics"),
@@ -67,11 +67,11 @@ final class CommandCalls {
           call("swarm.pause", UNTIL, REASON).changing("pause the swarm"),
           call("swarm.resume").changing("resume the swarm"),
           call("swarm.backup", flag("written")).changing("make a recovery file"),
-          call("swarm.recover", text("text").upTo(CallForm.LONG_CHARACTERS_MAX))
+          call("swarm.recover", text("text").upTo(CallSignature.LONG_CHARACTERS_MAX))
               .changing("take over the authority"),
           call(
                   "join",
-                  text("code").upTo(CallForm.LONG_CHARACTERS_MAX),
+                  text("code").upTo(CallSignature.LONG_CHARACTERS_MAX),
                   text("membership").upTo(FILE_CHARACTERS_MAX),
                   list("links").onlyWith("code"),
                   flag("leave"),
@@ -99,8 +99,8 @@ final class CommandCalls {
 
   private CommandCalls() {}
 
-  private static CallForm call(String name, Argument... arguments) {
-    return new CallForm(name, List.of(arguments), "", "");
+  private static CallSignature call(String name, Argument... arguments) {
+    return new CallSignature(name, List.of(arguments), "", "");
   }
 
   private static Argument text(String name) {

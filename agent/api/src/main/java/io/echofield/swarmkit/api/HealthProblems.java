@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.Known;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -28,20 +28,20 @@ final class HealthProblems {
   /** Tasks that failed earlier are no news. */
   private static final long FAILED_MILLIS = 7 * 86_400_000L;
 
-  private final Sight sight;
+  private final NodeSnapshot snapshot;
   private final SwarmNode node;
   private final Map<Author, List<RepairUnderWay>> repairs;
   private final List<StalledTask> stalledTasks = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
 
   /** Knows nothing about tasks if their list is not up to date after one more step. */
-  HealthProblems(Sight sight) {
-    this.sight = sight;
-    this.node = sight.node();
+  HealthProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
     boolean listed = node.ledger().listNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     if (listed) {
-      stalledTasks.addAll(StalledTask.all(node, sight.nowMillis() - FAILED_MILLIS));
+      stalledTasks.addAll(StalledTask.all(node, snapshot.nowMillis() - FAILED_MILLIS));
     }
     // The ledger does not show that a task for any node waits here.
     for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
@@ -56,19 +56,20 @@ final class HealthProblems {
 
   /** Returns what this node's last report shows. */
   Optional<Problem> own() {
-    return node.report().flatMap(report -> unwell(sight.self(), report, sight.nowMillis()));
+    return node.report().flatMap(report -> unwell(snapshot.self(), report, snapshot.nowMillis()));
   }
 
   List<Problem> all(List<PeerView> peers) {
     Optional<Problem> own = own();
-    for (Reason rule : new RuleReasons(node, sight.nowMillis()).summary()) {
+    for (Reason rule : new RuleReasons(node, snapshot.nowMillis()).summary()) {
       own.ifPresentOrElse(problem -> problem.and(rule), () -> found.add(atWork(rule)));
     }
     own.ifPresent(found::add);
     for (PeerView view : peers) {
       Optional<HealthReport> report = view.peer().flatMap(Peer::report);
       if (view.state().isThere() && report.isPresent()) {
-        unwell(sight.machine(view), report.get(), view.reportedWallMillis()).ifPresent(found::add);
+        unwell(snapshot.machine(view), report.get(), view.reportedWallMillis())
+            .ifPresent(found::add);
         report.get().readings().forEach(reading -> pause(view, reading).ifPresent(found::add));
       }
     }
@@ -77,7 +78,8 @@ final class HealthProblems {
   }
 
   private Problem atWork(Reason rule) {
-    return new Problem(ProblemCode.RULE_AT_WORK.reason().with("rule", rule), List.of(sight.self()))
+    return new Problem(
+            ProblemCode.RULE_AT_WORK.reason().with("rule", rule), List.of(snapshot.self()))
         .advise(Who.NOBODY, rule);
   }
 
@@ -94,7 +96,7 @@ final class HealthProblems {
             .sorted(
                 Comparator.comparing(
                         (Reading each) ->
-                            sight.known(machine, each.name(), each.state()).isPresent())
+                            snapshot.known(machine, each.name(), each.state()).isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
                     // A node that cannot write does no work at all.
                     .thenComparing(each -> !each.name().startsWith("store_")))
@@ -110,7 +112,7 @@ final class HealthProblems {
                 .reason()
                 .with("node", machine.name())
             : ReadingReasons.of(machine.name(), bad.get(0));
-    boolean isSelf = machine.equals(sight.self());
+    boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
     Problem problem = new Problem(reason, List.of(machine));
     problem.advise(Who.ON_SITE, reason.with("look", look)).state(report.state().word());
@@ -124,12 +126,12 @@ final class HealthProblems {
     boolean isDue =
         repair.isEmpty()
             && !bad.isEmpty()
-            && DueRepairs.covers(report, bad.get(0), sight.nowMillis() - reportedMillis);
+            && DueRepairs.covers(report, bad.get(0), snapshot.nowMillis() - reportedMillis);
     if (isDue) {
       problem.and(Phrase.REPAIR_DUE.reason());
     }
     if (repair
-        .map(each -> each.isFresh(sight.nowMillis()))
+        .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Who.NOBODY).state("running");
     } else if (reason.is(ProblemCode.DISK_LOW)) {
@@ -146,13 +148,13 @@ final class HealthProblems {
                     .ifPresent(problem::and));
     bad.stream()
         .findFirst()
-        .flatMap(worst -> sight.memory().of(machine.id(), worst))
-        .or(() -> sight.memory().of(machine.id()))
+        .flatMap(worst -> snapshot.memory().of(machine.id(), worst))
+        .or(() -> snapshot.memory().of(machine.id()))
         .ifPresent(spell -> since(problem, spell));
     return Optional.of(problem);
   }
 
-  private static void since(Problem problem, FleetMemory.Spell spell) {
+  private static void since(Problem problem, FleetHistory.Spell spell) {
     problem.since(spell.sinceMillis());
     if (!spell.watched() && problem.needsPerson()) {
       problem.and(Phrase.START_UNKNOWN.reason());
@@ -223,7 +225,7 @@ final class HealthProblems {
 
   /** Returns the problem of a task that belongs to no other problem. */
   private Problem waiting(StalledTask stalled) {
-    Problem.Machine machine = sight.machine(stalled.machine());
+    Problem.Machine machine = snapshot.machine(stalled.machine());
     ProblemCode code =
         switch (stalled.kind()) {
           case APPROVAL -> ProblemCode.NEEDS_APPROVAL;
@@ -245,7 +247,7 @@ final class HealthProblems {
     return node.ledger()
         .task(stalled.task())
         .filter(task -> !stalled.mine())
-        .map(task -> sight.names().of(task.creator()))
+        .map(task -> snapshot.names().of(task.creator()))
         .orElse("");
   }
 
@@ -257,7 +259,7 @@ final class HealthProblems {
   }
 
   private static void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
-    problem.about(Known.task(stalled.task()), HealthState.DEGRADED);
+    problem.about(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
     if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
       Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
       problem.advise(Who.YOU, reason(approve, stalled));
@@ -269,8 +271,8 @@ final class HealthProblems {
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
   private Optional<Problem> pause(PeerView view, Reading reading) {
-    Problem.Machine machine = sight.machine(view);
-    return new PeerPauses(sight.book())
+    Problem.Machine machine = snapshot.machine(view);
+    return new PeerPauses(snapshot.book())
         .of(view, reading)
         .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))
         .map(reason -> new Problem(reason, List.of(machine)));

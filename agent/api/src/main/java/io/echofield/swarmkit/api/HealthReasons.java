@@ -29,10 +29,10 @@ final class HealthReasons {
 
   private final SwarmNode node;
   private final long nowMillis;
-  private final CuresElsewhere elsewhere;
+  private final PeerRepairCounts elsewhere;
   private final RuleReasons progress;
 
-  HealthReasons(SwarmNode node, long nowMillis, CuresElsewhere elsewhere) {
+  HealthReasons(SwarmNode node, long nowMillis, PeerRepairCounts elsewhere) {
     this.node = node;
     this.nowMillis = nowMillis;
     this.elsewhere = elsewhere;

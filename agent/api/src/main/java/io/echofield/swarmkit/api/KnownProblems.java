@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Known;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Command;
@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * Answers {@code ack}, which records that problems are {@link Known}, and ends such records about
- * this node when their problems are over. Any thread but the node's own.
+ * Answers {@code ack}, which records that problems are {@link Acknowledgement}, and ends such
+ * records about this node when their problems are over. Any thread but the node's own.
  */
 final class KnownProblems {
   /** A problem that is missing at two looks this far apart is over. */
@@ -25,7 +25,7 @@ final class KnownProblems {
 
   /** Runs a function with the list of problems, on the node's thread. */
   interface Source {
-    <T> T with(BiFunction<Sight, List<Problem>, T> answer);
+    <T> T with(BiFunction<NodeSnapshot, List<Problem>, T> answer);
   }
 
   /** The records to write, and the answer after that. */
@@ -39,16 +39,16 @@ final class KnownProblems {
     }
   }
 
-  private final Asking asking;
-  private final FleetMemory memory;
+  private final NodeClient client;
+  private final FleetHistory memory;
   private final Source problems;
 
   // of the thread that calls endWhatIsOver
   private long lookedNanos = System.nanoTime();
   private List<String> missed = List.of();
 
-  KnownProblems(Asking asking, FleetMemory memory, Source problems) {
-    this.asking = asking;
+  KnownProblems(NodeClient client, FleetHistory memory, Source problems) {
+    this.client = client;
     this.memory = memory;
     this.problems = problems;
   }
@@ -59,27 +59,27 @@ final class KnownProblems {
       return;
     }
     lookedNanos = System.nanoTime();
-    boolean any = asking.ask(node -> memory.book().follow(node) && !own(node).isEmpty());
+    boolean any = client.ask(node -> memory.book().follow(node) && !own(node).isEmpty());
     List<String> over = any ? problems.with(this::over) : List.of();
     for (String about : over.stream().filter(missed::contains).toList()) {
-      Author self = asking.ask(SwarmNode::self);
+      Author self = client.ask(SwarmNode::self);
       ApiAnswer unused =
-          asking.command(AlarmTasks.known(self, about, HealthState.OK, 0, ""), "ack");
+          client.command(AlarmTasks.known(self, about, HealthState.OK, 0, ""), "ack");
     }
     missed = over;
   }
 
   private List<String> own(SwarmNode node) {
     return memory.book().known(node.self(), System.currentTimeMillis()).stream()
-        .map(Known::about)
-        .filter(about -> !about.equals(Known.MISSING))
+        .map(Acknowledgement::about)
+        .filter(about -> !about.equals(Acknowledgement.MISSING))
         .toList();
   }
 
-  private List<String> over(Sight sight, List<Problem> all) {
-    List<String> over = new ArrayList<>(own(sight.node()));
+  private List<String> over(NodeSnapshot snapshot, List<Problem> all) {
+    List<String> over = new ArrayList<>(own(snapshot.node()));
     all.stream()
-        .filter(problem -> problem.machines.contains(sight.self()))
+        .filter(problem -> problem.machines.contains(snapshot.self()))
         .flatMap(problem -> problem.parts().stream())
         .forEach(part -> over.removeAll(part.marks.keySet()));
     return over;
@@ -91,11 +91,12 @@ final class KnownProblems {
     long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
     if (!undo && until <= System.currentTimeMillis()) {
       throw new IllegalArgumentException(
-          ComingTime.exact(Instant.ofEpochMilli(until), ZoneId.systemDefault()) + " has passed");
+          ReturnTimeFormat.exact(Instant.ofEpochMilli(until), ZoneId.systemDefault())
+              + " has passed");
     }
-    Plan plan = problems.with((sight, all) -> plan(sight, all, arguments, until));
+    Plan plan = problems.with((snapshot, all) -> plan(snapshot, all, arguments, until));
     for (Command record : plan.records()) {
-      ApiAnswer written = asking.command(record, "ack");
+      ApiAnswer written = client.command(record, "ack");
       if (written.isError()) {
         return written;
       }
@@ -103,8 +104,9 @@ final class KnownProblems {
     return plan.answer();
   }
 
-  private static Plan plan(Sight sight, List<Problem> all, Arguments arguments, long untilMillis) {
-    Problem.Machine machine = machine(sight, arguments.text("node"));
+  private static Plan plan(
+      NodeSnapshot snapshot, List<Problem> all, Arguments arguments, long untilMillis) {
+    Problem.Machine machine = machine(snapshot, arguments.text("node"));
     Optional<String> about = arguments.optionalText("about");
     String note = arguments.optionalText("reason").orElse("");
     List<Command> records = new ArrayList<>();
@@ -112,20 +114,20 @@ final class KnownProblems {
     SortedSet<String> left = new TreeSet<>();
     for (Problem problem : all) {
       boolean its = problem.machines.stream().anyMatch(one -> one.id().equals(machine.id()));
-      for (Mark mark : its ? marks(sight, problem, untilMillis > 0) : List.<Mark>of()) {
+      for (Mark mark : its ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
         if (about.filter(word -> !mark.isCalled(word)).isPresent()) {
           left.add(mark.about());
           continue;
         }
         Author id = mark.machine().id();
-        AbsenceCalls.requireRight(sight.node(), id, "that a problem of %s is known");
+        AbsenceCalls.requireRight(snapshot.node(), id, "that a problem of %s is known");
         HealthState level = mark.part().marks.get(mark.about());
         records.add(AlarmTasks.known(id, mark.about(), level, untilMillis, note));
         chosen.add(problem);
       }
     }
     if (records.isEmpty()) {
-      return new Plan(records, nothing(sight, machine, about, List.copyOf(left), untilMillis));
+      return new Plan(records, nothing(snapshot, machine, about, List.copyOf(left), untilMillis));
     }
     Row document = Documents.of("ack").with("node", machine.name());
     if (untilMillis > 0) {
@@ -134,12 +136,13 @@ final class KnownProblems {
       document.put("undo", "echofield ack " + machine.typed() + named + " --undo");
     }
     document.put("left_out", List.copyOf(left));
-    document.put("problems", Problems.rows(chosen.stream().distinct().toList(), sight.nowMillis()));
+    document.put(
+        "problems", Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis()));
     return new Plan(records, document.ok());
   }
 
   /** Returns the marks that are known; with {@code orOpen} also those that need a person. */
-  private static List<Mark> marks(Sight sight, Problem problem, boolean orOpen) {
+  private static List<Mark> marks(NodeSnapshot snapshot, Problem problem, boolean orOpen) {
     List<Mark> marks = new ArrayList<>();
     for (Problem part : problem.parts()) {
       for (Problem.Machine each : part.machines) {
@@ -147,7 +150,7 @@ final class KnownProblems {
             .filter(
                 about ->
                     (orOpen && part.needsPerson())
-                        || sight.known(each, about, HealthState.OK).isPresent())
+                        || snapshot.known(each, about, HealthState.OK).isPresent())
             .forEach(about -> marks.add(new Mark(part, each, about)));
       }
     }
@@ -155,24 +158,26 @@ final class KnownProblems {
   }
 
   /** A node that only the configuration names has no key to look up. */
-  private static Problem.Machine machine(Sight sight, String typed) {
-    return sight.peers().stream()
+  private static Problem.Machine machine(NodeSnapshot snapshot, String typed) {
+    return snapshot.peers().stream()
         .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(typed))
         .findFirst()
-        .map(sight::machine)
-        .orElseGet(() -> sight.machine(new Lookup(sight.node()).node(typed, sight.info().node())));
+        .map(snapshot::machine)
+        .orElseGet(
+            () ->
+                snapshot.machine(new Lookup(snapshot.node()).node(typed, snapshot.info().node())));
   }
 
   private static ApiAnswer nothing(
-      Sight sight,
+      NodeSnapshot snapshot,
       Problem.Machine machine,
       Optional<String> about,
       List<String> others,
       long untilMillis) {
-    if (!sight.info().live()) {
+    if (!snapshot.info().live()) {
       return ApiAnswer.error(
           Exit.UNAVAILABLE,
-          sight.self().name() + " is not running, so it does not know what is wrong now",
+          snapshot.self().name() + " is not running, so it does not know what is wrong now",
           "start it: echofield agent run");
     }
     return ApiAnswer.error(

@@ -19,11 +19,11 @@ final class LinkRows {
   private final List<LinkStatus> statuses;
   private final long nowMillis;
 
-  LinkRows(Sight sight) {
-    this.node = sight.node();
-    this.info = sight.info();
-    this.statuses = sight.links();
-    this.nowMillis = sight.nowMillis();
+  LinkRows(NodeSnapshot snapshot) {
+    this.node = snapshot.node();
+    this.info = snapshot.info();
+    this.statuses = snapshot.links();
+    this.nowMillis = snapshot.nowMillis();
   }
 
   /** Answers {@code link.list}. */

@@ -39,7 +39,7 @@ public final class Lookup {
   /**
    * Finds the task whose ID begins with these digits.
    *
-   * @throws Refusal if there is none, or more than one
+   * @throws CallRefusal if there is none, or more than one
    */
   TaskView task(String typed) {
     String prefix = typed.toLowerCase(Locale.ROOT);
@@ -56,10 +56,10 @@ public final class Lookup {
           .ifPresent(found::add);
     }
     if (found.isEmpty()) {
-      throw new Refusal(
+      throw new CallRefusal(
           Exit.FAILED, "no task " + prefix + " in this ledger", "echofield task list");
     } else if (found.size() > 1) {
-      throw new Refusal(
+      throw new CallRefusal(
           Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
     }
     return found.get(0);

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.heal.HealingState;
@@ -52,13 +52,13 @@ final class Metrics {
   }
 
   /** Returns all metrics. Called on the node's thread. */
-  static String of(Sight sight, List<Problem> problems, int storeFaults) {
-    SwarmNode node = sight.node();
-    Metrics metrics = new Metrics(sight.info(), sight.links());
+  static String of(NodeSnapshot snapshot, List<Problem> problems, int storeFaults) {
+    SwarmNode node = snapshot.node();
+    Metrics metrics = new Metrics(snapshot.info(), snapshot.links());
     metrics.build(node.version());
     metrics.health(node);
     metrics.problems(problems);
-    metrics.peers(sight);
+    metrics.peers(snapshot);
     metrics.ledger(node);
     metrics.repairs(node);
     metrics.pending(node.links());
@@ -157,11 +157,11 @@ final class Metrics {
     };
   }
 
-  private void peers(Sight sight) {
+  private void peers(NodeSnapshot snapshot) {
     Map<PeerState, Long> counts = new EnumMap<>(PeerState.class);
-    sight.peers().forEach(view -> counts.merge(view.state(), 1L, Long::sum));
+    snapshot.peers().forEach(view -> counts.merge(view.state(), 1L, Long::sum));
     SortedMap<String, PeerView> named = new TreeMap<>();
-    sight.peers().stream()
+    snapshot.peers().stream()
         .sorted(Comparator.comparing(view -> view.state() == PeerState.OK))
         .limit(PEERS_MAX)
         .forEach(view -> named.putIfAbsent(view.label(), view));
@@ -179,7 +179,7 @@ final class Metrics {
             view.peer()
                 .map(Peer::heardWallMillis)
                 .filter(WallTime::isPossible)
-                .map(heard -> Math.max(0, sight.nowMillis() - heard) / 1_000)
+                .map(heard -> Math.max(0, snapshot.nowMillis() - heard) / 1_000)
                 .ifPresent(age -> out.sample(age, "peer", peer)));
   }
 
@@ -202,9 +202,9 @@ final class Metrics {
 
   private void repairs(SwarmNode node) {
     HealingState state = node.healingState();
-    List<Deed> deeds =
+    List<ActionRun> deeds =
         state.deeds().stream().filter(deed -> state.run() - deed.run() <= REPAIRS_MILLIS).toList();
-    long helped = deeds.stream().filter(Deed::cured).count();
+    long helped = deeds.stream().filter(ActionRun::cured).count();
     out.begin("echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
     out.sample(helped, "helped", "yes");
     out.sample(deeds.size() - helped, "helped", "no");

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.alarm.Absences;
-import io.echofield.swarmkit.core.alarm.Known;
-import io.echofield.swarmkit.core.alarm.Machine;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Maintenance;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
@@ -31,20 +31,20 @@ final class MissingProblems {
   /** A link that has not worked for longer is broken, whatever it tries at the moment. */
   private static final long CONNECT_MILLIS = 15_000;
 
-  private final Sight sight;
+  private final NodeSnapshot snapshot;
   private final Presence presence;
   private final Map<LinkName, LinkStatus> broken = new TreeMap<>();
   private final List<Problem> found = new ArrayList<>();
 
-  MissingProblems(Sight sight) {
-    this.sight = sight;
-    this.presence = new Presence(sight.book(), sight.nowMillis());
-    for (LinkStatus link : sight.links()) {
+  MissingProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.presence = new Presence(snapshot.book(), snapshot.nowMillis());
+    for (LinkStatus link : snapshot.links()) {
       // A link that was down, also before a restart, is no better because it connects again.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
-              && sight.nowMillis() - sight.memory().sinceMillis(link) > CONNECT_MILLIS;
-      if (link.isBroken(sight.nowMillis()) || stillDown) {
+              && snapshot.nowMillis() - snapshot.memory().sinceMillis(link) > CONNECT_MILLIS;
+      if (link.isBroken(snapshot.nowMillis()) || stillDown) {
         broken.put(link.name(), link);
       }
     }
@@ -77,7 +77,8 @@ final class MissingProblems {
         found.add(problem(ProblemCode.MAY_BE_RESTARTING.reason(), List.of(view)));
       }
     }
-    for (Absences.Group group : new Absences(sight.memory().links(), any -> false).byCause(down)) {
+    for (Absences.Group group :
+        new Absences(snapshot.memory().links(), any -> false).byCause(down)) {
       long at = group.machines().get(0).sinceWallMillis();
       found.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
     }
@@ -85,14 +86,14 @@ final class MissingProblems {
       found.add(problem(ProblemCode.NOT_HEARD_YET.reason(), early));
     }
     Map<LinkName, LinkStatus> unblamed = new TreeMap<>(broken);
-    Absences absences = new Absences(sight.memory().links(), broken::containsKey);
+    Absences absences = new Absences(snapshot.memory().links(), broken::containsKey);
     for (Absences.Group group : absences.byCause(lasting)) {
       Optional<LinkStatus> link = group.link().map(unblamed::remove);
       found.add(
           link.map(status -> cutOff(status, group)).orElseGet(() -> silent(group.machines())));
     }
     unblamed.values().forEach(link -> found.add(down(link)));
-    List<PeerView> behind = sight.differing();
+    List<PeerView> behind = snapshot.differing();
     if (!behind.isEmpty()) {
       found.add(problem(ProblemCode.LEDGER_DIFFERS.reason(), behind).since(0));
     }
@@ -101,20 +102,21 @@ final class MissingProblems {
 
   /** Whether a machine that shut down has an alert, or would have one with a sender here. */
   private boolean staysDown(PeerView view) {
-    long downMillis = sight.nowMillis() - view.sinceWallMillis();
-    return sight.book().isMissed(Machine.idOf(view))
-        || (isExpectedBack(view) && downMillis >= sight.info().alarms().silentAfterMillis());
+    long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
+    return snapshot.book().isMissed(AlertedMachine.idOf(view))
+        || (isExpectedBack(view) && downMillis >= snapshot.info().alarms().silentAfterMillis());
   }
 
   private boolean isExpectedBack(PeerView view) {
-    return sight.info().alarms().expectsBack(view)
-        && Maintenance.endMillis(view) <= sight.nowMillis();
+    return snapshot.info().alarms().expectsBack(view)
+        && Maintenance.endMillis(view) <= snapshot.nowMillis();
   }
 
   /** {@code orStarted}: whether it is enough that this node is new. */
   private boolean isRecent(PeerView view, boolean orStarted) {
-    long since = Math.max(view.sinceWallMillis(), orStarted ? sight.memory().startedMillis() : 0);
-    return sight.nowMillis() - since <= PATIENCE_MILLIS;
+    long since =
+        Math.max(view.sinceWallMillis(), orStarted ? snapshot.memory().startedMillis() : 0);
+    return snapshot.nowMillis() - since <= PATIENCE_MILLIS;
   }
 
   /** Returns whether a machine was heard a moment ago and has not reported its health yet. */
@@ -122,17 +124,21 @@ final class MissingProblems {
     return view.state() == PeerState.SILENT
         && view.peer()
             .filter(peer -> !peer.hasLeft() && peer.report().isEmpty())
-            .filter(peer -> sight.nowMillis() - peer.heardWallMillis() < Absences.TOGETHER_MILLIS)
+            .filter(
+                peer -> snapshot.nowMillis() - peer.heardWallMillis() < Absences.TOGETHER_MILLIS)
             .isPresent();
   }
 
   private Problem problem(Reason reason, List<PeerView> views) {
     List<Problem.Machine> machines =
-        views.stream().sorted(Comparator.comparing(PeerView::label)).map(sight::machine).toList();
+        views.stream()
+            .sorted(Comparator.comparing(PeerView::label))
+            .map(snapshot::machine)
+            .toList();
     Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());
     Problem problem = new Problem(named, machines);
     if (!views.get(0).state().isThere()) {
-      problem.about(Known.MISSING, HealthState.CRITICAL);
+      problem.about(Acknowledgement.MISSING, HealthState.CRITICAL);
     }
     return problem
         .advise(problem.who(), named.with("typed", machines.get(0).typed()))
@@ -141,7 +147,7 @@ final class MissingProblems {
 
   private Problem cutOff(LinkStatus link, Absences.Group group) {
     return problem(reason(ProblemCode.CUT_OFF, link), group.machines())
-        .since(sight.memory().sinceMillis(link));
+        .since(snapshot.memory().sinceMillis(link));
   }
 
   /** {@code views}: a group, the first to fall silent first. */
@@ -152,24 +158,24 @@ final class MissingProblems {
     }
     boolean gone = first.state() == PeerState.OFFLINE;
     Problem problem = problem((gone ? ProblemCode.GONE : ProblemCode.SILENT).reason(), views);
-    List<Optional<LinkName>> last = views.stream().map(sight.memory().links()::of).toList();
+    List<Optional<LinkName>> last = views.stream().map(snapshot.memory().links()::of).toList();
     last.get(0)
         .filter(link -> last.stream().distinct().count() == 1)
         .filter(link -> !OwnLinks.has(link.text()))
         .ifPresent(link -> problem.and(Phrase.LAST_LINK.reason().with("link", link.text())));
-    if (sight.memory().of(first.author().orElseThrow()).filter(s -> !s.watched()).isPresent()) {
-      problem.and(Phrase.UNWATCHED.reason().with("self", sight.self().name()));
+    if (snapshot.memory().of(first.author().orElseThrow()).filter(s -> !s.watched()).isPresent()) {
+      problem.and(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));
     }
     return problem;
   }
 
   private Problem down(LinkStatus link) {
-    boolean alone = broken.size() == sight.links().size();
+    boolean alone = broken.size() == snapshot.links().size();
     return new Problem(
             reason(alone ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
-            List.of(sight.self()))
+            List.of(snapshot.self()))
         .about("link-" + link.name(), HealthState.DEGRADED)
-        .since(sight.memory().sinceMillis(link));
+        .since(snapshot.memory().sinceMillis(link));
   }
 
   private static Reason reason(ProblemCode code, LinkStatus link) {

@@ -26,20 +26,20 @@ final class NodeDocuments {
 
   private static final String STARTING = "starting";
 
-  private final Sight sight;
+  private final NodeSnapshot snapshot;
   private final SwarmNode node;
   private final AgentInfo info;
   private final long nowMillis;
 
-  NodeDocuments(Sight sight) {
-    this.sight = sight;
-    this.node = sight.node();
-    this.info = sight.info();
-    this.nowMillis = sight.nowMillis();
+  NodeDocuments(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
+    this.info = snapshot.info();
+    this.nowMillis = snapshot.nowMillis();
   }
 
   LinkRows links() {
-    return new LinkRows(sight);
+    return new LinkRows(snapshot);
   }
 
   /**
@@ -76,7 +76,7 @@ final class NodeDocuments {
 
   ApiAnswer nodes() {
     Row document = Documents.of("node.list").with("nodes", nodeRows());
-    List<Problem> clashes = Problems.sameNames(sight);
+    List<Problem> clashes = Problems.sameNames(snapshot);
     if (!clashes.isEmpty()) {
       document.put("problems", withCommands(clashes));
     }
@@ -136,7 +136,7 @@ final class NodeDocuments {
   }
 
   /** Answers {@code why.health}: why this node is unwell. */
-  ApiAnswer why(CuresElsewhere elsewhere) {
+  ApiAnswer why(PeerRepairCounts elsewhere) {
     Row document =
         Documents.of("why.health").with("node", info.node().text()).with("state", state());
     new HealthReasons(node, nowMillis, elsewhere).put(document);
@@ -169,7 +169,7 @@ final class NodeDocuments {
     boolean stateOk = node.report().map(report -> report.state() == HealthState.OK).orElse(true);
     return stateOk
         && node.readOnly().isEmpty()
-        && sight.differing().isEmpty()
+        && snapshot.differing().isEmpty()
         && !node.continuity(nowMillis).elsewhere();
   }
 
@@ -184,10 +184,10 @@ final class NodeDocuments {
   }
 
   private List<String> speakers(boolean reachable) {
-    return sight.book().speakers().stream()
+    return snapshot.book().speakers().stream()
         .filter(
             speaker ->
-                sight.peers().stream()
+                snapshot.peers().stream()
                     .filter(view -> view.state().isThere() == reachable)
                     .flatMap(view -> view.peer().stream())
                     .anyMatch(peer -> peer.author().equals(speaker)))
@@ -213,7 +213,7 @@ final class NodeDocuments {
     row.put("key", node.self().toString());
     row.put("state", state());
     row.put("reason", "this node");
-    sight
+    snapshot
         .memory()
         .of(node.self())
         .filter(spell -> !spell.state().equals(HealthState.OK.word()))
@@ -227,26 +227,26 @@ final class NodeDocuments {
     row.put("age_s", 0L);
     row.withSaid("version", node.version());
     node.card(node.self()).ifPresent(card -> putCard(row, card));
-    new Presence(sight.book(), nowMillis).put(row, node.self());
+    new Presence(snapshot.book(), nowMillis).put(row, node.self());
     return row.with("self", true);
   }
 
   private List<Object> peerRows() {
-    return sight.peers().stream().<Object>map(this::row).toList();
+    return snapshot.peers().stream().<Object>map(this::row).toList();
   }
 
   private Row row(PeerView view) {
     Row row = new Row();
-    row.put("node", sight.label(view));
+    row.put("node", snapshot.label(view));
     row.put("key", view.author().map(Author::toString).orElse(""));
     row.put("state", view.state().word());
     row.put("reason", reason(view));
     Documents.putSince(row, view.sinceWallMillis());
     view.peer().ifPresent(peer -> putPeer(row, peer));
     view.via().ifPresent(reporter -> row.put("via", node.nameOf(reporter)));
-    sight.memory().links().of(view).ifPresent(link -> row.put("link", link.text()));
+    snapshot.memory().links().of(view).ifPresent(link -> row.put("link", link.text()));
     view.peer().map(Peer::author).flatMap(node::card).ifPresent(card -> putCard(row, card));
-    new Presence(sight.book(), nowMillis).put(row, view);
+    new Presence(snapshot.book(), nowMillis).put(row, view);
     return row.with("self", false);
   }
 

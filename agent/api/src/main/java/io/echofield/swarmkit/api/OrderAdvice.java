@@ -51,7 +51,7 @@ final class OrderAdvice {
         "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder)"
             .formatted(name, Orders.FOLDER, action);
     List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
-    Optional<String> near = Nearest.of(action, names);
+    Optional<String> near = DidYouMean.of(action, names);
     if (!task.spec().parameters().isEmpty() || (near.isPresent() && !mayWait)) {
       return Optional.empty(); // scripts take no parameters
     } else if (near.isPresent()) {

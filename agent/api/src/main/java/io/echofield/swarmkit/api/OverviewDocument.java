@@ -19,14 +19,14 @@ final class OverviewDocument {
 
   private OverviewDocument() {}
 
-  static Row of(Sight sight, List<Problem> problems) {
-    SwarmNode node = sight.node();
-    AgentInfo info = sight.info();
-    long nowMillis = sight.nowMillis();
-    NodeDocuments documents = new NodeDocuments(sight);
-    Map<String, Long> counts = counts(documents.state(), sight.peers());
-    Presence presence = new Presence(sight.book(), nowMillis);
-    List<PeerView> away = sight.peers().stream().filter(presence::isAway).toList();
+  static Row of(NodeSnapshot snapshot, List<Problem> problems) {
+    SwarmNode node = snapshot.node();
+    AgentInfo info = snapshot.info();
+    long nowMillis = snapshot.nowMillis();
+    NodeDocuments documents = new NodeDocuments(snapshot);
+    Map<String, Long> counts = counts(documents.state(), snapshot.peers());
+    Presence presence = new Presence(snapshot.book(), nowMillis);
+    List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
     Row document = Documents.of("overview");
     document.put("node", info.node().text());
     document.put("key", node.self().toString());
@@ -37,7 +37,7 @@ final class OverviewDocument {
     document.put("time", Documents.time(nowMillis));
     long needs = problems.stream().filter(Problem::needsPerson).count();
     Reason summary =
-        summary(problems, counts.get("ok"), sight.peers().size() + 1, ageMillis(sight));
+        summary(problems, counts.get("ok"), snapshot.peers().size() + 1, ageMillis(snapshot));
     document.put("headline", headline(needs, summary.with("node", info.node().text())));
     document.put("counts", counts);
     document.put("needs", needs);
@@ -72,10 +72,10 @@ final class OverviewDocument {
   }
 
   /** Returns the age of the oldest news of a peer, if this node does not hear of changes. */
-  private static long ageMillis(Sight sight) {
-    return sight.peers().stream()
-        .filter(view -> sight.node().hearsSeldom() && !view.fed())
-        .mapToLong(view -> sight.nowMillis() - view.reportedWallMillis())
+  private static long ageMillis(NodeSnapshot snapshot) {
+    return snapshot.peers().stream()
+        .filter(view -> snapshot.node().hearsSeldom() && !view.fed())
+        .mapToLong(view -> snapshot.nowMillis() - view.reportedWallMillis())
         .max()
         .orElse(0);
   }

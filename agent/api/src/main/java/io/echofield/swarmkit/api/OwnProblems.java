@@ -17,20 +17,20 @@ final class OwnProblems {
   /** How long refused frames are reported. */
   private static final long REFUSED_MILLIS = 600_000;
 
-  private final Sight sight;
+  private final NodeSnapshot snapshot;
   private final SwarmNode node;
   private final List<Problem> found = new ArrayList<>();
 
-  OwnProblems(Sight sight) {
-    this.sight = sight;
-    this.node = sight.node();
+  OwnProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
   }
 
   /** Returns them all. {@code outside}: those that the core does not know. */
   List<Problem> all(List<Reason> outside) {
     outside.forEach(this::add);
 
-    folder(node.continuity(sight.nowMillis()));
+    folder(node.continuity(snapshot.nowMillis()));
     if (node.roster().paused()) {
       add(pauseOfSwarm());
     }
@@ -40,7 +40,7 @@ final class OwnProblems {
     if (node.clockSuspects() > 0) {
       add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
     }
-    long lately = sight.nowMillis() - REFUSED_MILLIS;
+    long lately = snapshot.nowMillis() - REFUSED_MILLIS;
     node.rejections()
         .counts()
         .forEach(
@@ -51,7 +51,7 @@ final class OwnProblems {
               }
             });
     found.addAll(sameNames());
-    if (!sight.info().live() && !sight.peers().isEmpty()) {
+    if (!snapshot.info().live() && !snapshot.peers().isEmpty()) {
       add(ProblemCode.NOT_RUNNING.reason());
     }
     return found;
@@ -62,7 +62,7 @@ final class OwnProblems {
   }
 
   private Problem problem(Reason reason) {
-    return new Problem(reason.with("node", sight.self().name()), List.of(sight.self()));
+    return new Problem(reason.with("node", snapshot.self().name()), List.of(snapshot.self()));
   }
 
   private void folder(ContinuityView view) {
@@ -88,19 +88,19 @@ final class OwnProblems {
 
   private Reason pauseOfSwarm() {
     List<String> operators = NodeNames.operators(node).sorted().toList();
-    return sight
+    return snapshot
         .book()
         .pauseOfSwarm()
         .filter(pause -> pause.getValue().untilMillis() > 0)
         .map(
             pause ->
-                (sight.nowMillis() < pause.getValue().untilMillis()
+                (snapshot.nowMillis() < pause.getValue().untilMillis()
                         ? ProblemCode.SWARM_PAUSED_UNTIL
                         : ProblemCode.SWARM_PAUSE_OVERDUE)
                     .reason()
                     .withTime("until", pause.getValue().untilMillis())
                     .with("note", pause.getValue().reason())
-                    .with("by", sight.names().of(pause.getKey())))
+                    .with("by", snapshot.names().of(pause.getKey())))
         .orElseGet(ProblemCode.SWARM_PAUSED::reason)
         .with("type_on", node.ledger().operator(node.self()) ? "" : String.join(" or ", operators));
   }
@@ -131,12 +131,13 @@ final class OwnProblems {
 
   /** Machines made from one image work, because their keys differ, but people confuse them. */
   List<Problem> sameNames() {
-    if (!sight.info().live()) {
+    if (!snapshot.info().live()) {
       return List.of();
     }
     Map<String, List<String>> keys = new TreeMap<>();
-    keys.put(sight.self().name(), new ArrayList<>(List.of(node.self().brief() + ".. (this node)")));
-    for (PeerView view : sight.peers()) {
+    keys.put(
+        snapshot.self().name(), new ArrayList<>(List.of(node.self().brief() + ".. (this node)")));
+    for (PeerView view : snapshot.peers()) {
       view.peer()
           .filter(peer -> view.state().isThere())
           .ifPresent(

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
-record PeerPauses(AlarmBook book) {
+record PeerPauses(AlarmIndex book) {
   /** A report gives the end of a pause in whole minutes, by another clock. */
   private static final long NEAR_MILLIS = 5 * 60_000;
 

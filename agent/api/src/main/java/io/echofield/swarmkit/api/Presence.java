@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Tells which machines are expected to be away. Called on the node's thread. */
-record Presence(AlarmBook book, long nowMillis) {
+record Presence(AlarmIndex book, long nowMillis) {
   /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 

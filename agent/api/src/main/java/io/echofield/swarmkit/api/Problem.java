@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.Known;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
@@ -106,7 +106,7 @@ final class Problem {
   }
 
   /** Takes it out of the headline. {@code by}: the name of the node where somebody said so. */
-  void known(Known said, String by) {
+  void known(Acknowledgement said, String by) {
     known =
         Optional.of(
             Phrase.KNOWN

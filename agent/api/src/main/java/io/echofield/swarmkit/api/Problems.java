@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.Known;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.text.Reason;
@@ -28,59 +28,62 @@ final class Problems {
    *
    * @param outside problems of this node that its core does not know
    */
-  static List<Problem> of(Sight sight, List<Reason> outside) {
-    List<Problem> found = new OwnProblems(sight).all(outside);
+  static List<Problem> of(NodeSnapshot snapshot, List<Reason> outside) {
+    List<Problem> found = new OwnProblems(snapshot).all(outside);
     Optional<Problem> removed =
         found.stream().filter(each -> each.reason.is(ProblemCode.REMOVED)).findFirst();
     if (removed.isPresent()) {
       found = List.of(removed.get()); // all others only follow from it
-    } else if (sight.info().live()) {
+    } else if (snapshot.info().live()) {
       List<PeerView> peers =
-          sight.peers().stream().filter(view -> !sight.node().needsNoReport(view)).toList();
-      found.addAll(new HealthProblems(sight).all(peers));
-      found.addAll(new MissingProblems(sight).all(peers));
+          snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
+      found.addAll(new HealthProblems(snapshot).all(peers));
+      found.addAll(new MissingProblems(snapshot).all(peers));
     } else {
-      new HealthProblems(sight).own().ifPresent(found::add);
+      new HealthProblems(snapshot).own().ifPresent(found::add);
     }
-    found.forEach(problem -> complete(problem, sight));
-    List<Problem> once = joined(found, sight.self());
+    found.forEach(problem -> complete(problem, snapshot));
+    List<Problem> once = joined(found, snapshot.self());
     once.sort(Problem.ORDER);
     return once;
   }
 
   /** Returns only the names that several nodes share. */
-  static List<Problem> sameNames(Sight sight) {
-    List<Problem> found = new OwnProblems(sight).sameNames();
-    found.forEach(problem -> complete(problem, sight));
+  static List<Problem> sameNames(NodeSnapshot snapshot) {
+    List<Problem> found = new OwnProblems(snapshot).sameNames();
+    found.forEach(problem -> complete(problem, snapshot));
     return found;
   }
 
-  private static void complete(Problem problem, Sight sight) {
+  private static void complete(Problem problem, NodeSnapshot snapshot) {
     if (problem.marks.isEmpty()) {
       String check = problem.reason.text("check");
       problem.about(
           problem.reason.code().word() + (check.isEmpty() ? "" : "-" + check),
           HealthState.DEGRADED);
     }
-    boolean isHere = problem.machines.equals(List.of(sight.self()));
-    boolean operates = sight.node().ledger().operator(sight.node().self());
+    boolean isHere = problem.machines.equals(List.of(snapshot.self()));
+    boolean operates = snapshot.node().ledger().operator(snapshot.node().self());
     if (problem.who() == Who.ON_SITE ? isHere : problem.who() == Who.OPERATOR && operates) {
       problem.by(Who.YOU);
     }
     if (problem.needsPerson()) {
-      known(problem, sight).ifPresent(said -> problem.known(said, sight.names().of(said.by())));
+      known(problem, snapshot)
+          .ifPresent(said -> problem.known(said, snapshot.names().of(said.by())));
     }
   }
 
   /** Returns the word that ends first, if all that is wrong with all its machines is known. */
-  private static Optional<Known> known(Problem problem, Sight sight) {
-    List<Optional<Known>> words = new ArrayList<>();
+  private static Optional<Acknowledgement> known(Problem problem, NodeSnapshot snapshot) {
+    List<Optional<Acknowledgement>> words = new ArrayList<>();
     for (Problem.Machine machine : problem.machines) {
-      problem.marks.forEach((about, level) -> words.add(sight.known(machine, about, level)));
+      problem.marks.forEach((about, level) -> words.add(snapshot.known(machine, about, level)));
     }
-    return words.contains(Optional.<Known>empty())
+    return words.contains(Optional.<Acknowledgement>empty())
         ? Optional.empty()
-        : words.stream().map(Optional::get).min(Comparator.comparingLong(Known::untilMillis));
+        : words.stream()
+            .map(Optional::get)
+            .min(Comparator.comparingLong(Acknowledgement::untilMillis));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.heal.Healer;
@@ -188,7 +188,7 @@ final class RuleReasons {
 
   /** Counts all repairs of the last week. */
   Reason week() {
-    List<Deed> deeds = deeds();
+    List<ActionRun> deeds = deeds();
     Reason week = RuleCode.WEEK_WITH_REPAIRS.reason().with("tried", deeds.size());
     return deeds.isEmpty()
         ? RuleCode.WEEK_WITHOUT_REPAIRS.reason()
@@ -196,13 +196,13 @@ final class RuleReasons {
   }
 
   /** Returns the repairs of the last week whose outcome is known. */
-  private List<Deed> deeds() {
-    List<Deed> deeds = new ArrayList<>(state.deeds());
+  private List<ActionRun> deeds() {
+    List<ActionRun> deeds = new ArrayList<>(state.deeds());
     for (Episode episode : healer.episodes()) {
       if (episode.phase() == Phase.ACTS || episode.phase() == Phase.VERIFIES) {
         state.deeds().stream()
             .filter(deed -> deed.rule().equals(episode.rule().name()))
-            .max(Comparator.comparingLong(Deed::run))
+            .max(Comparator.comparingLong(ActionRun::run))
             .ifPresent(deeds::remove);
       }
     }
@@ -210,8 +210,8 @@ final class RuleReasons {
     return deeds;
   }
 
-  private static long cured(List<Deed> deeds) {
-    return deeds.stream().filter(Deed::cured).count();
+  private static long cured(List<ActionRun> deeds) {
+    return deeds.stream().filter(ActionRun::cured).count();
   }
 
   static Reason helped(String action, long helped, long tried) {
@@ -220,7 +220,7 @@ final class RuleReasons {
     return code.reason().with("action", action).with("helped", helped).with("tried", tried);
   }
 
-  private Reason last(Reason reason, List<Deed> deeds) {
+  private Reason last(Reason reason, List<ActionRun> deeds) {
     long ago = state.run() - deeds.get(deeds.size() - 1).run();
     return last(reason, state.wallMillis() - ago, nowMillis);
   }

@@ -70,7 +70,7 @@ final class StoredTexts {
     String until =
         seconds.matches("[0-9]{1,11}")
             ? " until "
-                + ComingTime.text(
+                + ReturnTimeFormat.text(
                     Instant.ofEpochSecond(Long.parseLong(seconds)),
                     Instant.ofEpochMilli(nowMillis),
                     ZoneId.systemDefault())

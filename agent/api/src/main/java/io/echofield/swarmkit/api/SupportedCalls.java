@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.api.CallForm.Argument;
-import io.echofield.swarmkit.api.CallForm.JsonType;
+import io.echofield.swarmkit.api.CallSignature.Argument;
+import io.echofield.swarmkit.api.CallSignature.JsonType;
 import java.util.List;
 
 /** The calls for other programs. The tables of docs/scripts.md are made from them. */
@@ -21,7 +21,7 @@ public final class SupportedCalls {
     number("wait_s", "longest wait for the other node's answer")
   };
 
-  static final CallForm TASK_ADD =
+  static final CallSignature TASK_ADD =
       call(
               "task.add",
               "`id` of the task, which is on this node's disk; perhaps a notice",
@@ -51,7 +51,7 @@ public final class SupportedCalls {
                   .onlyWith("request"))
           .changing("add the task");
 
-  public static final List<CallForm> ALL =
+  public static final List<CallSignature> ALL =
       List.of(
           TASK_ADD,
           call(
@@ -118,8 +118,8 @@ public final class SupportedCalls {
 
   private SupportedCalls() {}
 
-  private static CallForm call(String name, String answer, Argument... arguments) {
-    return new CallForm(name, List.of(arguments), answer, "");
+  private static CallSignature call(String name, String answer, Argument... arguments) {
+    return new CallSignature(name, List.of(arguments), answer, "");
   }
 
   private static Argument text(String name, String help) {

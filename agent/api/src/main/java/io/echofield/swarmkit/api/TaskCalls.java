@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -31,21 +31,21 @@ final class TaskCalls {
       "that node will refuse it: in an open swarm each node runs only its own tasks;"
           + " echofield swarm create closes the swarm";
 
-  private final Asking asking;
+  private final NodeClient client;
   private final AgentInfo info;
   private final KnownActions actions;
-  private final AlarmBook book;
+  private final AlarmIndex book;
   private final TaskSearch search;
   private final TaskRequests requests;
 
   /** {@code actions}: those of this node. */
-  TaskCalls(Asking asking, AgentInfo info, KnownActions actions, AlarmBook book) {
+  TaskCalls(NodeClient client, AgentInfo info, KnownActions actions, AlarmIndex book) {
     this.book = book;
-    this.asking = asking;
+    this.client = client;
     this.info = info;
     this.actions = actions;
-    this.search = new TaskSearch(asking);
-    this.requests = new TaskRequests(asking);
+    this.search = new TaskSearch(client);
+    this.requests = new TaskRequests(client);
   }
 
   /** Returns the calls by name. */
@@ -53,10 +53,10 @@ final class TaskCalls {
     SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
     verbs.put(
         "task.add",
-        a -> requests.answer(a, () -> addOrCheck(a, add -> asking.command(add, "task.add"))));
+        a -> requests.answer(a, () -> addOrCheck(a, add -> client.command(add, "task.add"))));
     verbs.put(
         "task.check",
-        a -> addOrCheck(a, add -> asking.command(new Command.CheckTask(add), "task.check")));
+        a -> addOrCheck(a, add -> client.command(new Command.CheckTask(add), "task.check")));
     verbs.put("task.actions", this::taskActions);
     verbs.put("task.list", this::taskList);
     verbs.put("task.show", a -> task(a, TaskDocuments::show));
@@ -74,11 +74,11 @@ final class TaskCalls {
    * on request: released programs add such tasks.
    */
   private ApiAnswer addOrCheck(Arguments arguments, Function<Command.AddTask, ApiAnswer> command) {
-    Command.AddTask add = asking.ask(node -> addTask(arguments, node));
+    Command.AddTask add = client.ask(node -> addTask(arguments, node));
     TaskCheck.Found found =
         arguments.flag("unchecked")
             ? TaskCheck.Found.GOOD
-            : asking.ask(node -> new TaskCheck(node, actions).check(add));
+            : client.ask(node -> new TaskCheck(node, actions).check(add));
     if (found.bad() && (found.exit() == Exit.USAGE || arguments.flag("check"))) {
       return ApiAnswer.error(found.exit(), found.fault(), found.next());
     }
@@ -88,7 +88,7 @@ final class TaskCalls {
       answer.document().put("notice", notice);
     }
     if (!answer.isError()
-        && asking.ask(
+        && client.ask(
             node ->
                 node.roster().open() && !add.target().orElse(node.self()).equals(node.self()))) {
       answer.document().put("notice", REFUSED_IN_OPEN_SWARM);
@@ -97,7 +97,7 @@ final class TaskCalls {
   }
 
   private ApiAnswer taskActions(Arguments arguments) {
-    return asking.ask(
+    return client.ask(
         node ->
             new ActionDocuments(node, actions)
                 .of(
@@ -163,13 +163,13 @@ final class TaskCalls {
     Optional<ActionName> action = arguments.optionalText("action").map(ActionName::new);
     int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    asking.untilTrue(node -> node.ledger().listNext());
+    client.untilTrue(node -> node.ledger().listNext());
     boolean internal = !arguments.flag("hide_internal");
     TaskFilter filter =
         new TaskFilter(
             status, action, arguments.optionalText("node").map(this::nodeKeys), internal);
     Optional<TaskPlace> after =
-        arguments.optionalText("after").map(text -> asking.ask(node -> place(text, node)));
+        arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
     TaskSearch.Found found =
         arguments
             .optionalText("search")
@@ -177,18 +177,18 @@ final class TaskCalls {
             .map(text -> search.find(text, filter, after, limit))
             .orElseGet(() -> page(filter, after, limit));
     List<Object> tasks = new ArrayList<>();
-    asking.inSlices(
+    client.inSlices(
         found.places(), (node, slice) -> tasks.addAll(documentsOf(node).rows(slice, filter)));
     return Documents.of("task.list")
         .with(
-            "counts", asking.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis())))
+            "counts", client.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis())))
         .with("tasks", tasks)
         .with("next", found.next().map(TaskPlace::toString))
         .ok();
   }
 
   private TaskSearch.Found page(TaskFilter filter, Optional<TaskPlace> after, int limit) {
-    List<TaskPlace> page = asking.ask(node -> node.ledger().page(filter, after, limit + 1));
+    List<TaskPlace> page = client.ask(node -> node.ledger().page(filter, after, limit + 1));
     return page.size() > limit
         ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
         : new TaskSearch.Found(page, Optional.empty());
@@ -201,13 +201,13 @@ final class TaskCalls {
    * @throws IllegalArgumentException if neither the node nor a task for it is known
    */
   private Set<String> nodeKeys(String name) {
-    Set<String> keys = asking.ask(node -> new Lookup(node).keys(name));
+    Set<String> keys = client.ask(node -> new Lookup(node).keys(name));
     Set<String> places = new TreeSet<>(keys);
     places.add(TaskReasons.NODE_LABEL + name);
     TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places));
     if (keys.isEmpty()
-        && asking.ask(node -> node.ledger().page(any, Optional.empty(), 1)).isEmpty()) {
-      asking.ask(node -> new Lookup(node).node(name, info.node()));
+        && client.ask(node -> node.ledger().page(any, Optional.empty(), 1)).isEmpty()) {
+      client.ask(node -> new Lookup(node).node(name, info.node()));
     }
     return places;
   }
@@ -245,14 +245,14 @@ final class TaskCalls {
 
   /** Runs a command for one task. */
   private ApiAnswer ofTask(Arguments arguments, String verb, Function<TaskKey, Command> command) {
-    TaskKey task = asking.ask(node -> new Lookup(node).task(arguments.text("id")).id().key());
-    return asking.command(command.apply(task), verb);
+    TaskKey task = client.ask(node -> new Lookup(node).task(arguments.text("id")).id().key());
+    return client.command(command.apply(task), verb);
   }
 
   /** Answers with a document about one task. */
   private ApiAnswer task(Arguments arguments, BiFunction<TaskDocuments, TaskView, Row> document) {
     String id = arguments.text("id");
-    return asking.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
+    return client.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
   }
 
   private TaskDocuments documentsOf(SwarmNode node) {

@@ -295,7 +295,7 @@ final class TaskCheck {
   }
 
   private static String meant(String typed, Collection<String> known) {
-    return Nearest.of(typed, known)
+    return DidYouMean.of(typed, known)
         .map(word -> "did you mean \"" + word + "\"? All: ")
         .orElse("all: ");
   }

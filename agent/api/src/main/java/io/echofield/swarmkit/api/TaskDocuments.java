@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
@@ -33,7 +33,7 @@ final class TaskDocuments {
   private final long nowMillis;
   private final EntryDocuments entries;
 
-  TaskDocuments(SwarmNode node, AlarmBook book, long nowMillis) {
+  TaskDocuments(SwarmNode node, AlarmIndex book, long nowMillis) {
     this.node = node;
     this.names = new NodeNames(node);
     this.order = new TaskOrder(node, nowMillis);
@@ -136,7 +136,7 @@ final class TaskDocuments {
     String next = ReasonParts.next(reason);
     document.put("next", next.isEmpty() ? "nothing" : next);
     document.put("nothing_to_do", next.isEmpty());
-    RepairStory.of(node, task).ifPresent(story -> story.put(document, reason, nowMillis));
+    RepairTimeline.of(node, task).ifPresent(story -> story.put(document, reason, nowMillis));
     return document;
   }
 

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -36,7 +36,7 @@ final class TaskReasons {
   private final PeerPauses pauses;
   private final boolean isLinked;
 
-  TaskReasons(SwarmNode node, AlarmBook book, NodeNames names, long nowMillis) {
+  TaskReasons(SwarmNode node, AlarmIndex book, NodeNames names, long nowMillis) {
     this.pauses = new PeerPauses(book);
     this.node = node;
     this.names = names;

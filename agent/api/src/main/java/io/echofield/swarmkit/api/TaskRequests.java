@@ -36,7 +36,7 @@ final class TaskRequests {
   /** Entries that are read in one step: a few milliseconds of the node's thread. */
   private static final int SLICE_SEQS = 256;
 
-  private final Asking asking;
+  private final NodeClient client;
 
   /** The answers to the latest requests, oldest first. Guarded by itself. */
   private final Map<Bytes, CompletableFuture<ApiAnswer>> known =
@@ -49,8 +49,8 @@ final class TaskRequests {
         }
       };
 
-  TaskRequests(Asking asking) {
-    this.asking = asking;
+  TaskRequests(NodeClient client) {
+    this.client = client;
   }
 
   static boolean isId(String text) {
@@ -98,10 +98,10 @@ final class TaskRequests {
       Optional<TaskId> earlier = repeated ? find(request) : Optional.empty();
       answer =
           earlier.isPresent()
-              ? marked(Asking.accepted("task.add", earlier), true)
+              ? marked(NodeClient.accepted("task.add", earlier), true)
               : marked(add.get(), false);
       return answer;
-    } catch (Refusal e) {
+    } catch (CallRefusal e) {
       answer = e.answer();
       return answer;
     } finally {
@@ -126,7 +126,7 @@ final class TaskRequests {
   /** Returns the task that this node added with a salt, if it is among its newest entries. */
   private Optional<TaskId> find(Bytes salt) {
     List<LogState> logs =
-        asking.ask(
+        client.ask(
             node ->
                 node.ledger().logs().values().stream()
                     .filter(log -> log.log().author().equals(node.self()))
@@ -135,7 +135,7 @@ final class TaskRequests {
       long last = Math.max(0, log.maxSeq() - LOOK_BACK_SEQS);
       for (long to = log.maxSeq(); to > last; to -= SLICE_SEQS) {
         long end = to;
-        Optional<TaskId> found = asking.ask(node -> find(salt, node, log.log(), end));
+        Optional<TaskId> found = client.ask(node -> find(salt, node, log.log(), end));
         if (found.isPresent()) {
           return found;
         }

@@ -19,10 +19,10 @@ final class TaskSearch {
   /** Rows that are sorted in one step: some milliseconds of the node's thread. */
   private static final int PAGE_TASKS = 1_000;
 
-  private final Asking asking;
+  private final NodeClient client;
 
-  TaskSearch(Asking asking) {
-    this.asking = asking;
+  TaskSearch(NodeClient client) {
+    this.client = client;
   }
 
   /**
@@ -34,16 +34,17 @@ final class TaskSearch {
   record Found(List<TaskPlace> places, Optional<TaskPlace> next) {}
 
   Found find(String text, TaskFilter filter, Optional<TaskPlace> after, int max) {
-    TaskWords words = asking.ask(node -> TaskWords.of(text, word -> named(node, word)));
+    TaskWords words = client.ask(node -> TaskWords.of(text, word -> named(node, word)));
     List<TaskPlace> found = new ArrayList<>();
     Optional<TaskPlace> last = after;
     for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
       Optional<TaskPlace> from = last;
       List<TaskPlace> page =
-          asking.ask(node -> node.ledger().search(filter, words, from, PAGE_TASKS));
-      for (int at = 0; at < page.size() && found.size() <= max; at += Asking.SLICE_TASKS) {
-        List<TaskPlace> slice = page.subList(at, Math.min(page.size(), at + Asking.SLICE_TASKS));
-        found.addAll(asking.ask(node -> having(words, slice, node)));
+          client.ask(node -> node.ledger().search(filter, words, from, PAGE_TASKS));
+      for (int at = 0; at < page.size() && found.size() <= max; at += NodeClient.SLICE_TASKS) {
+        List<TaskPlace> slice =
+            page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));
+        found.addAll(client.ask(node -> having(words, slice, node)));
       }
       if (found.size() > max) {
         return new Found(found.subList(0, max), Optional.of(found.get(max - 1)));

@@ -129,7 +129,7 @@ public final class Words {
     } else if (value instanceof Reason.Span span) {
       return Spans.about(span.millis());
     } else if (value instanceof Reason.Time time) {
-      return ComingTime.text(
+      return ReturnTimeFormat.text(
           Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());
     }
     return value instanceof List<?> list

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.CallForm.Argument;
+import io.echofield.swarmkit.api.CallSignature.Argument;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,13 +19,13 @@ class CheckedCallTest {
   private final List<Map<String, Object>> passed = new ArrayList<>();
 
   static Stream<String> calls() {
-    return CallForm.all().map(CallForm::name);
+    return CallSignature.all().map(CallSignature::name);
   }
 
   @ParameterizedTest
   @MethodSource("calls")
   void everyArgumentHasABoundWhateverItsType(String verb) {
-    for (Argument argument : CallForm.named(verb).orElseThrow().arguments()) {
+    for (Argument argument : CallSignature.named(verb).orElseThrow().arguments()) {
       String text = "x".repeat(argument.charactersMax() + 1);
       for (Object value : List.of(text, List.of(text), Map.of(text, "x"))) {
         ApiAnswer answer = call(verb, Map.of(argument.name(), value));

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
@@ -84,7 +84,7 @@ class HealthReasonsTest {
   }
 
   private Map<String, Object> why() {
-    CuresElsewhere elsewhere = new CuresElsewhere();
+    PeerRepairCounts elsewhere = new PeerRepairCounts();
     first.core().ledger().reader().tasks(Optional.empty(), 100).stream()
         .flatMap(key -> first.core().ledger().task(key).stream())
         .forEach(task -> elsewhere.add(task, first.author()));
@@ -193,6 +193,6 @@ class HealthReasonsTest {
             .flatMap(key -> first.core().ledger().task(key).stream())
             .findFirst()
             .orElseThrow();
-    return new TaskDocuments(first.core(), new AlarmBook(), nowMillis()).why(task);
+    return new TaskDocuments(first.core(), new AlarmIndex(), nowMillis()).why(task);
   }
 }

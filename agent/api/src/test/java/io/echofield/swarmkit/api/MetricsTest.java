@@ -40,8 +40,8 @@ class MetricsTest {
 
   private String text(List<LinkStatus> links) {
     long now = VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis();
-    Sight sight = Sight.of(node.core(), info, links, new FleetMemory(), now);
-    return Metrics.of(sight, Problems.of(sight, List.of()), 0);
+    NodeSnapshot snapshot = NodeSnapshot.of(node.core(), info, links, new FleetHistory(), now);
+    return Metrics.of(snapshot, Problems.of(snapshot, List.of()), 0);
   }
 
   @Test

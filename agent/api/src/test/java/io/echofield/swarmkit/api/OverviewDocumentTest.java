@@ -37,9 +37,10 @@ class OverviewDocumentTest {
             () -> "",
             List::of,
             any -> Optional.empty());
-    Sight sight = Sight.of(van.core(), info, List.of(), new FleetMemory(), van.wallMillis());
+    NodeSnapshot snapshot =
+        NodeSnapshot.of(van.core(), info, List.of(), new FleetHistory(), van.wallMillis());
 
-    Map<?, ?> headline = (Map<?, ?>) OverviewDocument.of(sight, List.of()).get("headline");
+    Map<?, ?> headline = (Map<?, ?>) OverviewDocument.of(snapshot, List.of()).get("headline");
 
     assertThat(headline.get("code")).isEqualTo(code);
   }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Known;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
@@ -60,8 +60,8 @@ class ProblemsTest {
   private final List<VirtualNode> huts =
       Stream.of("hut-1", "hut-2", "hut-3").map(name -> swarm.node(name, ridge)).toList();
   private final List<Reason> outside = new ArrayList<>();
-  private FleetMemory memory = new FleetMemory();
-  private FleetMemory.Kept kept;
+  private FleetHistory memory = new FleetHistory();
+  private FleetHistory.Kept kept;
   private long ridgeSince;
 
   @BeforeEach
@@ -100,7 +100,7 @@ class ProblemsTest {
     int changes = 0;
     for (long passed = 0; passed < minutes * MINUTE; passed += 10_000) {
       swarm.run(10_000);
-      Optional<FleetMemory.Kept> changed = memory.glance(base.core(), links(), base.wallMillis());
+      Optional<FleetHistory.Kept> changed = memory.glance(base.core(), links(), base.wallMillis());
       kept = changed.orElse(kept);
       changes += changed.isPresent() ? 1 : 0;
     }
@@ -113,7 +113,7 @@ class ProblemsTest {
     swarm.run(20 * MINUTE);
     base.start();
     ridgeSince = base.wallMillis();
-    memory = new FleetMemory();
+    memory = new FleetHistory();
     memory.recall(kept);
     run(2);
   }
@@ -132,8 +132,8 @@ class ProblemsTest {
     while (!base.core().ledger().listNext() || !memory.book().follow(base.core())) {
       swarm.run(1);
     }
-    Sight sight = Sight.of(base.core(), info, links(), memory, base.wallMillis());
-    return Problems.rows(Problems.of(sight, outside), base.wallMillis());
+    NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links(), memory, base.wallMillis());
+    return Problems.rows(Problems.of(snapshot, outside), base.wallMillis());
   }
 
   private List<String> brief() {
@@ -452,7 +452,7 @@ class ProblemsTest {
   void aStartTimeFromBeforeTheClockWasSetIsDiscarded() {
     van.crash();
     run(10);
-    kept.spells().replaceAll((key, one) -> new FleetMemory.Spell(one.state(), 60_000, true));
+    kept.spells().replaceAll((key, one) -> new FleetHistory.Spell(one.state(), 60_000, true));
     restartBase(() -> {});
     assertThat(brief()).containsExactly("silent [van] on-site");
   }
@@ -568,7 +568,8 @@ class ProblemsTest {
     long until = base.wallMillis() + 600 * MINUTE;
     for (VirtualNode hut : huts) {
       assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] you");
-      base.command(AlarmTasks.known(hut.author(), Known.MISSING, HealthState.CRITICAL, until, ""));
+      base.command(
+          AlarmTasks.known(hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     }
     assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] nobody");
     ridge.appear();

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.Card;
@@ -70,7 +70,7 @@ class TaskReasonsTest {
   }
 
   private TaskDocuments documents(VirtualNode node) {
-    AlarmBook book = new AlarmBook();
+    AlarmIndex book = new AlarmIndex();
     while (!node.core().ledger().listNext() || !book.follow(node.core())) {
       // continues
     }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.alarm.AlarmBook;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -151,6 +151,6 @@ class TaskSentencesTest {
 
   private TaskDocuments documents(VirtualNode node) {
     return new TaskDocuments(
-        node.core(), new AlarmBook(), VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
+        node.core(), new AlarmIndex(), VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
   }
 }

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.calls.CallRouter;
 import io.echofield.swarmkit.app.calls.ChangeGate;
 import io.echofield.swarmkit.app.events.EventFeed;
-import io.echofield.swarmkit.app.events.Listeners;
+import io.echofield.swarmkit.app.events.EventListeners;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.membership.SwarmMove;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -58,7 +58,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final boolean live;
   private final ChangeGate gate = new ChangeGate();
   private final AgentCalls api = new CallRouter(this, gate);
-  private final Listeners listeners = new Listeners();
+  private final EventListeners listeners = new EventListeners();
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -67,7 +67,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   private final List<AutoCloseable> beside = new ArrayList<>();
   private Optional<FolderLock> hold = Optional.empty();
-  private Optional<HttpDoors> doors = Optional.empty();
+  private Optional<HttpServers> doors = Optional.empty();
   private Optional<AgentRegistration> registration = Optional.empty();
 
   /** Where the settings come from; empty if a program made them. */
@@ -175,7 +175,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot write in the data folder " + folder + ": " + Reasons.of(e),
+          "cannot write in the data folder " + folder + ": " + FileErrors.of(e),
           Files.exists(folders.keys())
               ? "make that disk writable or free some space there, then start the node again"
               : "make it writable, or choose another one with --data-dir",
@@ -343,7 +343,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   /** The port of the API; 0 if this is no running agent. */
   public int httpPort() {
-    return doors.map(HttpDoors::port).orElse(0);
+    return doors.map(HttpServers::port).orElse(0);
   }
 
   /**
@@ -431,7 +431,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   private void serve(RunningAgents where) throws AgentException {
-    HttpDoors opened = HttpDoors.open(settings, api, this::feed);
+    HttpServers opened = HttpServers.open(settings, api, this::feed);
     beside.add(opened);
     doors = Optional.of(opened);
     AgentRegistration made =
@@ -448,7 +448,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   @Override
-  public Optional<HttpDoors> doors() {
+  public Optional<HttpServers> doors() {
     return doors;
   }
 }

@@ -7,16 +7,16 @@ import io.echofield.swarmkit.api.AgentApi;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.FleetMemory;
+import io.echofield.swarmkit.api.FleetHistory;
 import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.app.carry.BundleAuthor;
 import io.echofield.swarmkit.app.carry.CarryCalls;
 import io.echofield.swarmkit.app.carry.Inboxes;
-import io.echofield.swarmkit.app.carry.Maker;
 import io.echofield.swarmkit.app.events.CausesFile;
-import io.echofield.swarmkit.app.events.EventBook;
+import io.echofield.swarmkit.app.events.EventLogger;
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.history.HistoryExchange;
-import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.jobs.OrderRegistry;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HomeAssistant;
@@ -29,16 +29,16 @@ import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.JoinResponder;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
-import io.echofield.swarmkit.app.notices.AlarmDuty;
-import io.echofield.swarmkit.app.notices.AliveDuty;
-import io.echofield.swarmkit.app.notices.NoticeOffice;
+import io.echofield.swarmkit.app.notices.AlertService;
+import io.echofield.swarmkit.app.notices.HeartbeatService;
+import io.echofield.swarmkit.app.notices.NoticeDispatcher;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.app.pause.Pauses;
 import io.echofield.swarmkit.app.pause.SwarmPauseEnd;
 import io.echofield.swarmkit.app.settings.KeptSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
-import io.echofield.swarmkit.app.shared.SharedDuty;
 import io.echofield.swarmkit.app.shared.SharedFile;
+import io.echofield.swarmkit.app.shared.SharedSettingsService;
 import io.echofield.swarmkit.app.traffic.TrafficCounter;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Reply;
@@ -79,12 +79,12 @@ public final class AgentNode implements AutoCloseable {
   private volatile Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
-  private Optional<EventBook> events = Optional.empty();
-  private Optional<NoticeOffice> notices = Optional.empty();
-  private Optional<AliveDuty> alive = Optional.empty();
+  private Optional<EventLogger> events = Optional.empty();
+  private Optional<NoticeDispatcher> notices = Optional.empty();
+  private Optional<HeartbeatService> alive = Optional.empty();
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private volatile Optional<TrafficCounter> traffic = Optional.empty();
-  private Optional<SharedDuty> shared = Optional.empty();
+  private Optional<SharedSettingsService> shared = Optional.empty();
   private boolean running;
 
   /** Other ones once shared settings change its checks and rules. */
@@ -112,7 +112,7 @@ public final class AgentNode implements AutoCloseable {
             settings.topicRoot(),
             settings.dataDir(),
             live,
-            AlarmDuty.settings(settings.notices()),
+            AlertService.settings(settings.notices()),
             this::brokerText,
             this::problems,
             link -> traffic.flatMap(counter -> counter.use(link)));
@@ -126,7 +126,7 @@ public final class AgentNode implements AutoCloseable {
     this.inboxes =
         new Inboxes(
             settings.nodeId(),
-            () -> new Maker(identity.signer(), identity.swarm().swarmId()),
+            () -> new BundleAuthor(identity.signer(), identity.swarm().swarmId()),
             driver,
             carry);
     this.authority = new Authority(new NodeFolders(settings.dataDir()).keys(), identity, driver);
@@ -154,11 +154,11 @@ public final class AgentNode implements AutoCloseable {
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Admissions admissions = Admissions.load(folder.keys(), settings.topicRoot());
     Plugins plugins = Plugins.find();
-    NodeParts parts =
+    NodeComposition parts =
         plugins.with(
             settings.remediation().actions(),
-            more -> NodeParts.live(Stage.TOOL, settings, identity, brokers, more),
-            more -> NodeParts.live(Stage.PRODUCTION, settings, identity, brokers, more));
+            more -> NodeComposition.live(Stage.TOOL, settings, identity, brokers, more),
+            more -> NodeComposition.live(Stage.PRODUCTION, settings, identity, brokers, more));
     plugins.leftOut().forEach(jar -> LOG.warn("plugins reason=\"{}\"", jar));
     Injector injector = parts.injector();
     AgentNode node = new AgentNode(settings, identity, admissions, injector, true, stop);
@@ -167,13 +167,13 @@ public final class AgentNode implements AutoCloseable {
       node.histories.start(node.driver);
       node.open(true);
       CausesFile causes = new CausesFile(folder.causes());
-      FleetMemory.Kept earlier = causes.read();
+      FleetHistory.Kept earlier = causes.read();
       node.api.recall(earlier);
       node.traffic =
           Optional.of(TrafficCounter.start(folder.traffic(), settings.links(), node.driver));
       node.events =
           Optional.of(
-              EventBook.start(
+              EventLogger.start(
                   folder.events(), settings.nodeId().text(), node.api, node.driver, causes));
       node.welcome(injector.getInstance(EnrolmentDispatcher.class));
       KeptSettings.read(folder).inboxes(settings).forEach(node.inboxes::add);
@@ -184,15 +184,15 @@ public final class AgentNode implements AutoCloseable {
               .map(prefix -> new HomeAssistant(settings, prefix, identity, node.driver, node.api));
       home.ifPresent(devices -> node.closers.add(devices::close));
       node.notices = Optional.of(parts.notices());
-      AlarmDuty alarms =
-          AlarmDuty.start(
+      AlertService alarms =
+          AlertService.start(
               settings,
               folder.notices(),
               node.driver,
               parts.notices(),
               earlier.lastLinks(),
               node::waitsForBroker);
-      node.alive = AliveDuty.start(settings, parts.notices(), alarms);
+      node.alive = HeartbeatService.start(settings, parts.notices(), alarms);
       node.alive.ifPresent(duty -> node.closers.add(duty::close));
       node.closers.add(alarms::close);
       if (identity.closed().isPresent()) {
@@ -230,9 +230,10 @@ public final class AgentNode implements AutoCloseable {
             Optional.of(HubHost.start(settings, identity, admissions.invitations(), node.driver));
       }
       if (identity.closed().isPresent()) {
-        Refit refit = new Refit(parts);
+        SettingsReloader refit = new SettingsReloader(parts);
         node.shared =
-            Optional.of(new SharedDuty(own, stored, node.driver, next -> node.use(next, refit)));
+            Optional.of(
+                new SharedSettingsService(own, stored, node.driver, next -> node.use(next, refit)));
         node.shared.get().start();
       }
       return node;
@@ -242,8 +243,8 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** See {@link SharedDuty.Node#use}. */
-  private boolean use(Settings next, Refit refit) {
+  /** See {@link SharedSettingsService.Node#use}. */
+  private boolean use(Settings next, SettingsReloader refit) {
     boolean used = next.equals(settings) || refit.to(next);
     if (used) {
       settings = next;
@@ -255,7 +256,7 @@ public final class AgentNode implements AutoCloseable {
   /** Returns the shared settings with which the node runs or would start, the last on top. */
   public List<SharedText> sharedTexts() {
     return shared
-        .map(SharedDuty::texts)
+        .map(SharedSettingsService::texts)
         .orElseGet(() -> SharedFile.read(settings.dataDir()).texts());
   }
 
@@ -279,7 +280,7 @@ public final class AgentNode implements AutoCloseable {
     Settings settings =
         SharedFile.read(folder.root()).over(KeptSettings.read(folder).over(configured));
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
-    Injector injector = NodeParts.offline(settings, identity);
+    Injector injector = NodeComposition.offline(settings, identity);
     Admissions admissions = Admissions.load(folder.keys(), settings.topicRoot());
     AgentNode node = new AgentNode(settings, identity, admissions, injector, false, stop);
     try {
@@ -345,17 +346,17 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Recent events; empty for a node that does not run. */
-  public Optional<EventBook> events() {
+  public Optional<EventLogger> events() {
     return events;
   }
 
   /** Where messages to people leave; empty for a node that does not run. */
-  public Optional<NoticeOffice> notices() {
+  public Optional<NoticeDispatcher> notices() {
     return notices;
   }
 
   /** Returns what calls the dead man's switch; empty without one, or if the node does not run. */
-  public Optional<AliveDuty> alive() {
+  public Optional<HeartbeatService> alive() {
     return alive;
   }
 
@@ -383,8 +384,8 @@ public final class AgentNode implements AutoCloseable {
 
   /** Stops the node. Unless that is {@code planned}, its peers expect it back. */
   void close(boolean planned) {
-    shared.ifPresent(SharedDuty::close);
-    events.ifPresent(EventBook::close);
+    shared.ifPresent(SharedSettingsService::close);
+    events.ifPresent(EventLogger::close);
     closers.forEach(Runnable::run);
     nearby.ifPresent(NearbyBrokers::close);
 
@@ -480,12 +481,12 @@ public final class AgentNode implements AutoCloseable {
     if (closed().isPresent() && authority.hasLeft()) {
       problems.add(ProblemCode.REMOVED.reason());
     }
-    problems.addAll(ConfiguredRehearsals.problems(settings));
-    problems.addAll(OrderBook.problems(catalog.orders()));
-    shared.map(SharedDuty::problems).ifPresent(problems::addAll);
+    problems.addAll(DryRunSettings.problems(settings));
+    problems.addAll(OrderRegistry.problems(catalog.orders()));
+    shared.map(SharedSettingsService::problems).ifPresent(problems::addAll);
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);
-    notices.map(NoticeOffice::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
-    alive.map(AliveDuty::row).flatMap(NoticeReport::aliveProblem).ifPresent(problems::add);
+    notices.map(NoticeDispatcher::rows).map(NoticeReport::problems).ifPresent(problems::addAll);
+    alive.map(HeartbeatService::row).flatMap(NoticeReport::aliveProblem).ifPresent(problems::add);
     return problems;
   }
 

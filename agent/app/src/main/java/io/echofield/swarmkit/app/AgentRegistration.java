@@ -46,7 +46,7 @@ final class AgentRegistration implements AutoCloseable {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot make the agent known to this user: " + Reasons.of(e),
+          "cannot make the agent known to this user: " + FileErrors.of(e),
           "set XDG_RUNTIME_DIR",
           e);
     }

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.app.membership.keys.KeyRequests;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
-import io.echofield.swarmkit.app.membership.roster.KeyCourier;
+import io.echofield.swarmkit.app.membership.roster.RosterResender;
 import io.echofield.swarmkit.app.membership.roster.RosterWatch;
 import io.echofield.swarmkit.check.host.Reach;
 import io.echofield.swarmkit.core.heal.Term;
@@ -28,9 +28,9 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncSettings;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.Clocks;
-import io.echofield.swarmkit.driver.Companion;
-import io.echofield.swarmkit.driver.FrameScout;
+import io.echofield.swarmkit.driver.FrameInterceptor;
 import io.echofield.swarmkit.driver.HealthText;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -237,8 +237,8 @@ public final class CoreModule extends AbstractModule {
     }
     Ed25519Verifier verifier = new Ed25519Verifier();
     KeyRequests requests = new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier);
-    KeyCourier courier =
-        new KeyCourier(requests, verifier.author(authority.get()), entries, new SecureRandom());
+    RosterResender courier =
+        new RosterResender(requests, verifier.author(authority.get()), entries, new SecureRandom());
     enrolment.handleKeys(courier::received);
     enrolment.awaitWhile(courier::awaitsAnswer);
     return Optional.of(new RosterWatch(identity.keys(), courier));
@@ -257,8 +257,8 @@ public final class CoreModule extends AbstractModule {
       EnrolmentDispatcher enrolment,
       Optional<RosterWatch> watch,
       HistoryExchange histories,
-      FrameScout scout) {
-    Companion companion =
+      FrameInterceptor scout) {
+    AfterCommitHook companion =
         (driver, node, now) -> {
           histories.attend(node, now);
           return watch.isPresent() ? watch.get().attend(driver, node, now) : Long.MAX_VALUE;
@@ -279,7 +279,7 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  FrameScout scout(HistoryExchange histories) {
+  FrameInterceptor scout(HistoryExchange histories) {
     return histories::coming;
   }
 }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.FolderDisk;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -138,7 +138,7 @@ public record NodeFolders(Path root) {
         Files.createDirectories(root.toAbsolutePath().getParent());
         makeRoot();
       }
-      if (!unprotected && UnixRights.areMissing(root)) {
+      if (!unprotected && UnixPermissions.areMissing(root)) {
         if (isNew) {
           Files.delete(root);
         }
@@ -154,7 +154,7 @@ public record NodeFolders(Path root) {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot make or write the data folder " + root + ": " + Reasons.of(e),
+          "cannot make or write the data folder " + root + ": " + FileErrors.of(e),
           "make it writable, or choose another one with --data-dir",
           e);
     }

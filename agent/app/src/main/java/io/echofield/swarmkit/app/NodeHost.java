@@ -45,7 +45,7 @@ public interface NodeHost {
   boolean isOneOfSeveral();
 
   /** The HTTP servers for commands and browsers; empty if this is no running agent. */
-  Optional<HttpDoors> doors();
+  Optional<HttpServers> doors();
 
   boolean isClosed();
 }

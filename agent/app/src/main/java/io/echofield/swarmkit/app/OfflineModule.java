@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.Multibinder;
-import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.jobs.OrderRegistry;
 import io.echofield.swarmkit.core.node.Event;
 import io.echofield.swarmkit.core.node.ExecutionGate;
 import io.echofield.swarmkit.core.node.Job;
@@ -30,7 +30,7 @@ final class OfflineModule extends AbstractModule {
   @Provides
   @Singleton
   ActionCatalog catalog(Settings settings) {
-    return new ActionCatalog(settings.remediation().actions(), () -> OrderBook.read(settings));
+    return new ActionCatalog(settings.remediation().actions(), () -> OrderRegistry.read(settings));
   }
 
   @Provides

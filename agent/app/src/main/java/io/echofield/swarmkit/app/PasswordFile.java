@@ -23,7 +23,7 @@ public final class PasswordFile {
     try {
       text = FileText.read(file, BYTES_MAX);
     } catch (IOException e) {
-      throw new IOException("cannot read the password file " + file + ": " + Reasons.of(e), e);
+      throw new IOException("cannot read the password file " + file + ": " + FileErrors.of(e), e);
     }
     int end = text.length();
     while (end > 0 && LINE_ENDS.indexOf(text.charAt(end - 1)) >= 0) {

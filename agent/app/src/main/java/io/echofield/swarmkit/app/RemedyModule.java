@@ -7,7 +7,7 @@ import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.history.HealthHistory;
 import io.echofield.swarmkit.app.jobs.HostJobs;
 import io.echofield.swarmkit.app.jobs.MachineBusy;
-import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.jobs.OrderRegistry;
 import io.echofield.swarmkit.app.jobs.RecordedJobs;
 import io.echofield.swarmkit.app.notices.PowerNotices;
 import io.echofield.swarmkit.app.pause.Pauses;
@@ -23,7 +23,7 @@ import io.echofield.swarmkit.machine.Interfaces;
 import io.echofield.swarmkit.machine.Mounts;
 import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.Services;
-import io.echofield.swarmkit.notice.NoticeDesk;
+import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
@@ -33,10 +33,10 @@ import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.DiagnosedHandler;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import jakarta.inject.Singleton;
@@ -51,7 +51,7 @@ import java.util.Set;
 /** The allow-list, the gate in front of it, and the handlers by name. */
 final class RemedyModule extends AbstractModule {
   private final Settings settings;
-  private final NoticeDesk desk;
+  private final NoticeSink desk;
   private final PowerNotices power;
   private final Interfaces interfaces;
   private final Mounts mounts;
@@ -69,7 +69,7 @@ final class RemedyModule extends AbstractModule {
     }
   }
 
-  RemedyModule(Settings settings, NoticeDesk desk, PowerNotices power, Memory memory) {
+  RemedyModule(Settings settings, NoticeSink desk, PowerNotices power, Memory memory) {
     this.settings = settings;
     this.desk = desk;
     this.power = power;
@@ -99,7 +99,7 @@ final class RemedyModule extends AbstractModule {
     handlers
         .addBinding(RestartHandler.NAME)
         .toInstance(new RestartHandler(new Services(), interfaces));
-    handlers.addBinding(CommandHandler.NAME).toInstance(new CommandHandler());
+    handlers.addBinding(ProgramHandler.NAME).toInstance(new ProgramHandler());
     handlers.addBinding(PowerHandler.REBOOT).toInstance(PowerHandler.reboot(root));
     handlers.addBinding(PowerHandler.POWEROFF).toInstance(PowerHandler.poweroff(root));
     if (needsMemory()) {
@@ -137,7 +137,7 @@ final class RemedyModule extends AbstractModule {
   @Singleton
   ActionCatalog catalog(Set<Action> actions) {
     List<Action> all = List.copyOf(actions);
-    return new ActionCatalog(all, new OrderBook(settings, all));
+    return new ActionCatalog(all, new OrderRegistry(settings, all));
   }
 
   @Provides
@@ -146,7 +146,7 @@ final class RemedyModule extends AbstractModule {
     return new SafetyGate(
         catalog,
         new PrecautionPolicy(settings.remediation().repairs().limits()),
-        new ConfiguredRehearsals(settings),
+        new DryRunSettings(settings),
         this::situation);
   }
 

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.HttpAgentCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
-import io.echofield.swarmkit.app.agents.DiskPatience;
+import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public record RunningAgent(
    */
   public AgentCalls calls(int timeoutMillis) throws IOException {
     ApiToken token =
-        DiskPatience.await(
+        TimedFileReads.await(
             () ->
                 stranger.isPresent()
                     ? ApiToken.read(tokenFile, stranger.get())

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.app.agents.AgentRecord;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.app.agents.ClosedService;
-import io.echofield.swarmkit.app.agents.DiskPatience;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.agents.ServiceFolder;
+import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -90,7 +90,7 @@ public final class RunningAgents {
     } else if (known == 0) {
       LOG.warn(
           "known=data-dir reason=\"{}\" next=\"name it: --data-dir {}\"",
-          Reasons.of(faults.get(0)),
+          FileErrors.of(faults.get(0)),
           agent.dataDir());
     }
   }
@@ -228,7 +228,7 @@ public final class RunningAgents {
   /** Returns the agent that is running on a data folder, by the record in it. */
   private static Optional<RunningAgent> on(Path dataDir) {
     try {
-      return DiskPatience.await(() -> AgentRecord.read(new NodeFolders(dataDir).running()))
+      return TimedFileReads.await(() -> AgentRecord.read(new NodeFolders(dataDir).running()))
           .filter(agent -> agent.process().isAlive());
     } catch (IOException e) {
       return Optional.empty(); // the code that opens the folder reports the fault
@@ -243,7 +243,7 @@ public final class RunningAgents {
   /** Resolves links, since one folder may have several paths. */
   private static Path real(Path folder) {
     try {
-      return DiskPatience.await(folder::toRealPath);
+      return TimedFileReads.await(folder::toRealPath);
     } catch (IOException e) {
       // The folder is gone or unreachable: compare its name.
       return folder.toAbsolutePath().normalize();

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.app.settings.ConfigFile;
 import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.FlagReader;
 import io.echofield.swarmkit.app.settings.Layer;
-import io.echofield.swarmkit.app.settings.SettingsChoice;
+import io.echofield.swarmkit.app.settings.SettingsResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class SettingsLoader {
     Optional<ConfigFile> file = ConfigFile.find(flags, surroundings, faults);
     Layer written =
         file.flatMap(found -> found.read(surroundings, faults, notices)).orElseGet(Layer::new);
-    SettingsChoice choice = new SettingsChoice(typed, written, surroundings, faults, notices);
+    SettingsResolver choice = new SettingsResolver(typed, written, surroundings, faults, notices);
     Settings settings = choice.settings();
     return faults.isEmpty()
         ? new SettingsResult.Loaded(settings, notices, choice.chosen(), file.map(ConfigFile::path))

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.settings.KeptSettings;
-import io.echofield.swarmkit.app.settings.explain.Obstacles;
+import io.echofield.swarmkit.app.settings.explain.Preflight;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public sealed interface SettingsResult {
      * nothing.
      */
     public List<String> obstacles() {
-      return Obstacles.ofThisMachine().lines(settings, chosen, file);
+      return Preflight.ofThisMachine().lines(settings, chosen, file);
     }
   }
 

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.BundleTaker;
+import io.echofield.swarmkit.app.carry.BundleImporter;
 import io.echofield.swarmkit.app.carry.CarryException;
-import io.echofield.swarmkit.app.ledger.LedgerCare;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
@@ -176,10 +176,11 @@ class CarriedByHandIT {
   }
 
   private static long entries(Agent agent, Path stick) throws IOException {
-    BundleTaker taker = new BundleTaker(agent.api(), Optional.empty(), (doing, done, all) -> {});
+    BundleImporter taker =
+        new BundleImporter(agent.api(), Optional.empty(), (doing, done, all) -> {});
     long entries = 0;
     for (String name : names(stick)) {
-      BundleTaker.Checked checked = taker.check(stick.resolve(name), false);
+      BundleImporter.Checked checked = taker.check(stick.resolve(name), false);
       assertThat(checked.fault()).isEmpty();
       entries += checked.head().manifest().entries();
     }
@@ -213,26 +214,30 @@ class CarriedByHandIT {
       ok(stranger, "join", Map.of("membership", next, "rename", true));
       ok(stranger, "task.add", Map.of("action", "notify", "params", Map.of("text", "x")));
       export(stranger, file);
-      BundleTaker taker = new BundleTaker(van.api(), Optional.empty(), (doing, done, all) -> {});
+      BundleImporter taker =
+          new BundleImporter(van.api(), Optional.empty(), (doing, done, all) -> {});
       assertThat(refusal(taker, file, false)).contains("which is not a member");
-      BundleTaker.Taken taken = taker.take(taker.check(file, true));
+      BundleImporter.Taken taken = taker.take(taker.check(file, true));
       assertThat(taken.checked().maker()).isEqualTo("van-3");
       assertThat(taken.fresh()).isPositive();
       assertThat(taker.take(taker.check(file, true)).fresh()).isZero();
 
       ok(base, "swarm.remove", Map.of("node", "van-3"));
-      BundleTaker atBase = new BundleTaker(base.api(), Optional.empty(), (doing, done, all) -> {});
+      BundleImporter atBase =
+          new BundleImporter(base.api(), Optional.empty(), (doing, done, all) -> {});
       assertThat(refusal(atBase, file, true)).contains("written by van-3, which was removed");
     }
     try (Agent other = start("other")) {
-      BundleTaker taker = new BundleTaker(other.api(), Optional.empty(), (doing, done, all) -> {});
+      BundleImporter taker =
+          new BundleImporter(other.api(), Optional.empty(), (doing, done, all) -> {});
       assertThat(refusal(taker, file, true)).contains("is from another swarm");
     }
   }
 
-  private static String refusal(BundleTaker taker, Path file, boolean mayTake) throws IOException {
+  private static String refusal(BundleImporter taker, Path file, boolean mayTake)
+      throws IOException {
     try {
-      BundleTaker.Checked unused = taker.check(file, mayTake);
+      BundleImporter.Checked unused = taker.check(file, mayTake);
       throw new AssertionError("taken: " + unused);
     } catch (CarryException e) {
       assertThat(e.exit()).isEqualTo(Exit.DENIED);
@@ -242,7 +247,7 @@ class CarriedByHandIT {
 
   private static void export(Agent agent, Path file) throws AgentException {
     BundleFiles.Written written =
-        LedgerCare.of(agent.configured().dataDir(), "swarm", "test")
+        LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
             .export(
                 file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty(), (doing, done, all) -> {});
     assertThat(written.files()).containsExactly(file);

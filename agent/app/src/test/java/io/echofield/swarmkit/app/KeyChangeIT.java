@@ -7,11 +7,11 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -62,8 +62,8 @@ class KeyChangeIT {
               List.of(),
               0));
     }
-    KeyCeremony ceremony =
-        new KeyCeremony(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)));
+    SwarmGenesis ceremony =
+        new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)));
     swarm = ceremony.make("swarm", members, NOW);
     for (String name : keys.keySet()) {
       swarm.install(keysOf(name));

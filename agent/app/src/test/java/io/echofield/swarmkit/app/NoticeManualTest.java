@@ -7,7 +7,7 @@ import io.echofield.swarmkit.fixtures.WebStandIn.Request;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.host.HostWays;
+import io.echofield.swarmkit.notice.host.HostSenders;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class NoticeManualTest {
         SettingsFixture.write(folder.resolve(file.group(1)), content);
       }
       Settings settings = machine.settings(yaml.replace("/etc/echofield", folder.toString()));
-      HostWays ways = new HostWays((topic, json, deadline) -> {}, Proxies.NONE);
+      HostSenders ways = new HostSenders((topic, json, deadline) -> {}, Proxies.NONE);
       for (Destination to : settings.notices().to()) {
         long deadline = Waits.ampleDeadlineNanos();
         assertThat(ways.to(to).send(NOTICE, deadline)).startsWith("answered 200");

@@ -8,9 +8,9 @@ import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -433,7 +433,7 @@ class SharedSettingsIT {
       members.add(new RosterItem.Member(new NodeId(name), key, rights, List.of(), 0));
     }
     NewSwarm swarm =
-        new KeyCeremony(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
+        new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
             .make("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
     for (String name : names) {
       swarm.install(keys(name));

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.CallForm;
+import io.echofield.swarmkit.api.CallSignature;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.HttpAgentCalls;
 import io.echofield.swarmkit.api.SupportedCalls;
@@ -65,9 +65,9 @@ class SupportedCallsIT {
     SupportedCalls.ALL.forEach(
         call -> made.append("| `" + call.name() + "` | " + call.answer() + " |\n"));
     made.append("\n| call | argument | type | meaning |\n|---|---|---|---|\n");
-    for (CallForm call : SupportedCalls.ALL) {
+    for (CallSignature call : SupportedCalls.ALL) {
       String name = "`" + call.name() + "` ";
-      for (CallForm.Argument one : call.arguments()) {
+      for (CallSignature.Argument one : call.arguments()) {
         made.append(
             "| "
                 + name
@@ -94,7 +94,7 @@ class SupportedCallsIT {
 
   @Test
   void answersHaveTheFieldsThatThePageNames() {
-    for (CallForm call : SupportedCalls.ALL) {
+    for (CallSignature call : SupportedCalls.ALL) {
       ApiAnswer answer = ok(agent, call.name(), arguments(call));
 
       assertThat(answer.document().keySet())
@@ -104,7 +104,7 @@ class SupportedCallsIT {
   }
 
   /** Returns arguments with which a call succeeds, after adding the task that it needs. */
-  private static Map<String, Object> arguments(CallForm call) {
+  private static Map<String, Object> arguments(CallSignature call) {
     return switch (call.name()) {
       case "task.add" -> Map.of("action", "collect-diagnostics");
       case "health.fetch" -> Map.of("node", "base");
@@ -264,7 +264,7 @@ class SupportedCallsIT {
       values.putAll(Map.of("text", "health: {checks: {service: {web: running}}}", "dry_run", true));
       List<Object> before = traces(own, id, folder.resolve("hub"));
 
-      for (CallForm form : CallForm.all().filter(one -> !one.deed().isEmpty()).toList()) {
+      for (CallSignature form : CallSignature.all().filter(one -> !one.deed().isEmpty()).toList()) {
         Map<String, Object> arguments = new HashMap<>(values);
         arguments.keySet().removeIf(key -> !key.equals("dry_run") && !takes(form, key));
         if (!form.name().equals("swarm.create")) {
@@ -278,7 +278,7 @@ class SupportedCallsIT {
     }
   }
 
-  private static boolean takes(CallForm form, String key) {
+  private static boolean takes(CallSignature form, String key) {
     return form.arguments().stream().anyMatch(one -> one.name().equals(key));
   }
 

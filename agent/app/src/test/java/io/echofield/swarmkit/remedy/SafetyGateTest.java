@@ -54,7 +54,7 @@ class SafetyGateTest {
       new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, true);
 
   private final SafetyGate gate =
-      new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), Rehearsals.NONE, () -> AUTO);
+      new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), DryRuns.NONE, () -> AUTO);
   private final People closed = new People(false);
 
   @ParameterizedTest(name = "own {0} in mode {1} -> {2}")
@@ -238,8 +238,8 @@ class SafetyGateTest {
 
   @Test
   void aRuleMayHaveAModeOfItsOwnButNotOnANodeThatIsOff() {
-    Rehearsals ofNewRule =
-        new Rehearsals() {
+    DryRuns ofNewRule =
+        new DryRuns() {
           @Override
           public Optional<RemedyMode> mode(String rule) {
             return Optional.of(RemedyMode.DRY_RUN).filter(mode -> rule.equals("new"));

@@ -76,7 +76,7 @@ final class CommitLoop implements NodeLoop {
   private long companionMono = Long.MAX_VALUE;
   private long nextCommandId;
 
-  /** {@code companion}: see {@link Companion#attend}. */
+  /** {@code companion}: see {@link AfterCommitHook#attend}. */
   CommitLoop(
       StoreGuard store,
       ContinuityKeeper keeper,

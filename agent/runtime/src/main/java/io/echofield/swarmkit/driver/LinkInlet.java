@@ -26,7 +26,7 @@ final class LinkInlet implements LinkEvents {
   private final SortedMap<LinkName, LinkLimits> up;
 
   private final HealthText healthText;
-  private final FrameScout scout;
+  private final FrameInterceptor scout;
 
   LinkInlet(
       Link link,
@@ -34,7 +34,7 @@ final class LinkInlet implements LinkEvents {
       Enrolment enrolment,
       SortedMap<LinkName, LinkLimits> up,
       HealthText healthText,
-      FrameScout scout) {
+      FrameInterceptor scout) {
     this.link = link;
     this.inbox = inbox;
     this.enrolment = enrolment;

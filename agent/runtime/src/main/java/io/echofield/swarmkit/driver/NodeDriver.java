@@ -49,7 +49,7 @@ public final class NodeDriver {
 
   // owned by the node's thread
   private boolean stopping;
-  private final List<Companion> companions = new ArrayList<>();
+  private final List<AfterCommitHook> companions = new ArrayList<>();
 
   /**
    * Creates a node that does not run yet.
@@ -67,8 +67,8 @@ public final class NodeDriver {
       HealthText healthText,
       Supplier<Now> clocks,
       Enrolment enrolment,
-      FrameScout scout,
-      Optional<Companion> companion) {
+      FrameInterceptor scout,
+      Optional<AfterCommitHook> companion) {
     this.name = name;
     this.store = new StoreGuard(store);
     companion.ifPresent(companions::add);
@@ -79,14 +79,14 @@ public final class NodeDriver {
 
   private long attend(SwarmNode node, Now now) {
     long wakeMono = Long.MAX_VALUE;
-    for (Companion companion : companions) {
+    for (AfterCommitHook companion : companions) {
       wakeMono = Math.min(wakeMono, companion.attend(this, node, now));
     }
     return wakeMono;
   }
 
   /** Adds something that is called after each batch. Any thread; returns immediately. */
-  public void accompany(Companion companion) {
+  public void accompany(AfterCommitHook companion) {
     inbox.put(l -> companions.add(companion));
   }
 

@@ -32,7 +32,7 @@ final class NodeLinks {
   private final Inbox inbox;
   private final HealthText healthText;
   private final Enrolment enrolment;
-  private final FrameScout scout;
+  private final FrameInterceptor scout;
 
   private final List<Link> links;
   private final SortedMap<LinkName, LinkLimits> up = new TreeMap<>();
@@ -43,7 +43,7 @@ final class NodeLinks {
       Inbox inbox,
       HealthText healthText,
       Enrolment enrolment,
-      FrameScout scout) {
+      FrameInterceptor scout) {
     this.node = node;
     this.links = new CopyOnWriteArrayList<>(links);
     this.inbox = inbox;

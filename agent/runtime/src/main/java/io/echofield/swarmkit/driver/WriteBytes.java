@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.EpisodeState;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.ledger.LogState;
@@ -80,7 +80,7 @@ final class WriteBytes implements Write.Visitor<Long> {
     for (EpisodeState episode : healing.state().episodes()) {
       bytes += PEER_BYTES + 3L * (episode.rule().length() + episode.text().length());
     }
-    for (Deed deed : healing.state().deeds()) {
+    for (ActionRun deed : healing.state().deeds()) {
       bytes += READING_BYTES + 3L * deed.rule().length();
     }
     return bytes;

@@ -213,21 +213,21 @@ public final class Program {
     List<String> words = launches ? command : limit.on(command);
     try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
       Process process = start(words, folder.path(), mark, terms);
-      Offspring offspring = new Offspring(process, marker(launches) + "=" + mark, limit);
+      ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       try {
         OutputReader output = OutputReader.of(process.getInputStream());
         OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
-        boolean late = !offspring.await(deadlineNanos);
+        boolean late = !tree.await(deadlineNanos);
         int strays = 0;
         if (late && terms.judge().isService(process.pid())) {
           over = true;
           return new Ended(0, "", false, true, 0);
         } else if (late) {
-          offspring.end(GRACE_MILLIS);
+          tree.end(GRACE_MILLIS);
         } else if (!launches) {
-          strays = offspring.clear();
+          strays = tree.clear();
         }
         over = true;
         int exit = exit(process);
@@ -235,7 +235,7 @@ public final class Program {
         return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
       } finally {
         if (!over) {
-          offspring.kill();
+          tree.kill();
         }
       }
     }
@@ -255,7 +255,7 @@ public final class Program {
     int ended = 0;
     for (long pid : ProcessTable.pids()) {
       boolean orphan =
-          Offspring.mark(pid, MARKER)
+          ProcessTree.mark(pid, MARKER)
               .filter(mark -> mark.matches("[0-9]{1,18}-.*"))
               .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
               .or(() -> LimitMark.of(pid).map(LimitMark::agent))

@@ -51,7 +51,7 @@ public final class SafetyGate implements ExecutionGate {
   private final ActionCatalog catalog;
   private final Supplier<Orders> orders;
   private final PrecautionPolicy policy;
-  private final Rehearsals rehearsals;
+  private final DryRuns rehearsals;
   private final Supplier<Situation> situation;
 
   /**
@@ -61,7 +61,7 @@ public final class SafetyGate implements ExecutionGate {
   public SafetyGate(
       ActionCatalog catalog,
       PrecautionPolicy policy,
-      Rehearsals rehearsals,
+      DryRuns rehearsals,
       Supplier<Situation> situation) {
     this.catalog = catalog.withoutOrders();
     this.orders = catalog::orders;

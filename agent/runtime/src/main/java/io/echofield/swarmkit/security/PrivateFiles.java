@@ -39,7 +39,7 @@ public final class PrivateFiles {
         if (parent != null) {
           Files.createDirectories(parent);
         }
-        Files.createDirectory(folder, UnixRights.forNew(folder, "rwx------"));
+        Files.createDirectory(folder, UnixPermissions.forNew(folder, "rwx------"));
       }
     } catch (IOException e) {
       throw new KeyException("cannot create the keys folder " + folder + ": " + why(e), e);
@@ -86,7 +86,7 @@ public final class PrivateFiles {
       Set<StandardOpenOption> options =
           EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
       try (FileChannel channel =
-          FileChannel.open(temporary, options, UnixRights.forNew(folder, "rw-------"))) {
+          FileChannel.open(temporary, options, UnixPermissions.forNew(folder, "rw-------"))) {
         ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
         while (buffer.hasRemaining()) {
           channel.write(buffer);
@@ -101,12 +101,12 @@ public final class PrivateFiles {
   }
 
   private static void refuseOpen(Path path, String mode) throws KeyException {
-    if (!UnixRights.areKnown(path)) {
+    if (!UnixPermissions.areKnown(path)) {
       return;
     }
     try {
       Path folder = Files.isDirectory(path) ? path : folderOf(path);
-      if (UnixRights.isOpen(path) && UnixRights.areKept(folder)) {
+      if (UnixPermissions.isOpen(path) && UnixPermissions.areKept(folder)) {
         String text = PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
         throw new KeyException(
             path

@@ -33,7 +33,7 @@ final class BodyFromProto {
 
   private BodyFromProto() {}
 
-  static Body read(Entry entry) throws Refusal {
+  static Body read(Entry entry) throws InvalidBytes {
     return switch (entry.getBodyCase()) {
       case CREATE -> create(entry.getCreate());
       case EDIT -> new Body.Edit(spec(entry.getEdit().getSpec(), 2, Spec.VERSION_MAX));
@@ -51,11 +51,11 @@ final class BodyFromProto {
       case RESULT -> result(entry.getResult());
       case EPOCH_START -> epochStart(entry.getEpochStart());
       case ROSTER -> RosterWire.fromProto(entry.getRoster());
-      case BODY_NOT_SET -> throw new Refusal("no body");
+      case BODY_NOT_SET -> throw new InvalidBytes("no body");
     };
   }
 
-  private static Body create(Create proto) throws Refusal {
+  private static Body create(Create proto) throws InvalidBytes {
     Limits.require(ActionName.isLegal(proto.getAction()), "action name illegal");
     Limits.require(proto.getRepeat() != Repeat.UNRECOGNIZED, "repeat unknown");
     Limits.count(proto.getLabelsCount(), LABELS_MAX, "labels");
@@ -78,7 +78,7 @@ final class BodyFromProto {
   }
 
   private static Spec spec(io.echofield.swarmkit.wire.v1.Spec proto, int versionMin, int versionMax)
-      throws Refusal {
+      throws InvalidBytes {
     SortedMap<String, String> parameters = new TreeMap<>();
     for (Parameter parameter : proto.getParametersList()) {
       String name = parameter.getName();
@@ -103,7 +103,7 @@ final class BodyFromProto {
         parameters);
   }
 
-  private static Body life(Life proto) throws Refusal {
+  private static Body life(Life proto) throws InvalidBytes {
     return new Body.Life(
         gen(proto.getGen(), 0),
         term(proto.getTerm()),
@@ -111,20 +111,20 @@ final class BodyFromProto {
         Limits.text(proto.getReason(), proto.getReasonBytes(), Body.REASON_BYTES_MAX, "reason"));
   }
 
-  private static Body cancel(Cancel proto) throws Refusal {
+  private static Body cancel(Cancel proto) throws InvalidBytes {
     return new Body.Cancel(
         gen(proto.getGen(), 0),
         Limits.text(proto.getReason(), proto.getReasonBytes(), Body.REASON_BYTES_MAX, "reason"));
   }
 
-  private static Body result(Result proto) throws Refusal {
+  private static Body result(Result proto) throws InvalidBytes {
     return new Body.Result(
         gen(proto.getGen(), 0),
         term(proto.getTerm()),
         Limits.text(proto.getText(), proto.getTextBytes(), Body.TEXT_BYTES_MAX, "result"));
   }
 
-  private static Body epochStart(EpochStart proto) throws Refusal {
+  private static Body epochStart(EpochStart proto) throws InvalidBytes {
     Limits.count(proto.getEarlierCount(), Body.EpochStart.EARLIER_MAX, "earlier epochs");
     List<Body.EpochStart.Earlier> earlier = new ArrayList<>(proto.getEarlierCount());
     for (EpochStart.Earlier one : proto.getEarlierList()) {
@@ -133,31 +133,31 @@ final class BodyFromProto {
     return new Body.EpochStart(earlier, cause(proto.getCause()));
   }
 
-  private static int gen(int field, int min) throws Refusal {
+  private static int gen(int field, int min) throws InvalidBytes {
     return Limits.between(field, min, Body.Life.GEN_MAX, "gen");
   }
 
-  private static int term(int field) throws Refusal {
+  private static int term(int field) throws InvalidBytes {
     return Limits.between(field, 1, Body.Life.TERM_MAX, "term");
   }
 
-  private static Phase phase(io.echofield.swarmkit.wire.v1.Phase proto) throws Refusal {
+  private static Phase phase(io.echofield.swarmkit.wire.v1.Phase proto) throws InvalidBytes {
     return switch (proto) {
       case PHASE_OPEN -> Phase.OPEN;
       case PHASE_CLAIMED -> Phase.CLAIMED;
       case PHASE_RUNNING -> Phase.RUNNING;
       case PHASE_FAILED -> Phase.FAILED;
       case PHASE_DONE -> Phase.DONE;
-      case UNRECOGNIZED -> throw new Refusal("phase unknown");
+      case UNRECOGNIZED -> throw new InvalidBytes("phase unknown");
     };
   }
 
-  private static Body.EpochStart.Cause cause(EpochStart.Cause proto) throws Refusal {
+  private static Body.EpochStart.Cause cause(EpochStart.Cause proto) throws InvalidBytes {
     return switch (proto) {
       case CAUSE_UNSPECIFIED -> Body.EpochStart.Cause.UNSPECIFIED;
       case CAUSE_NONCE -> Body.EpochStart.Cause.NONCE;
       case CAUSE_SEEN -> Body.EpochStart.Cause.SEEN;
-      case UNRECOGNIZED -> throw new Refusal("cause unknown");
+      case UNRECOGNIZED -> throw new InvalidBytes("cause unknown");
     };
   }
 }

@@ -76,7 +76,7 @@ public final class BundleCheck {
       return new Decoded.Accepted<>(new BundleRecords(in).head());
     } catch (InvalidProtocolBufferException e) {
       return new Decoded.Rejected<>("its first record is malformed");
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
     }
   }
@@ -111,7 +111,7 @@ public final class BundleCheck {
       }
     } catch (InvalidProtocolBufferException e) {
       return broken(good, records, "a record is malformed");
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return broken(good, records, refusal.getMessage());
     }
   }
@@ -155,7 +155,7 @@ public final class BundleCheck {
       for (Bytes payload : heads) {
         pieces.take(payload, records.offset());
       }
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       throw new IOException("the file changed while it was read: " + refusal.getMessage());
     }
   }

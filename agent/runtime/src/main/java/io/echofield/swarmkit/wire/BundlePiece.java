@@ -30,7 +30,7 @@ public record BundlePiece(
   public static Decoded<BundlePiece> decode(Bytes payload, EntryCodec codec) {
     try {
       return new Decoded.Accepted<>(read(BundleRecords.Piece.of(payload.toArray()), codec));
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
     } catch (IOException e) {
       // An array gives no I/O failure: its bytes are no record.
@@ -39,7 +39,7 @@ public record BundlePiece(
   }
 
   static BundlePiece read(BundleRecords.Piece record, EntryCodec codec)
-      throws Refusal, InvalidProtocolBufferException {
+      throws InvalidBytes, InvalidProtocolBufferException {
     return switch (record.field()) {
       case BundleRecord.HEADS_FIELD_NUMBER -> {
         Message.Heads heads = MessageFromProto.heads(Heads.parseFrom(record.body()));
@@ -56,7 +56,7 @@ public record BundlePiece(
               EntryLists.readEntries(
                   RawDeflate.inflated(record.body(), "a compressed record"), codec));
       case BundleRecord.CHECKPOINT_FIELD_NUMBER -> NOTHING;
-      default -> throw new Refusal("a kind of record that does not belong there");
+      default -> throw new InvalidBytes("a kind of record that does not belong there");
     };
   }
 

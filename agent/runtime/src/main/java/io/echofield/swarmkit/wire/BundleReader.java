@@ -81,7 +81,7 @@ public final class BundleReader {
     } catch (InvalidProtocolBufferException e) {
       // The position in the record would not help.
       return new Broken(records.recordAt(), "a record is malformed");
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return new Broken(records.recordAt(), refusal.getMessage());
     }
   }

@@ -39,7 +39,7 @@ final class BundleRecords {
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Piece(int field, byte[] body, byte[] payload) {
-    static Piece of(byte[] payload) throws IOException, Refusal {
+    static Piece of(byte[] payload) throws IOException, InvalidBytes {
       CodedInputStream record = CodedInputStream.newInstance(payload);
       int tag = record.readTag();
       Limits.require(
@@ -52,12 +52,12 @@ final class BundleRecords {
   }
 
   /** Reads the beginning of a bundle. */
-  BundleHead head() throws IOException, Refusal {
+  BundleHead head() throws IOException, InvalidBytes {
     Limits.require(BundleReader.isBundle(bytes(BundleFormat.MAGIC.length)), BundleHead.NO_BUNDLE);
     return head(next());
   }
 
-  private static BundleHead head(Piece record) throws Refusal, InvalidProtocolBufferException {
+  private static BundleHead head(Piece record) throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(
         record.field() == BundleRecord.MANIFEST_FIELD_NUMBER, "it does not begin with a manifest");
     io.echofield.swarmkit.wire.v1.BundleManifest manifest =
@@ -77,7 +77,7 @@ final class BundleRecords {
             NodeId.isLegal(manifest.getName()) ? manifest.getName() : ""));
   }
 
-  Piece next() throws IOException, Refusal {
+  Piece next() throws IOException, InvalidBytes {
     recordAt = offset;
     ByteBuffer header = ByteBuffer.wrap(bytes(BundleFormat.RECORD_HEADER_BYTES));
     int length = header.getInt();
@@ -93,7 +93,7 @@ final class BundleRecords {
    *
    * @param before {@link #digest} before the record was read
    */
-  static BundleReader.Whole signature(BundleEnd end, byte[] before) throws Refusal {
+  static BundleReader.Whole signature(BundleEnd end, byte[] before) throws InvalidBytes {
     Bytes signed = Limits.exactly(end.getSha256(), before.length, "digest");
     Limits.require(signed.equals(Bytes.copyOf(before)), "its digest does not fit its content");
     return new BundleReader.Whole(
@@ -103,7 +103,7 @@ final class BundleRecords {
   }
 
   /** Refuses anything after the last record. */
-  void requireEnd() throws IOException, Refusal {
+  void requireEnd() throws IOException, InvalidBytes {
     Limits.require(in.read() < 0, "something follows its end");
   }
 
@@ -122,7 +122,7 @@ final class BundleRecords {
     return recordAt;
   }
 
-  private byte[] bytes(int count) throws IOException, Refusal {
+  private byte[] bytes(int count) throws IOException, InvalidBytes {
     byte[] bytes = in.readNBytes(count);
     Limits.require(bytes.length == count, "it ends too early");
     digest.update(bytes);

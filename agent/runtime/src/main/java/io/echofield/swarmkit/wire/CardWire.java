@@ -120,13 +120,13 @@ public final class CardWire {
               page(proto.getPage()),
               actions(proto.getActionsList()),
               proto.getPartial()));
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return Optional.empty();
     }
   }
 
   private static SortedMap<String, String> labels(
-      List<io.echofield.swarmkit.wire.v1.Card.Label> protos) throws Refusal {
+      List<io.echofield.swarmkit.wire.v1.Card.Label> protos) throws InvalidBytes {
     Limits.count(protos.size(), LABELS_MAX, "labels");
     SortedMap<String, String> labels = new TreeMap<>();
     for (io.echofield.swarmkit.wire.v1.Card.Label label : protos) {
@@ -136,7 +136,7 @@ public final class CardWire {
   }
 
   private static List<Card.Action> actions(List<io.echofield.swarmkit.wire.v1.Card.Action> protos)
-      throws Refusal {
+      throws InvalidBytes {
     Limits.count(protos.size(), ACTIONS_MAX, "actions");
     List<Card.Action> actions = new ArrayList<>(protos.size());
     String before = "";
@@ -156,7 +156,7 @@ public final class CardWire {
   }
 
   private static List<Card.Parameter> parameters(
-      List<io.echofield.swarmkit.wire.v1.Card.Parameter> protos) throws Refusal {
+      List<io.echofield.swarmkit.wire.v1.Card.Parameter> protos) throws InvalidBytes {
     Limits.count(protos.size(), PARAMETERS_MAX, "parameters");
     List<Card.Parameter> parameters = new ArrayList<>(protos.size());
     for (io.echofield.swarmkit.wire.v1.Card.Parameter proto : protos) {
@@ -203,17 +203,17 @@ public final class CardWire {
     };
   }
 
-  private static String word(String text) throws Refusal {
+  private static String word(String text) throws InvalidBytes {
     Limits.require(text.length() <= WORD_BYTES_MAX, "word too long");
     return line(text);
   }
 
-  private static String page(String text) throws Refusal {
+  private static String page(String text) throws InvalidBytes {
     Limits.require(PAGE.matcher(text).matches(), "page illegal");
     return text;
   }
 
-  private static String line(String text) throws Refusal {
+  private static String line(String text) throws InvalidBytes {
     Limits.require(text.chars().noneMatch(Character::isISOControl), "control character");
     return text;
   }

@@ -23,7 +23,7 @@ import java.util.List;
 final class ChangeFromProto {
   private ChangeFromProto() {}
 
-  static Write write(Change proto, EntryCodec entries) throws Refusal {
+  static Write write(Change proto, EntryCodec entries) throws InvalidBytes {
     return switch (proto.getChangeCase()) {
       case APPEND -> append(proto.getAppend(), entries);
       case LIVE -> live(proto.getLive());
@@ -35,17 +35,17 @@ final class ChangeFromProto {
       case FORGET_PEER -> new Write.ForgetPeer(Limits.author(proto.getForgetPeer(), "peer key id"));
       case COUNTER -> counter(proto.getCounter());
       case HEALING -> new Write.Healing(HealingWire.fromProto(proto.getHealing()));
-      case CHANGE_NOT_SET -> throw new Refusal("change unknown");
+      case CHANGE_NOT_SET -> throw new InvalidBytes("change unknown");
     };
   }
 
-  private static Write append(Append proto, EntryCodec entries) throws Refusal {
+  private static Write append(Append proto, EntryCodec entries) throws InvalidBytes {
     Entry entry = EntryLists.decode(Limits.bytes(proto.getCanonical()), entries);
     return new Write.Append(
         new StoredEntry(entry, arrival(proto.getArrival(), 1), proto.getProven()));
   }
 
-  private static Write live(LiveOf proto) throws Refusal {
+  private static Write live(LiveOf proto) throws InvalidBytes {
     ByteString ids = proto.getEntries();
     Limits.require(ids.size() % EntryId.BYTES == 0, "live ids cut short");
     List<EntryId> entries = new ArrayList<>(ids.size() / EntryId.BYTES);
@@ -55,26 +55,26 @@ final class ChangeFromProto {
     return new Write.Live(key(proto.getTask()), entries);
   }
 
-  private static Write digest(StoredLive proto) throws Refusal {
+  private static Write digest(StoredLive proto) throws InvalidBytes {
     Limits.require(proto.getCount() >= 0, "count out of range");
     IdSum sum = IdSum.of(Limits.exactly(proto.getSum(), IdSum.BYTES, "sum"));
     return new Write.Digest(new LiveDigest(proto.getCount(), sum));
   }
 
-  private static Write cursor(Cursor proto) throws Refusal {
+  private static Write cursor(Cursor proto) throws InvalidBytes {
     try {
       return new Write.Cursor(new LinkName(proto.getLink()), arrival(proto.getArrival(), 0));
     } catch (IllegalArgumentException e) {
       // The exception's message contains the name, which a reason must not.
-      throw new Refusal("link name illegal");
+      throw new InvalidBytes("link name illegal");
     }
   }
 
-  private static Write counter(Counter proto) throws Refusal {
+  private static Write counter(Counter proto) throws InvalidBytes {
     return new Write.Counter(name(proto.getName()), proto.getValue());
   }
 
-  private static Write.Counter.Name name(Counter.Name proto) throws Refusal {
+  private static Write.Counter.Name name(Counter.Name proto) throws InvalidBytes {
     return switch (proto) {
       case NAME_SESSION -> Write.Counter.Name.SESSION;
       case NAME_EPOCH -> Write.Counter.Name.EPOCH;
@@ -83,15 +83,15 @@ final class ChangeFromProto {
       case NAME_OWN_SEQ -> Write.Counter.Name.OWN_SEQ;
       case NAME_NONCE -> Write.Counter.Name.NONCE;
       case NAME_NONCE_BEFORE -> Write.Counter.Name.NONCE_BEFORE;
-      case NAME_UNSPECIFIED, UNRECOGNIZED -> throw new Refusal("counter unknown");
+      case NAME_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("counter unknown");
     };
   }
 
-  private static TaskKey key(ByteString field) throws Refusal {
+  private static TaskKey key(ByteString field) throws InvalidBytes {
     return new TaskKey(Limits.exactly(field, TaskKey.BYTES, "task key"));
   }
 
-  private static long arrival(long field, long min) throws Refusal {
+  private static long arrival(long field, long min) throws InvalidBytes {
     Limits.require(field >= min, "arrival out of range");
     return field;
   }

@@ -68,17 +68,17 @@ public final class EnrolWire {
 
   /** Decodes a payload that {@link #isEnrolment}. */
   public static Decoded<EnrolMessage> decode(Bytes payload) {
-    return Refusal.decode("enrolment message malformed", () -> readMessage(payload));
+    return InvalidBytes.decode("enrolment message malformed", () -> readMessage(payload));
   }
 
   private static EnrolMessage readMessage(Bytes payload)
-      throws Refusal, InvalidProtocolBufferException {
+      throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(isEnrolment(payload), "no enrolment message");
     Limits.require(payload.size() <= FrameCodec.FRAME_BYTES_MAX, "enrolment message too large");
     return read(Enrolment.parseFrom(payload.slice(MAGIC.size(), payload.size()).toArray()));
   }
 
-  private static EnrolMessage read(Enrolment enrolment) throws Refusal {
+  private static EnrolMessage read(Enrolment enrolment) throws InvalidBytes {
     return switch (enrolment.getBodyCase()) {
       case JOIN_REQUEST -> {
         JoinRequest request = enrolment.getJoinRequest();
@@ -112,7 +112,7 @@ public final class EnrolWire {
             Limits.between(answer.getRosterVersion(), 1, Integer.MAX_VALUE, "roster version"),
             answer.getEntriesList().stream().map(Limits::bytes).toList());
       }
-      case BODY_NOT_SET -> throw new Refusal("enrolment message unknown");
+      case BODY_NOT_SET -> throw new InvalidBytes("enrolment message unknown");
     };
   }
 
@@ -130,11 +130,11 @@ public final class EnrolWire {
 
   /** Decodes the bytes of {@link #encode(EnrolMessage.Wish)}. */
   public static Decoded<EnrolMessage.Wish> decodeWish(Bytes content) {
-    return Refusal.decode("join request malformed", () -> readWish(content));
+    return InvalidBytes.decode("join request malformed", () -> readWish(content));
   }
 
   private static EnrolMessage.Wish readWish(Bytes content)
-      throws Refusal, InvalidProtocolBufferException {
+      throws InvalidBytes, InvalidProtocolBufferException {
     JoinWish wish = JoinWish.parseFrom(content.toArray());
     return new EnrolMessage.Wish(
         wish.getName(),
@@ -167,11 +167,11 @@ public final class EnrolWire {
 
   /** Decodes the bytes of {@link #encode(EnrolMessage.Grant)}; the keys of a refusal are empty. */
   public static Decoded<EnrolMessage.Grant> decodeGrant(Bytes content) {
-    return Refusal.decode("join answer malformed", () -> readGrant(content));
+    return InvalidBytes.decode("join answer malformed", () -> readGrant(content));
   }
 
   private static EnrolMessage.Grant readGrant(Bytes content)
-      throws Refusal, InvalidProtocolBufferException {
+      throws InvalidBytes, InvalidProtocolBufferException {
     JoinGrant grant = JoinGrant.parseFrom(content.toArray());
     boolean refused = !grant.getError().isEmpty();
     return new EnrolMessage.Grant(
@@ -190,7 +190,7 @@ public final class EnrolWire {
   }
 
   private static Bytes key(ByteString field, int bytes, boolean refused, String what)
-      throws Refusal {
+      throws InvalidBytes {
     return refused ? Limits.exactlyOrNone(field, bytes, what) : Limits.exactly(field, bytes, what);
   }
 }

@@ -49,7 +49,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
   }
 
   /** Reads the header at the beginning of canonical bytes. */
-  static EntryHeader read(byte[] canonical) throws Refusal {
+  static EntryHeader read(byte[] canonical) throws InvalidBytes {
     boolean shaped =
         canonical.length >= BYTES_MIN
             && canonical[0] == AUTHOR_TAG
@@ -57,7 +57,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
             && canonical[EPOCH_AT] == EPOCH_TAG
             && canonical[SEQ_AT] == SEQ_TAG;
     if (!shaped) {
-      throw new Refusal("header malformed");
+      throw new InvalidBytes("header malformed");
     }
     Author author = new Author(Bytes.copyOf(canonical, 2, EPOCH_AT));
     int epoch = 0;
@@ -84,19 +84,19 @@ record EntryHeader(LogId log, long seq, int bytes) {
     return SEQ_AT + 1 + varintBytes(seq);
   }
 
-  private static EntryHeader seq(byte[] canonical, LogId log) throws Refusal {
+  private static EntryHeader seq(byte[] canonical, LogId log) throws InvalidBytes {
     long seq = 0;
     for (int i = 0; i < SEQ_VARINT_BYTES_MAX && SEQ_AT + 1 + i < canonical.length; i++) {
       byte next = canonical[SEQ_AT + 1 + i];
       seq |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
         if (next == 0 || seq > Entry.SEQ_MAX) {
-          throw new Refusal("seq out of range");
+          throw new InvalidBytes("seq out of range");
         }
         return new EntryHeader(log, seq, SEQ_AT + 2 + i);
       }
     }
-    throw new Refusal("seq out of range");
+    throw new InvalidBytes("seq out of range");
   }
 
   private static int varintBytes(long value) {

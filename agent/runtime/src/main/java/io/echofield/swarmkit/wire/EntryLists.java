@@ -112,7 +112,7 @@ final class EntryLists {
     }
   }
 
-  static List<Entry> readEntries(byte[] body, EntryCodec codec) throws Refusal {
+  static List<Entry> readEntries(byte[] body, EntryCodec codec) throws InvalidBytes {
     Slices slices = Slices.read(body, ENTRIES_FIELD, ENTRIES_DEFLATED_FIELD);
     List<Entry> entries = new ArrayList<>(slices.entries.size());
     for (byte[] canonical : slices.entries) {
@@ -121,7 +121,7 @@ final class EntryLists {
     return entries;
   }
 
-  static List<Entry> readDelta(byte[] body, EntryCodec codec) throws Refusal {
+  static List<Entry> readDelta(byte[] body, EntryCodec codec) throws InvalidBytes {
     Slices slices = Slices.read(body, DELTA_ENTRIES_FIELD, DELTA_DEFLATED_FIELD);
     LogId log = slices.log();
     long firstSeq = Limits.seq(slices.firstSeq);
@@ -136,12 +136,12 @@ final class EntryLists {
   }
 
   /** Returns an entry, or refuses the message or record that holds it. */
-  static Entry decode(Bytes canonical, EntryCodec codec) throws Refusal {
+  static Entry decode(Bytes canonical, EntryCodec codec) throws InvalidBytes {
     Decoded<Entry> decoded = codec.decode(canonical);
     if (decoded instanceof Decoded.Accepted<Entry> good) {
       return good.value();
     }
-    throw new Refusal(decoded.fold(entry -> "", reason -> "entry: " + reason));
+    throw new InvalidBytes(decoded.fold(entry -> "", reason -> "entry: " + reason));
   }
 
   /** Writes the fields of one message. */
@@ -171,7 +171,7 @@ final class EntryLists {
     private byte[] deflated = new byte[0];
     private int firstSeq;
 
-    static Slices read(byte[] body, int entriesField, int deflatedField) throws Refusal {
+    static Slices read(byte[] body, int entriesField, int deflatedField) throws InvalidBytes {
       Slices slices = new Slices();
       try {
         CodedInputStream in = CodedInputStream.newInstance(body);
@@ -184,14 +184,14 @@ final class EntryLists {
         }
       } catch (InvalidProtocolBufferException e) {
         // A peer wrote the bytes: the position in them would not help.
-        throw new Refusal("message malformed");
+        throw new InvalidBytes("message malformed");
       } catch (IOException e) {
         throw new IllegalStateException("an array gives no I/O failure", e);
       }
       return slices;
     }
 
-    private void inflate(int entriesField) throws IOException, Refusal {
+    private void inflate(int entriesField) throws IOException, InvalidBytes {
       CodedInputStream in = CodedInputStream.newInstance(RawDeflate.inflated(deflated, COMPRESSED));
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         Limits.require(
@@ -201,22 +201,22 @@ final class EntryLists {
       }
     }
 
-    private void add(byte[] entry) throws Refusal {
+    private void add(byte[] entry) throws InvalidBytes {
       Limits.count(entries.size() + 1, FrameBounds.ENTRIES_MAX, "entries");
       entries.add(entry);
     }
 
-    LogId log() throws Refusal {
+    LogId log() throws InvalidBytes {
       try {
         return PartsWire.fromProto(io.echofield.swarmkit.wire.v1.LogId.parseFrom(log));
       } catch (InvalidProtocolBufferException e) {
         // As above.
-        throw new Refusal("message malformed");
+        throw new InvalidBytes("message malformed");
       }
     }
 
     private void field(CodedInputStream in, int tag, int entriesField, int deflatedField)
-        throws IOException, Refusal {
+        throws IOException, InvalidBytes {
       if (tag == tag(entriesField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
         add(in.readByteArray());
       } else if (tag == tag(deflatedField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {

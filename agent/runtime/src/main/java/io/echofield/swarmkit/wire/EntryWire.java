@@ -60,10 +60,10 @@ public final class EntryWire implements EntryCodec {
   @Override
   public Decoded<Entry> decode(Bytes canonical) {
     // The syntax is checked before protobuf parses, so only the text encoding can be wrong.
-    return Refusal.decode("text is not UTF-8", () -> read(canonical));
+    return InvalidBytes.decode("text is not UTF-8", () -> read(canonical));
   }
 
-  private Entry read(Bytes canonical) throws Refusal, InvalidProtocolBufferException {
+  private Entry read(Bytes canonical) throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(canonical.size() <= Entry.BYTES_MAX, "entry too large");
     byte[] array = canonical.toArray();
     EntryHeader header = EntryHeader.read(array);
@@ -91,7 +91,7 @@ public final class EntryWire implements EntryCodec {
 
   /** Checks that a signature is present exactly if the kind requires it, and at its only place. */
   private static boolean signed(io.echofield.swarmkit.wire.v1.Entry proto, byte[] array, Body body)
-      throws Refusal {
+      throws InvalidBytes {
     boolean signed = !proto.getSignature().isEmpty();
     Limits.require(signed || !body.isSkind(), "signature missing");
     Limits.require(!signed || body.isSkind(), "signature on a kind without one");

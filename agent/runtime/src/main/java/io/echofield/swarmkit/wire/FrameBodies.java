@@ -38,7 +38,7 @@ final class FrameBodies {
     return field >= BEACON && field <= HEAD;
   }
 
-  static Message read(int kind, Bytes bytes, EntryCodec codec) throws Refusal {
+  static Message read(int kind, Bytes bytes, EntryCodec codec) throws InvalidBytes {
     byte[] body = bytes.toArray();
     try {
       return switch (kind) {
@@ -51,11 +51,11 @@ final class FrameBodies {
         case WANT -> MessageFromProto.want(Want.parseFrom(body));
         case FRAG -> MessageFromProto.frag(Frag.parseFrom(body));
         case HEAD -> MessageFromProto.head(Head.parseFrom(body));
-        default -> throw new Refusal("message kind not in this version");
+        default -> throw new InvalidBytes("message kind not in this version");
       };
     } catch (InvalidProtocolBufferException e) {
       // A peer wrote the bytes: the position in them would not help.
-      throw new Refusal("message malformed");
+      throw new InvalidBytes("message malformed");
     }
   }
 }

@@ -43,12 +43,12 @@ record FrameEnvelope(
    *
    * @param covered the frame without its last 9 bytes
    */
-  static FrameEnvelope read(byte[] covered) throws Refusal {
+  static FrameEnvelope read(byte[] covered) throws InvalidBytes {
     try {
       return new Reader(CodedInputStream.newInstance(covered), covered).read();
     } catch (InvalidProtocolBufferException e) {
       // A peer wrote the bytes: the position in them would not help.
-      throw new Refusal("frame malformed");
+      throw new InvalidBytes("frame malformed");
     } catch (IOException e) {
       throw new IllegalStateException("an array gives no I/O failure", e);
     }
@@ -69,7 +69,7 @@ record FrameEnvelope(
       this.covered = covered;
     }
 
-    FrameEnvelope read() throws IOException, Refusal {
+    FrameEnvelope read() throws IOException, InvalidBytes {
       int at = 0;
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         field(tag, at);
@@ -86,7 +86,7 @@ record FrameEnvelope(
           signedBytes);
     }
 
-    private void field(int tag, int at) throws IOException, Refusal {
+    private void field(int tag, int at) throws IOException, InvalidBytes {
       int number = WireFormat.getTagFieldNumber(tag);
       int wireType = WireFormat.getTagWireType(tag);
       if (number == VERSION_FIELD && wireType == WireFormat.WIRETYPE_VARINT) {
@@ -106,7 +106,7 @@ record FrameEnvelope(
     }
 
     /** Reads the signature, which must be the last field before the MAC. */
-    private void signature(int at) throws IOException, Refusal {
+    private void signature(int at) throws IOException, InvalidBytes {
       Limits.require(
           at == covered.length - SIGNATURE_FIELD_BYTES
               && covered[at] == SIGNATURE_TAG

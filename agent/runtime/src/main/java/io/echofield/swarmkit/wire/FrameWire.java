@@ -149,7 +149,7 @@ public final class FrameWire implements FrameCodec {
   public Decoded<Frame> decode(Bytes frame) {
     try {
       return new Decoded.Accepted<>(read(frame));
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
     }
   }
@@ -164,7 +164,7 @@ public final class FrameWire implements FrameCodec {
     try {
       int covered = Math.max(0, frame.size() - FrameEnvelope.MAC_FIELD_BYTES);
       return FrameEnvelope.read(frame.slice(0, covered).toArray()).sender();
-    } catch (Refusal refusal) {
+    } catch (InvalidBytes refusal) {
       return Optional.empty();
     }
   }
@@ -225,7 +225,7 @@ public final class FrameWire implements FrameCodec {
     return FRAG_OVERHEAD_BYTES;
   }
 
-  private Frame read(Bytes frame) throws Refusal {
+  private Frame read(Bytes frame) throws InvalidBytes {
     Limits.require(frame.size() <= FRAME_BYTES_MAX, "frame too large");
     Limits.require(frame.size() >= FRAME_BYTES_MIN, "frame too short");
     Bytes covered = frame.slice(0, frame.size() - FrameEnvelope.MAC_FIELD_BYTES);
@@ -239,7 +239,7 @@ public final class FrameWire implements FrameCodec {
     return new Frame(envelope.sender(), message, envelope.signature(), signedPart);
   }
 
-  private void requireMac(Bytes covered, Bytes field) throws Refusal {
+  private void requireMac(Bytes covered, Bytes field) throws InvalidBytes {
     FrameKeys now = keys.get();
     if (macField(now.current(), covered).equals(field)) {
       return;
@@ -250,9 +250,9 @@ public final class FrameWire implements FrameCodec {
       boolean earlier = isOfAny(now.earlier(), covered, field);
       if (earlier || open.filter(other -> other.made(covered, field)).isPresent()) {
         boolean own = FrameEnvelope.read(covered.toArray()).sender().equals(Optional.of(self));
-        throw new Refusal(own ? OWN_PAST : earlier ? EARLIER_KEY : OPEN_SWARM);
+        throw new InvalidBytes(own ? OWN_PAST : earlier ? EARLIER_KEY : OPEN_SWARM);
       }
-      throw new Refusal(WRONG_MAC);
+      throw new InvalidBytes(WRONG_MAC);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.wire;
 
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.EpisodeState;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -20,7 +20,7 @@ final class HealingWire {
     for (EpisodeState episode : state.episodes()) {
       proto.addEpisodes(toProto(episode));
     }
-    for (Deed deed : state.deeds()) {
+    for (ActionRun deed : state.deeds()) {
       proto.addDeeds(
           Healing.Deed.newBuilder()
               .setRule(deed.rule())
@@ -58,32 +58,32 @@ final class HealingWire {
     };
   }
 
-  private static EpisodeState.Phase phase(Healing.Phase phase) throws Refusal {
+  private static EpisodeState.Phase phase(Healing.Phase phase) throws InvalidBytes {
     return switch (phase) {
       case PHASE_CALM -> EpisodeState.Phase.CALM;
       case PHASE_OPEN -> EpisodeState.Phase.OPEN;
       case PHASE_ACTS -> EpisodeState.Phase.ACTS;
       case PHASE_VERIFIES -> EpisodeState.Phase.VERIFIES;
       case PHASE_TOLD -> EpisodeState.Phase.FINISHED;
-      case UNRECOGNIZED -> throw new Refusal("phase unknown");
+      case UNRECOGNIZED -> throw new InvalidBytes("phase unknown");
     };
   }
 
-  static HealingState fromProto(Healing proto) throws Refusal {
+  static HealingState fromProto(Healing proto) throws InvalidBytes {
     List<EpisodeState> episodes = new ArrayList<>();
     for (Healing.Episode episode : proto.getEpisodesList()) {
       episodes.add(fromProto(episode));
     }
-    List<Deed> deeds = new ArrayList<>();
+    List<ActionRun> deeds = new ArrayList<>();
     for (Healing.Deed deed : proto.getDeedsList()) {
       Limits.require(ActionName.isLegal(deed.getAction()), "action name illegal");
       ActionName action = new ActionName(deed.getAction());
-      deeds.add(new Deed(deed.getRule(), action, deed.getRun(), deed.getCured()));
+      deeds.add(new ActionRun(deed.getRule(), action, deed.getRun(), deed.getCured()));
     }
     return new HealingState(proto.getRun(), proto.getWallMillis(), episodes, deeds);
   }
 
-  private static EpisodeState fromProto(Healing.Episode proto) throws Refusal {
+  private static EpisodeState fromProto(Healing.Episode proto) throws InvalidBytes {
     Limits.require(proto.getStep() >= 0 && proto.getFailures() >= 0, "episode out of range");
     Optional<TaskKey> task =
         proto.getTask().isEmpty()

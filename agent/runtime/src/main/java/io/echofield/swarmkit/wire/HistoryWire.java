@@ -66,10 +66,10 @@ public final class HistoryWire {
 
   /** Reads the result of {@link #sign}, of any node. */
   public Decoded<Signed> decode(Bytes bytes) {
-    return Refusal.decode("history message malformed", () -> readSigned(bytes));
+    return InvalidBytes.decode("history message malformed", () -> readSigned(bytes));
   }
 
-  private Signed readSigned(Bytes bytes) throws Refusal, InvalidProtocolBufferException {
+  private Signed readSigned(Bytes bytes) throws InvalidBytes, InvalidProtocolBufferException {
     Limits.require(bytes.size() > FrameEnvelope.SIGNATURE_BYTES, "history message too short");
     History read = History.parseFrom(content(bytes).toArray());
     History.Kind kind = read.getKind();
@@ -130,12 +130,12 @@ public final class HistoryWire {
 
   /** Reads a frame that {@link FrameWire#hasHistory}; checks its MAC first. */
   public Decoded<Part> part(Bytes frame) {
-    return Refusal.decode("history part malformed", () -> readPart(frame));
+    return InvalidBytes.decode("history part malformed", () -> readPart(frame));
   }
 
-  private Part readPart(Bytes frame) throws Refusal, InvalidProtocolBufferException {
+  private Part readPart(Bytes frame) throws InvalidBytes, InvalidProtocolBufferException {
     if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
-      throw new Refusal(rejected.reason());
+      throw new InvalidBytes(rejected.reason());
     }
     Frame read = Frame.parseFrom(frame.toArray());
     HistoryPart part = read.getHistory();

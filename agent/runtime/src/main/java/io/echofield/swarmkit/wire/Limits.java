@@ -21,25 +21,25 @@ final class Limits {
   }
 
   /** Returns an unsigned 32-bit field that must be between both ends, inclusive. */
-  static int between(int field, int min, int max, String what) throws Refusal {
+  static int between(int field, int min, int max, String what) throws InvalidBytes {
     long value = unsigned(field);
     if (value < min || value > max) {
-      throw new Refusal(what + " out of range");
+      throw new InvalidBytes(what + " out of range");
     }
     return field;
   }
 
-  static long seq(int field) throws Refusal {
+  static long seq(int field) throws InvalidBytes {
     long value = unsigned(field);
     if (value < 1 || value > Entry.SEQ_MAX) {
-      throw new Refusal("seq out of range");
+      throw new InvalidBytes("seq out of range");
     }
     return value;
   }
 
-  static HybridTime time(long field) throws Refusal {
+  static HybridTime time(long field) throws InvalidBytes {
     if (field < 0 || field > HybridTime.BITS_MAX) {
-      throw new Refusal("hybrid time has more than 48 bits");
+      throw new InvalidBytes("hybrid time has more than 48 bits");
     }
     return new HybridTime(field);
   }
@@ -49,40 +49,40 @@ final class Limits {
   }
 
   /** Returns bytes of exactly this length. */
-  static Bytes exactly(ByteString field, int length, String what) throws Refusal {
+  static Bytes exactly(ByteString field, int length, String what) throws InvalidBytes {
     if (field.size() != length) {
-      throw new Refusal(what + " has a wrong length");
+      throw new InvalidBytes(what + " has a wrong length");
     }
     return bytes(field);
   }
 
   /** Returns bytes of exactly this length, or none. */
-  static Bytes exactlyOrNone(ByteString field, int length, String what) throws Refusal {
+  static Bytes exactlyOrNone(ByteString field, int length, String what) throws InvalidBytes {
     return field.isEmpty() ? Bytes.EMPTY : exactly(field, length, what);
   }
 
-  static Author author(ByteString field, String what) throws Refusal {
+  static Author author(ByteString field, String what) throws InvalidBytes {
     return new Author(exactly(field, Author.BYTES, what));
   }
 
   /** Returns a text with at most so many bytes of UTF-8, which protobuf has checked. */
-  static String text(String text, ByteString utf8, int bytesMax, String what) throws Refusal {
+  static String text(String text, ByteString utf8, int bytesMax, String what) throws InvalidBytes {
     if (utf8.size() > bytesMax) {
-      throw new Refusal(what + " too long");
+      throw new InvalidBytes(what + " too long");
     }
     return text;
   }
 
   /** Refuses a list with more than so many items. */
-  static void count(int items, int max, String what) throws Refusal {
+  static void count(int items, int max, String what) throws InvalidBytes {
     if (items > max) {
-      throw new Refusal("too many " + what);
+      throw new InvalidBytes("too many " + what);
     }
   }
 
-  static void require(boolean holds, String reason) throws Refusal {
+  static void require(boolean holds, String reason) throws InvalidBytes {
     if (!holds) {
-      throw new Refusal(reason);
+      throw new InvalidBytes(reason);
     }
   }
 

@@ -33,7 +33,7 @@ final class MessageFromProto {
 
   private MessageFromProto() {}
 
-  static Message beacon(Beacon proto) throws Refusal {
+  static Message beacon(Beacon proto) throws InvalidBytes {
     Limits.count(proto.getLeasesCount(), FrameBounds.LEASES_MAX, "leases");
     List<Message.Beacon.Lease> leases = new ArrayList<>(proto.getLeasesCount());
     for (Lease lease : proto.getLeasesList()) {
@@ -98,7 +98,7 @@ final class MessageFromProto {
     return Message.Beacon.isVersion(text) ? text : "";
   }
 
-  private static List<Message.Beacon.Far> far(List<Far> protos) throws Refusal {
+  private static List<Message.Beacon.Far> far(List<Far> protos) throws InvalidBytes {
     Limits.count(protos.size(), FrameBounds.FAR_MAX, "far nodes");
     List<Message.Beacon.Far> far = new ArrayList<>(protos.size());
     for (Far proto : protos) {
@@ -120,11 +120,11 @@ final class MessageFromProto {
   }
 
   private static Optional<HealthReport> health(
-      boolean present, io.echofield.swarmkit.wire.v1.HealthReport proto) throws Refusal {
+      boolean present, io.echofield.swarmkit.wire.v1.HealthReport proto) throws InvalidBytes {
     return present ? Optional.of(PartsWire.fromProto(proto)) : Optional.empty();
   }
 
-  static Message.Heads heads(Heads proto) throws Refusal {
+  static Message.Heads heads(Heads proto) throws InvalidBytes {
     Limits.count(proto.getItemsCount(), FrameBounds.HEADS_ITEMS_MAX, "heads");
     Bytes lower = bound(proto.getLower());
     Bytes upper = bound(proto.getUpper());
@@ -145,7 +145,7 @@ final class MessageFromProto {
         items, stamp(proto.getSession(), proto.getCounter()), lower, upper, proto.getPartial());
   }
 
-  static Message want(Want proto) throws Refusal {
+  static Message want(Want proto) throws InvalidBytes {
     Limits.count(proto.getLogsCount(), FrameBounds.WANT_LOGS_MAX, "log ranges");
     Limits.count(proto.getItemsCount(), FrameBounds.WANT_ITEMS_MAX, "wanted entries");
     Limits.count(
@@ -174,7 +174,7 @@ final class MessageFromProto {
     return new Message.Want(stamp(proto.getSession(), proto.getCounter()), logs, items, headSigs);
   }
 
-  static Message frag(Frag proto) throws Refusal {
+  static Message frag(Frag proto) throws InvalidBytes {
     int total = Limits.between(proto.getTotal(), 1, Entry.BYTES_MAX, "fragment total");
     int offset = Limits.between(proto.getOffset(), 0, total - 1, "fragment offset");
     int size = proto.getBytes().size();
@@ -183,7 +183,7 @@ final class MessageFromProto {
     return new Message.Frag(Bytes.copyOf(id), total, offset, Limits.bytes(proto.getBytes()));
   }
 
-  static Message head(Head proto) throws Refusal {
+  static Message head(Head proto) throws InvalidBytes {
     Limits.count(proto.getSignaturesCount(), FrameBounds.HEAD_SIGNATURES_MAX, "head signatures");
     List<HeadSig> signatures = new ArrayList<>(proto.getSignaturesCount());
     for (io.echofield.swarmkit.wire.v1.HeadSig signature : proto.getSignaturesList()) {
@@ -192,7 +192,7 @@ final class MessageFromProto {
     return new Message.Head(heads(proto.getHeads()), signatures);
   }
 
-  private static Message.Heads.Item item(Heads.Item proto) throws Refusal {
+  private static Message.Heads.Item item(Heads.Item proto) throws InvalidBytes {
     long maxSeq = Limits.unsigned(proto.getMaxSeq());
     long count = Limits.unsigned(proto.getCount());
     long signedSeq = Limits.unsigned(proto.getSignedSeq());
@@ -205,7 +205,7 @@ final class MessageFromProto {
         signedSeq);
   }
 
-  private static Bytes bound(ByteString field) throws Refusal {
+  private static Bytes bound(ByteString field) throws InvalidBytes {
     Limits.require(field.size() <= LogId.KEY_BYTES, "heads bound too long");
     return Limits.bytes(field);
   }

@@ -28,7 +28,7 @@ final class PartsWire {
         .build();
   }
 
-  static LogId fromProto(io.echofield.swarmkit.wire.v1.LogId proto) throws Refusal {
+  static LogId fromProto(io.echofield.swarmkit.wire.v1.LogId proto) throws InvalidBytes {
     return new LogId(
         new Author(Limits.exactly(proto.getAuthor(), Author.BYTES, "log author")),
         proto.getEpoch());
@@ -44,7 +44,7 @@ final class PartsWire {
         .build();
   }
 
-  static HeadSig fromProto(io.echofield.swarmkit.wire.v1.HeadSig proto) throws Refusal {
+  static HeadSig fromProto(io.echofield.swarmkit.wire.v1.HeadSig proto) throws InvalidBytes {
     return new HeadSig(
         fromProto(proto.getLog()),
         Limits.seq(proto.getSeq()),
@@ -75,7 +75,8 @@ final class PartsWire {
     return proto.build();
   }
 
-  static HealthReport fromProto(io.echofield.swarmkit.wire.v1.HealthReport proto) throws Refusal {
+  static HealthReport fromProto(io.echofield.swarmkit.wire.v1.HealthReport proto)
+      throws InvalidBytes {
     Limits.count(proto.getReadingsCount(), HealthReport.READINGS_MAX, "readings");
     List<Reading> readings = new ArrayList<>(proto.getReadingsCount());
     Set<String> names = new HashSet<>();
@@ -105,13 +106,14 @@ final class PartsWire {
     };
   }
 
-  private static HealthState state(io.echofield.swarmkit.wire.v1.HealthState proto) throws Refusal {
+  private static HealthState state(io.echofield.swarmkit.wire.v1.HealthState proto)
+      throws InvalidBytes {
     return switch (proto) {
       case HEALTH_STATE_OK -> HealthState.OK;
       case HEALTH_STATE_DEGRADED -> HealthState.DEGRADED;
       case HEALTH_STATE_CRITICAL -> HealthState.CRITICAL;
       case HEALTH_STATE_OFFLINE -> HealthState.OFFLINE;
-      case HEALTH_STATE_UNSPECIFIED, UNRECOGNIZED -> throw new Refusal("health state unknown");
+      case HEALTH_STATE_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("health state unknown");
     };
   }
 }

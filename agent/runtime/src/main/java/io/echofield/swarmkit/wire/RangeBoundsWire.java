@@ -49,7 +49,7 @@ final class RangeBoundsWire {
     return out.toByteString();
   }
 
-  static List<Bytes> read(ByteString bounds) throws Refusal {
+  static List<Bytes> read(ByteString bounds) throws InvalidBytes {
     List<Bytes> uppers = new ArrayList<>();
     Bytes before = Bytes.EMPTY;
     int at = 0;

@@ -66,7 +66,7 @@ final class RangesWire {
         .build();
   }
 
-  static Message fromProto(Ranges proto) throws Refusal {
+  static Message fromProto(Ranges proto) throws InvalidBytes {
     List<Bytes> uppers = RangeBoundsWire.read(proto.getBounds());
     int count = uppers.size();
     Limits.require(proto.getKinds().size() == kindsBytes(count), "ranges and kinds differ");
@@ -137,11 +137,11 @@ final class RangesWire {
     };
   }
 
-  private static Message.Ranges.Space space(Ranges proto) throws Refusal {
+  private static Message.Ranges.Space space(Ranges proto) throws InvalidBytes {
     return switch (proto.getSpace()) {
       case SPACE_HEADS -> Message.Ranges.Space.HEADS;
       case SPACE_LIVE -> Message.Ranges.Space.LIVE;
-      case UNRECOGNIZED -> throw new Refusal("space unknown");
+      case UNRECOGNIZED -> throw new InvalidBytes("space unknown");
     };
   }
 
@@ -153,7 +153,7 @@ final class RangesWire {
     private int lists;
     private int idsTaken;
 
-    Contents(Ranges proto) throws Refusal {
+    Contents(Ranges proto) throws InvalidBytes {
       this.proto = proto;
       ids = Limits.bytes(proto.getIds());
       long count = 0;
@@ -167,7 +167,7 @@ final class RangesWire {
       Limits.require(ids.size() == count * proto.getIdBytes(), "ids and their counts differ");
     }
 
-    Message.Ranges.Content next(int kind) throws Refusal {
+    Message.Ranges.Content next(int kind) throws InvalidBytes {
       return switch (kind) {
         case SKIP -> new Message.Ranges.Content.Skip();
         case FINGERPRINT -> fingerprint();
@@ -177,18 +177,18 @@ final class RangesWire {
       };
     }
 
-    void end() throws Refusal {
+    void end() throws InvalidBytes {
       Limits.require(
           fingerprints == proto.getFingerprintsCount(), "ranges and fingerprints differ");
       Limits.require(lists == proto.getItemCountsCount(), "ranges and lists differ");
     }
 
-    private Message.Ranges.Content fingerprint() throws Refusal {
+    private Message.Ranges.Content fingerprint() throws InvalidBytes {
       Limits.require(fingerprints < proto.getFingerprintsCount(), "ranges and fingerprints differ");
       return new Message.Ranges.Content.Fingerprint(proto.getFingerprints(fingerprints++));
     }
 
-    private Message.Ranges.Content items() throws Refusal {
+    private Message.Ranges.Content items() throws InvalidBytes {
       Limits.require(lists < proto.getItemCountsCount(), "ranges and lists differ");
       int count = proto.getItemCounts(lists++);
       List<Bytes> list = new ArrayList<>(count);

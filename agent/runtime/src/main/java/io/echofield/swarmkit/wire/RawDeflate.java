@@ -57,10 +57,10 @@ final class RawDeflate {
    * Returns the content of a stream.
    *
    * @param what the compressed data, for the reason of a refusal
-   * @throws Refusal if the stream does not end with the bytes, holds more than {@link
+   * @throws InvalidBytes if the stream does not end with the bytes, holds more than {@link
    *     #CONTENT_BYTES_MAX} or is invalid
    */
-  static byte[] inflated(byte[] deflated, String what) throws Refusal {
+  static byte[] inflated(byte[] deflated, String what) throws InvalidBytes {
     Inflater inflater = new Inflater(true);
     try {
       inflater.setInput(deflated);
@@ -82,7 +82,7 @@ final class RawDeflate {
       return Arrays.copyOf(content, length);
     } catch (DataFormatException e) {
       // The position in the stream would not help.
-      throw new Refusal(what + " is malformed");
+      throw new InvalidBytes(what + " is malformed");
     } finally {
       inflater.end();
     }

@@ -53,7 +53,7 @@ final class RosterWire {
     throw new IllegalStateException("a roster item has one of four kinds");
   }
 
-  static Body.RosterItem fromProto(RosterItem proto) throws Refusal {
+  static Body.RosterItem fromProto(RosterItem proto) throws InvalidBytes {
     Body.RosterItem.Item item =
         switch (proto.getItemCase()) {
           case MEMBER -> member(proto.getMember());
@@ -63,7 +63,7 @@ final class RosterWire {
               new Body.RosterItem.Pause(
                   version(proto.getPause().getVersion(), "pause version"),
                   proto.getPause().getPaused());
-          case ITEM_NOT_SET -> throw new Refusal("roster item without content");
+          case ITEM_NOT_SET -> throw new InvalidBytes("roster item without content");
         };
     return new Body.RosterItem(
         version(proto.getVersion(), "roster version"),
@@ -94,7 +94,7 @@ final class RosterWire {
     return proto;
   }
 
-  private static Body.RosterItem.Item member(Member proto) throws Refusal {
+  private static Body.RosterItem.Item member(Member proto) throws InvalidBytes {
     Limits.require(NodeId.isLegal(proto.getName()), "member name illegal");
     List<io.echofield.swarmkit.core.ledger.Capability> capabilities = new ArrayList<>();
     Set<Capability> seen = EnumSet.noneOf(Capability.class);
@@ -110,7 +110,7 @@ final class RosterWire {
         proto.getRightsEpoch());
   }
 
-  private static Body.RosterItem.Item revoke(Revoke proto) throws Refusal {
+  private static Body.RosterItem.Item revoke(Revoke proto) throws InvalidBytes {
     List<Body.RosterItem.Head> heads = new ArrayList<>(proto.getHeadsCount());
     for (Revoke.Head head : proto.getHeadsList()) {
       heads.add(
@@ -122,7 +122,7 @@ final class RosterWire {
     return new Body.RosterItem.Revoke(Limits.author(proto.getAuthor(), "revoked key id"), heads);
   }
 
-  private static Body.RosterItem.Item wrappedKey(WrappedKey proto) throws Refusal {
+  private static Body.RosterItem.Item wrappedKey(WrappedKey proto) throws InvalidBytes {
     int size = proto.getWrapped().size();
     Limits.require(size >= 1 && size <= WRAPPED_BYTES_MAX, "wrapped key has a wrong length");
     return new Body.RosterItem.WrappedKey(
@@ -131,7 +131,7 @@ final class RosterWire {
         Limits.bytes(proto.getWrapped()));
   }
 
-  private static int version(int field, String what) throws Refusal {
+  private static int version(int field, String what) throws InvalidBytes {
     return Limits.between(field, 1, VERSION_MAX, what);
   }
 
@@ -146,14 +146,14 @@ final class RosterWire {
   }
 
   private static io.echofield.swarmkit.core.ledger.Capability fromProto(Capability proto)
-      throws Refusal {
+      throws InvalidBytes {
     return switch (proto) {
       case CAPABILITY_R0 -> io.echofield.swarmkit.core.ledger.Capability.R0;
       case CAPABILITY_R1 -> io.echofield.swarmkit.core.ledger.Capability.R1;
       case CAPABILITY_R2 -> io.echofield.swarmkit.core.ledger.Capability.R2;
       case CAPABILITY_R3 -> io.echofield.swarmkit.core.ledger.Capability.R3;
       case CAPABILITY_OPERATOR -> io.echofield.swarmkit.core.ledger.Capability.OPERATOR;
-      case CAPABILITY_UNSPECIFIED, UNRECOGNIZED -> throw new Refusal("capability unknown");
+      case CAPABILITY_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("capability unknown");
     };
   }
 }

@@ -41,7 +41,7 @@ final class StateWire {
     return proto.build();
   }
 
-  static LogState fromProto(StoredLogState proto) throws Refusal {
+  static LogState fromProto(StoredLogState proto) throws InvalidBytes {
     List<SeqRanges.Range> held = new ArrayList<>(proto.getHeldCount());
     long before = -1;
     for (StoredLogState.Range range : proto.getHeldList()) {
@@ -81,7 +81,7 @@ final class StateWire {
     return proto.build();
   }
 
-  static Peer fromProto(StoredPeer proto) throws Refusal {
+  static Peer fromProto(StoredPeer proto) throws InvalidBytes {
     Optional<HealthReport> report =
         proto.hasReport() ? Optional.of(PartsWire.fromProto(proto.getReport())) : Optional.empty();
     return new Peer(

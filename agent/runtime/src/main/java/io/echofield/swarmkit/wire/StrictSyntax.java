@@ -29,11 +29,11 @@ final class StrictSyntax {
    *
    * @param seen fields before {@code from}, a bit for each number
    */
-  static void check(Shape type, byte[] bytes, int from, long seen) throws Refusal {
+  static void check(Shape type, byte[] bytes, int from, long seen) throws InvalidBytes {
     new StrictSyntax(bytes, from).message(type, bytes.length, seen);
   }
 
-  private void message(Shape type, int end, long before) throws Refusal {
+  private void message(Shape type, int end, long before) throws InvalidBytes {
     long fields = before;
     boolean chosen = false;
     while (at < end) {
@@ -41,16 +41,16 @@ final class StrictSyntax {
       int number = (int) (tag >>> 3);
       Field field = tag > UINT32_MAX ? null : type.fields().get(number);
       if (field == null) {
-        throw new Refusal("unknown body or field");
+        throw new InvalidBytes("unknown body or field");
       }
       long bit = bit(number);
       if ((fields & bit) != 0 && !field.recurs()) {
-        throw new Refusal("a field comes twice");
+        throw new InvalidBytes("a field comes twice");
       }
       fields |= bit;
       if (field.use() == Shape.Use.CHOICE) {
         if (chosen) {
-          throw new Refusal("two fields of one choice");
+          throw new InvalidBytes("two fields of one choice");
         }
         chosen = true;
       }
@@ -66,30 +66,30 @@ final class StrictSyntax {
     return 1L << number;
   }
 
-  private void value(Field field, int wireType, int end) throws Refusal {
+  private void value(Field field, int wireType, int end) throws InvalidBytes {
     boolean packed = field.isPacked();
     int expected = packed ? WireFormat.WIRETYPE_LENGTH_DELIMITED : field.type().wireType;
     if (wireType != expected) {
-      throw new Refusal("wrong wire type");
+      throw new InvalidBytes("wrong wire type");
     }
     switch (wireType) {
       case WireFormat.WIRETYPE_LENGTH_DELIMITED -> delimited(field, packed, end);
       default -> {
         boolean zero = element(field, end);
         if (zero && !field.hasPresence()) {
-          throw new Refusal("default value written out");
+          throw new InvalidBytes("default value written out");
         }
       }
     }
   }
 
-  private void delimited(Field field, boolean packed, int end) throws Refusal {
+  private void delimited(Field field, boolean packed, int end) throws InvalidBytes {
     long length = varint(end);
     if (length < 0 || length > end - at) {
-      throw new Refusal("cut short");
+      throw new InvalidBytes("cut short");
     }
     if (length == 0 && !field.hasPresence() && !field.recurs()) {
-      throw new Refusal("default value written out");
+      throw new InvalidBytes("default value written out");
     }
     int inner = at + (int) length;
     if (packed) {
@@ -104,11 +104,11 @@ final class StrictSyntax {
   }
 
   /** Reads one number; returns whether it is zero. */
-  private boolean element(Field field, int end) throws Refusal {
+  private boolean element(Field field, int end) throws InvalidBytes {
     return field.type() == Shape.ValueType.FIXED32 ? fixed(4, end) : number(field, end);
   }
 
-  private boolean number(Field field, int end) throws Refusal {
+  private boolean number(Field field, int end) throws InvalidBytes {
     long value = varint(end);
     boolean inRange =
         switch (field.type()) {
@@ -118,32 +118,32 @@ final class StrictSyntax {
           default -> true;
         };
     if (!inRange) {
-      throw new Refusal("number beyond its type");
+      throw new InvalidBytes("number beyond its type");
     }
     return value == 0;
   }
 
-  private long varint(int end) throws Refusal {
+  private long varint(int end) throws InvalidBytes {
     long value = 0;
     for (int i = 0; i < VARINT_BYTES_MAX; i++) {
       if (at >= end) {
-        throw new Refusal("cut short");
+        throw new InvalidBytes("cut short");
       }
       byte next = bytes[at++];
       value |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
         if ((next == 0 && i > 0) || (i == VARINT_BYTES_MAX - 1 && next != 1)) {
-          throw new Refusal("varint not minimal");
+          throw new InvalidBytes("varint not minimal");
         }
         return value;
       }
     }
-    throw new Refusal("varint not minimal");
+    throw new InvalidBytes("varint not minimal");
   }
 
-  private boolean fixed(int count, int end) throws Refusal {
+  private boolean fixed(int count, int end) throws InvalidBytes {
     if (count > end - at) {
-      throw new Refusal("cut short");
+      throw new InvalidBytes("cut short");
     }
     boolean zero = true;
     for (int i = 0; i < count; i++) {

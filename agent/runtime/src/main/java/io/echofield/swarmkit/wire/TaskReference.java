@@ -10,7 +10,7 @@ final class TaskReference {
   private TaskReference() {}
 
   /** Refuses a reference that does not match the kind. */
-  static void check(Body body, Bytes task) throws Refusal {
+  static void check(Body body, Bytes task) throws InvalidBytes {
     Limits.require(fits(body, task), "task reference does not fit the kind");
   }
 

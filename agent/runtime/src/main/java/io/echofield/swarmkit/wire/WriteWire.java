@@ -31,10 +31,10 @@ public final class WriteWire {
   }
 
   public Decoded<List<Write>> decode(Bytes record) {
-    return Refusal.decode("journal record malformed", () -> read(record));
+    return InvalidBytes.decode("journal record malformed", () -> read(record));
   }
 
-  private List<Write> read(Bytes record) throws Refusal, InvalidProtocolBufferException {
+  private List<Write> read(Bytes record) throws InvalidBytes, InvalidProtocolBufferException {
     Batch batch = Batch.parseFrom(record.toArray());
     List<Write> writes = new ArrayList<>(batch.getChangesCount());
     for (Change change : batch.getChangesList()) {

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.lab;
 
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.EpisodeState;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -205,7 +205,7 @@ public final class RandomWrites {
             arrivals + 5,
             arrivals + 6,
             -arrivals);
-    Deed deed = new Deed("hot", new ActionName("notify"), arrivals, true);
+    ActionRun deed = new ActionRun("hot", new ActionName("notify"), arrivals, true);
     return new HealingState(arrivals, -arrivals, List.of(episode), List.of(deed));
   }
 

@@ -89,7 +89,7 @@ public final class StoreComparison {
   /** Compares random queries with pages and limits. */
   public static Optional<String> questions(
       LedgerReader reader, StoreModel model, RandomWrites source, SplittableRandom random) {
-    DumbLedger dumb = model.ledger();
+    ListLedger dumb = model.ledger();
     int entries = dumb.all().size();
     Optional<String> difference = Optional.empty();
     for (int i = 0; i < QUESTIONS && entries > 0 && difference.isEmpty(); i++) {
@@ -131,7 +131,7 @@ public final class StoreComparison {
     return value("number of entries in " + what, found.size(), expected.size());
   }
 
-  private static Optional<String> tasks(LedgerReader reader, DumbLedger dumb) {
+  private static Optional<String> tasks(LedgerReader reader, ListLedger dumb) {
     return value(
         "tasks",
         reader.tasks(Optional.empty(), Integer.MAX_VALUE),
@@ -139,19 +139,19 @@ public final class StoreComparison {
   }
 
   private static Optional<String> log(
-      LedgerReader reader, DumbLedger dumb, LogId log, long from, long to, int max) {
+      LedgerReader reader, ListLedger dumb, LogId log, long from, long to, int max) {
     return entries(
         Texts.format("log %s from %d to %d", log, from, to),
         reader.log(log, from, to, max),
         dumb.log(log, from, to, max));
   }
 
-  private static Optional<String> live(LedgerReader reader, DumbLedger dumb, TaskKey task) {
+  private static Optional<String> live(LedgerReader reader, ListLedger dumb, TaskKey task) {
     return entries("live list of " + task, reader.live(task), dumb.live(task));
   }
 
   private static Optional<String> task(
-      LedgerReader reader, DumbLedger dumb, TaskKey task, SplittableRandom random) {
+      LedgerReader reader, ListLedger dumb, TaskKey task, SplittableRandom random) {
     int max = random.nextInt(30);
     long after = random.nextLong(dumb.all().size() + 2L);
     String digits = task.toString().substring(0, random.nextInt(1, 17));
@@ -173,7 +173,7 @@ public final class StoreComparison {
   }
 
   private static Optional<String> id(
-      LedgerReader reader, DumbLedger dumb, EntryId id, SplittableRandom random) {
+      LedgerReader reader, ListLedger dumb, EntryId id, SplittableRandom random) {
     Bytes prefix = id.bytes().slice(0, random.nextInt(EntryId.PREFIX_BYTES, EntryId.BYTES + 1));
     byte[] other = id.bytes().toArray();
     other[random.nextInt(other.length)] ^= 1;

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /** Computes what a store must answer after some batches. */
 public final class StoreModel {
-  private final DumbLedger ledger = new DumbLedger();
+  private final ListLedger ledger = new ListLedger();
   private final SortedMap<LogId, LogState> logs = new TreeMap<>();
   private final SortedSet<TaskKey> due = new TreeSet<>();
   private final SortedMap<LinkName, Long> cursors = new TreeMap<>();
@@ -55,7 +55,7 @@ public final class StoreModel {
     }
   }
 
-  public DumbLedger ledger() {
+  public ListLedger ledger() {
     return ledger;
   }
 

@@ -24,9 +24,9 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.DryRuns;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
-import io.echofield.swarmkit.remedy.Rehearsals;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class ClosedSwarm implements SwarmWatcher {
           new SafetyGate(
               new ActionCatalog(ActionCatalog.builtIn("/data/tmp")),
               new PrecautionPolicy(new TreeMap<>()),
-              Rehearsals.NONE,
+              DryRuns.NONE,
               () -> new SafetyGate.Situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true));
       return new NodeParts(
           parts.hash(),

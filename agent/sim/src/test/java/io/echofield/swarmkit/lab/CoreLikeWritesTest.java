@@ -27,7 +27,7 @@ class CoreLikeWritesTest {
   void theWritesAreThoseThatTheCoresLedgerMakes() {
     RosterBook nobody =
         new RosterBook(hash, ToyKeys.VERIFIER, Optional.empty(), ToyKeys.of("self"));
-    DumbLedger written = new DumbLedger();
+    ListLedger written = new ListLedger();
     Ledger ledger = new Ledger(hash, nobody, written, List.of(), LiveDigest.EMPTY, 0);
     CoreLikeWrites source = new CoreLikeWrites(7, codec);
     for (int i = 0; i < ENTRIES; i++) {

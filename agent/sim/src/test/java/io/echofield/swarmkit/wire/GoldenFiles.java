@@ -125,7 +125,7 @@ final class GoldenFiles {
       record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, inflated);
       record.flush();
       return bytes.toByteArray();
-    } catch (Refusal | IOException e) {
+    } catch (InvalidBytes | IOException e) {
       throw new IllegalStateException("a stream just written must be readable", e);
     }
   }

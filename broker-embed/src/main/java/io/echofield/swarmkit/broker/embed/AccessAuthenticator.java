@@ -15,7 +15,7 @@ import io.echofield.swarmkit.broker.embed.Account.Kind;
 import io.echofield.swarmkit.broker.embed.Admission.Admitted;
 import io.echofield.swarmkit.broker.embed.Admission.Refusal;
 import io.echofield.swarmkit.broker.embed.Admission.Refused;
-import io.echofield.swarmkit.broker.embed.Applicant.Origin;
+import io.echofield.swarmkit.broker.embed.ConnectingClient.Origin;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -59,8 +59,9 @@ final class AccessAuthenticator implements SimpleAuthenticator {
     }
   }
 
-  private static Applicant applicant(ConnectPacket connect, ConnectionInformation connection) {
-    return new Applicant(
+  private static ConnectingClient applicant(
+      ConnectPacket connect, ConnectionInformation connection) {
+    return new ConnectingClient(
         connect.getClientId(),
         connect.getUserName(),
         connect.getPassword().map(AccessAuthenticator::bytes),

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.broker.embed.Account.Kind;
 import io.echofield.swarmkit.broker.embed.Admission.Admitted;
 import io.echofield.swarmkit.broker.embed.Admission.Refusal;
 import io.echofield.swarmkit.broker.embed.Admission.Refused;
-import io.echofield.swarmkit.broker.embed.Applicant.Origin;
+import io.echofield.swarmkit.broker.embed.ConnectingClient.Origin;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.wire.HealthJson;
@@ -52,7 +52,7 @@ final class AccessPolicy {
         .orElse(clientId);
   }
 
-  Admission admit(Applicant applicant) {
+  Admission admit(ConnectingClient applicant) {
     Optional<Account> found = accountOf(applicant);
     if (found.isEmpty()) {
       return new Refused(
@@ -151,7 +151,7 @@ final class AccessPolicy {
     return !now.knowsNodes() || now.hasMember(name) || now.expects(name) || guests.contains(name);
   }
 
-  private Optional<Account> accountOf(Applicant applicant) {
+  private Optional<Account> accountOf(ConnectingClient applicant) {
     if (applicant.userName().isEmpty()) {
       boolean allowed = anonymous != Anonymous.NONE && applicant.origin() == Origin.PLAIN_LOOPBACK;
       return allowed ? Optional.of(Account.ANONYMOUS) : Optional.empty();
@@ -168,7 +168,7 @@ final class AccessPolicy {
   }
 
   /** Returns why an invitation of this machine is over; empty if it has none. */
-  private Optional<String> over(Applicant applicant) {
+  private Optional<String> over(ConnectingClient applicant) {
     Bytes password = applicant.password().orElse(Bytes.EMPTY);
     return applicant
         .userName()

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.broker.BrokerAccess.Invited;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.broker.embed.Account.Kind;
-import io.echofield.swarmkit.broker.embed.Applicant.Origin;
+import io.echofield.swarmkit.broker.embed.ConnectingClient.Origin;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.TlsListener;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ final class BrokerConfiguration {
       // A new file, because an existing one keeps its permissions.
       Path fresh =
           Files.createTempFile(
-              file.getParent(), "config", ".new", UnixRights.forNew(file, "rw-------"));
+              file.getParent(), "config", ".new", UnixPermissions.forNew(file, "rw-------"));
       try (OutputStream out = Files.newOutputStream(fresh)) {
         writeTo(out, values);
       }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ record BrokerFolders(Path configuration, Path data, Path extensions, Path tempor
     for (Path folder : new Path[] {configuration, data, extensions, temporary}) {
       try {
         Files.createDirectories(folder);
-        if (UnixRights.areKnown(folder)) {
+        if (UnixPermissions.areKnown(folder)) {
           Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         }
         Files.delete(Files.createTempFile(folder, "probe", null));

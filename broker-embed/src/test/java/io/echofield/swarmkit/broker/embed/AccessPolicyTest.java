@@ -11,7 +11,7 @@ import io.echofield.swarmkit.broker.embed.Account.Kind;
 import io.echofield.swarmkit.broker.embed.Admission.Admitted;
 import io.echofield.swarmkit.broker.embed.Admission.Refusal;
 import io.echofield.swarmkit.broker.embed.Admission.Refused;
-import io.echofield.swarmkit.broker.embed.Applicant.Origin;
+import io.echofield.swarmkit.broker.embed.ConnectingClient.Origin;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
@@ -232,7 +232,7 @@ class AccessPolicyTest {
   void keepAliveIsBounded(int seconds, boolean allowed) {
     Admission admission =
         policy.admit(
-            new Applicant(
+            new ConnectingClient(
                 "_w",
                 Optional.empty(),
                 Optional.empty(),
@@ -256,8 +256,8 @@ class AccessPolicyTest {
     assertThat(Account.parse(Account.ANONYMOUS.text())).isEqualTo(Account.ANONYMOUS);
   }
 
-  private static Applicant node(String clientId, String user, String password, String will) {
-    return new Applicant(
+  private static ConnectingClient node(String clientId, String user, String password, String will) {
+    return new ConnectingClient(
         clientId,
         Optional.of(user),
         Optional.ofNullable(password).map(text -> Bytes.copyOf(text.getBytes(US_ASCII))),
@@ -271,8 +271,8 @@ class AccessPolicyTest {
     return new AccessPolicy(new NodeTopics("swarm"), anonymous, table);
   }
 
-  private static Applicant anonymous(String clientId, String will, boolean loopback) {
-    return new Applicant(
+  private static ConnectingClient anonymous(String clientId, String will, boolean loopback) {
+    return new ConnectingClient(
         clientId,
         Optional.empty(),
         Optional.empty(),

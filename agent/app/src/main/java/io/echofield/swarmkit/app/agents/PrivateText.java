@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.agents;
 
 import io.echofield.swarmkit.machine.ThisUser;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ public final class PrivateText {
    */
   public static void folder(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder, UnixRights.forNew(folder, "rwx------"));
+      Files.createDirectories(folder, UnixPermissions.forNew(folder, "rwx------"));
     }
     if (othersMayWrite(folder)) {
       throw new AccessDeniedException(
@@ -51,7 +51,7 @@ public final class PrivateText {
   }
 
   public static boolean othersMayWrite(Path folder) throws IOException {
-    if (!UnixRights.areKnown(folder)) {
+    if (!UnixPermissions.areKnown(folder)) {
       return false;
     }
     Set<PosixFilePermission> open = EnumSet.copyOf(WRITE_OF_OTHERS);
@@ -104,7 +104,7 @@ public final class PrivateText {
     Set<StandardOpenOption> options =
         EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     try (FileChannel channel =
-        FileChannel.open(temporary, options, UnixRights.forNew(file, "rw-------"))) {
+        FileChannel.open(temporary, options, UnixPermissions.forNew(file, "rw-------"))) {
       ByteBuffer bytes = StandardCharsets.UTF_8.encode(maker.text(temporary));
       while (bytes.hasRemaining()) {
         channel.write(bytes);

@@ -12,8 +12,8 @@ import io.echofield.swarmkit.app.HubSetting;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.ToolSetting;
+import io.echofield.swarmkit.app.links.BrokerCheck;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.app.links.BrokerTrial;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -111,7 +111,7 @@ final class BrokerCalls {
   /** Tests any broker as this node reaches it. */
   Map<String, Object> test(Arguments arguments) throws AgentException {
     try {
-      return BrokerTrial.run(arguments.text("broker"), agent.node().settings());
+      return BrokerCheck.run(arguments.text("broker"), agent.node().settings());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(Exit.UNAVAILABLE, "the test was interrupted", "repeat it", e);

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.CallForm;
+import io.echofield.swarmkit.api.CallSignature;
 import io.echofield.swarmkit.api.CheckedCall;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
@@ -116,7 +116,7 @@ public final class CallRouter implements AgentCalls {
   }
 
   /** Says what a call would do, and checks as much of it as can be checked without a change. */
-  private ApiAnswer dryRun(CallForm form, Map<String, Object> arguments) {
+  private ApiAnswer dryRun(CallSignature form, Map<String, Object> arguments) {
     String verb = form.name();
     Row would = Documents.of("dry-run").with("would", form.deed());
     return switch (verb) {

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.history.HistoryExchange;
 import io.echofield.swarmkit.app.history.HistoryReport;
-import io.echofield.swarmkit.app.history.Samples;
+import io.echofield.swarmkit.app.history.SampleStore;
 import io.echofield.swarmkit.app.settings.Wording;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -74,7 +74,7 @@ final class HistoryCalls {
     return document;
   }
 
-  private HistoryReport report(Samples history) {
+  private HistoryReport report(SampleStore history) {
     long interval = agent.node().settings().healthIntervalMillis();
     return new HistoryReport(
         history,

@@ -9,13 +9,13 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
-import io.echofield.swarmkit.app.notices.AliveDuty;
-import io.echofield.swarmkit.app.notices.NoticeOffice;
+import io.echofield.swarmkit.app.notices.HeartbeatService;
+import io.echofield.swarmkit.app.notices.NoticeDispatcher;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.WayException;
-import io.echofield.swarmkit.notice.host.HostWays;
+import io.echofield.swarmkit.notice.host.HostSenders;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,9 +37,9 @@ final class NoticeCalls {
   /** Answers {@code notices.list}. */
   Map<String, Object> list(Arguments arguments) {
     AgentNode node = agent.node();
-    List<Map<String, Object>> rows = office(node).rows();
+    List<Map<String, Object>> rows = dispatcher(node).rows();
     rows.forEach(row -> advise(row, "notices.to"));
-    Optional<Map<String, Object>> alive = node.alive().map(AliveDuty::row);
+    Optional<Map<String, Object>> alive = node.alive().map(HeartbeatService::row);
     alive.ifPresent(row -> advise(row, "notices.alive"));
     ApiAnswer overview = node.api().call("overview", Map.of());
     return Documents.of("notices.list")
@@ -73,7 +73,7 @@ final class NoticeCalls {
     }
     List<Map<String, Object>> rows =
         node.notices().get().test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
-    Optional<Map<String, Object>> alive = node.alive().map(AliveDuty::test);
+    Optional<Map<String, Object>> alive = node.alive().map(HeartbeatService::test);
     return Documents.of("notices.test")
         .with("node", name)
         .with(
@@ -86,7 +86,7 @@ final class NoticeCalls {
 
   /** Adds where notices go to a {@code status} or {@code overview}. */
   static void put(AgentNode node, ApiAnswer answer, Map<String, Object> document) {
-    List<Map<String, Object>> rows = office(node).rows();
+    List<Map<String, Object>> rows = dispatcher(node).rows();
 
     List<String> speakers = speakers(answer).isEmpty() ? unreachable(answer) : speakers(answer);
     Row notices = new Row().with("text", NoticeReport.text(rows, speakers));
@@ -106,14 +106,14 @@ final class NoticeCalls {
   }
 
   /** Returns that of a running node, or one that only reads what waits. */
-  private static NoticeOffice office(AgentNode node) {
+  private static NoticeDispatcher dispatcher(AgentNode node) {
     return node.notices()
         .orElseGet(
             () ->
-                new NoticeOffice(
-                    new HostWays(
+                new NoticeDispatcher(
+                    new HostSenders(
                         (topic, json, deadline) -> {
-                          throw new WayException("the node does not run", null);
+                          throw new DeliveryException("the node does not run", null);
                         },
                         Proxies.NONE),
                     node.settings().notices().to(),

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.history.CopyReport;
 import io.echofield.swarmkit.app.history.HistoryCopy;
 import io.echofield.swarmkit.app.history.HistoryExchange;
-import io.echofield.swarmkit.app.history.Missing;
+import io.echofield.swarmkit.app.history.HistoryGap;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -54,10 +54,10 @@ record OtherHistory(HistoryExchange exchange, Author author, String name, boolea
       throws IOException {
     long spanMillis = seconds * 1_000;
     long waitMillis = Math.max(WAIT_MILLIS_MIN, waitSeconds * 1_000);
-    Missing why =
+    HistoryGap why =
         exchange
             .fetch(author, spanMillis, paid)
-            .completeOnTimeout(Missing.ASKING, waitMillis, TimeUnit.MILLISECONDS)
+            .completeOnTimeout(HistoryGap.ASKING, waitMillis, TimeUnit.MILLISECONDS)
             .join();
     String since = spanMillis < HistoryExchange.KEPT_MILLIS ? " --since " + span(seconds) : "";
     HistoryCopy copy = exchange.copy(author);
@@ -65,7 +65,7 @@ record OtherHistory(HistoryExchange exchange, Author author, String name, boolea
         .add(
             spanMillis,
             System.currentTimeMillis(),
-            why == Missing.UNREACHABLE && !heard ? Missing.NEVER_REACHABLE : why,
+            why == HistoryGap.UNREACHABLE && !heard ? HistoryGap.NEVER_REACHABLE : why,
             document);
     return copy;
   }

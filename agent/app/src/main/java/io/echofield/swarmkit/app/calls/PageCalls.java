@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
-import io.echofield.swarmkit.app.HttpDoors;
+import io.echofield.swarmkit.app.HttpServers;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class PageCalls {
 
   /** Returns the links. With {@code renew} they are new, and the earlier ones stop working. */
   Map<String, Object> link(Arguments arguments) throws AgentException {
-    HttpDoors doors =
+    HttpServers doors =
         agent
             .doors()
             .orElseThrow(

@@ -24,13 +24,14 @@ public final class BundleFiles {
   /** The smallest size limit, since the end of a file has to fit. */
   public static final long VOLUME_BYTES_MIN = 1L << 20;
 
-  private final Maker maker;
-  private final Stock stock;
+  private final BundleAuthor maker;
+  private final LedgerSource stock;
   private final long volumeBytesMax;
   private final Progress progress;
 
   /** {@code volumeBytesMax}: the next file starts at this size. */
-  public BundleFiles(Maker maker, Stock stock, long volumeBytesMax, Progress progress) {
+  public BundleFiles(
+      BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
     this.maker = maker;
     this.stock = stock;
     this.volumeBytesMax = volumeBytesMax;
@@ -51,7 +52,7 @@ public final class BundleFiles {
 
   /** Returns whether a file was named by an inbox, not by an export. */
   public static boolean isOfInbox(Path file) {
-    return ShelfFiles.NAME.matcher(file.getFileName().toString()).matches();
+    return BundleIndex.NAME.matcher(file.getFileName().toString()).matches();
   }
 
   /**
@@ -67,7 +68,7 @@ public final class BundleFiles {
     long bytes = 0;
     List<Path> files = new ArrayList<>();
     files.add(names.apply(1));
-    Volume volume = begin(files, total);
+    BundleVolume volume = begin(files, total);
     try {
       for (SeqRanges.Range range : arrivals.ranges()) {
         long last = range.from() - 1;
@@ -101,9 +102,9 @@ public final class BundleFiles {
     return new Written(files, entries, bytes);
   }
 
-  private Volume begin(List<Path> files, long total) throws IOException {
+  private BundleVolume begin(List<Path> files, long total) throws IOException {
     HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
-    return new Volume(
+    return new BundleVolume(
         files.get(files.size() - 1),
         maker,
         new BundleManifest(maker.signer().author(), now, total, files.size(), maker.name()));

@@ -39,7 +39,7 @@ final class CarriedMedium {
 
   // fixed
   private final Path place;
-  private final Shelf shelf;
+  private final BundleDirectory shelf;
   private final NodeDriver driver;
   private final LinkBoard board;
 
@@ -51,7 +51,7 @@ final class CarriedMedium {
   private int failures;
   private long pausedUntilMono = Long.MIN_VALUE;
 
-  CarriedMedium(Path place, Shelf shelf, NodeDriver driver, LinkBoard board) {
+  CarriedMedium(Path place, BundleDirectory shelf, NodeDriver driver, LinkBoard board) {
     this.place = place;
     this.shelf = shelf;
     this.driver = driver;
@@ -101,7 +101,8 @@ final class CarriedMedium {
       board.received(read);
     }
     Held held =
-        DriverStock.answer(driver.query(n -> new Held(n.ledger().arrivals(), n.headsHash())));
+        RunningLedgerSource.answer(
+            driver.query(n -> new Held(n.ledger().arrivals(), n.headsHash())));
     if (!shelf.lacks(held.arrivals(), held.heads())) {
       lackingSinceMono = Long.MAX_VALUE;
       return complete();
@@ -137,14 +138,14 @@ final class CarriedMedium {
   }
 
   private Standing complete() {
-    List<ShelfFiles.Fault> faults = shelf.files().faults();
+    List<BundleIndex.Fault> faults = shelf.files().faults();
     if (faults.isEmpty()) {
       return new Standing(State.UP, "", "");
     }
-    ShelfFiles.Fault first = faults.get(0);
+    BundleIndex.Fault first = faults.get(0);
     String others =
         faults.size() == 1 ? "" : Texts.format("; the same applies to %d more", faults.size() - 1);
-    return first.quality() == FileMemory.Quality.REFUSED
+    return first.quality() == BundleCache.Quality.REFUSED
         ? new Standing(
             State.UP,
             "%s is ignored: %s%s".formatted(first.file(), first.reason(), others),

@@ -190,7 +190,7 @@ public final class CarryCalls implements AgentCalls {
     for (int page = 0; page < PAGES_MAX; page++) {
       long from = next;
       List<StoredEntry> entries =
-          ask(node -> node.ledger().reader().arrivals(from, Stock.PAGE_ENTRIES));
+          ask(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
       if (entries.isEmpty()) {
         next = 0;
         break;

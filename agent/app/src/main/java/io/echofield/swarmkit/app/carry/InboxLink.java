@@ -77,7 +77,7 @@ public final class InboxLink extends BoardLink {
       LinkName name,
       Path place,
       NodeId node,
-      Maker maker,
+      BundleAuthor maker,
       NodeDriver driver,
       CarryCalls calls,
       MediaInUse inUse) {
@@ -86,13 +86,16 @@ public final class InboxLink extends BoardLink {
     this.place = place;
     this.inUse = inUse;
     this.mounts = new MediumPlace(place, Path.of("/proc"));
-    FileMemory memory = new FileMemory();
-    Stock stock = new DriverStock(driver);
-    BundleTaker taker = new BundleTaker(calls, Optional.of(name), this::working);
+    BundleCache memory = new BundleCache();
+    LedgerSource stock = new RunningLedgerSource(driver);
+    BundleImporter taker = new BundleImporter(calls, Optional.of(name), this::working);
     this.opener =
         at ->
             new CarriedMedium(
-                at, new Shelf(node, maker, stock, taker, memory, this::working), driver, board);
+                at,
+                new BundleDirectory(node, maker, stock, taker, memory, this::working),
+                driver,
+                board);
   }
 
   private void working(String doing, long done, long total) {

@@ -18,14 +18,14 @@ public final class Inboxes {
   private static final long LOOK_MILLIS_MAX = 4_000;
 
   private final NodeId node;
-  private final Supplier<Maker> maker;
+  private final Supplier<BundleAuthor> maker;
   private final NodeDriver driver;
   private final CarryCalls carry;
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
 
   /** Starts without any; {@code maker} signs the files that are written. */
-  public Inboxes(NodeId node, Supplier<Maker> maker, NodeDriver driver, CarryCalls carry) {
+  public Inboxes(NodeId node, Supplier<BundleAuthor> maker, NodeDriver driver, CarryCalls carry) {
     this.node = node;
     this.maker = maker;
     this.driver = driver;

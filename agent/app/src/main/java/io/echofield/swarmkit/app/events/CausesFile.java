@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.events;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.api.FleetMemory.Kept;
-import io.echofield.swarmkit.api.FleetMemory.Spell;
+import io.echofield.swarmkit.api.FleetHistory.Kept;
+import io.echofield.swarmkit.api.FleetHistory.Spell;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;

@@ -33,8 +33,8 @@ final class EventFiles {
   }
 
   /** Returns the stored events, oldest first, without damaged lines. */
-  List<Happening> read() throws IOException {
-    List<Happening> all = new ArrayList<>();
+  List<FleetEvent> read() throws IOException {
+    List<FleetEvent> all = new ArrayList<>();
     for (Path file : List.of(older, newer)) {
       // Unlike Files.newBufferedReader, this reader survives a byte that is no UTF-8.
       try (InputStream in = Files.newInputStream(file);
@@ -50,18 +50,18 @@ final class EventFiles {
     return all;
   }
 
-  private static Optional<Happening> parse(String line) {
+  private static Optional<FleetEvent> parse(String line) {
     if (line.isEmpty() || line.length() > LINE_CHARS_MAX) {
       return Optional.empty();
     }
     try {
-      return Happening.read(JSON.std.mapFrom(line));
+      return FleetEvent.read(JSON.std.mapFrom(line));
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  void append(List<Happening> happenings) throws IOException {
+  void append(List<FleetEvent> happenings) throws IOException {
     Files.createDirectories(newer.getParent());
     if (Files.exists(newer) && Files.size(newer) > FILE_BYTES_MAX) {
       Files.move(newer, older, StandardCopyOption.REPLACE_EXISTING);
@@ -69,7 +69,7 @@ final class EventFiles {
     // Starts on a new line: a crash may have left an incomplete one.
     StringBuilder lines = new StringBuilder(begun ? "" : "\n");
     begun = true;
-    for (Happening each : happenings) {
+    for (FleetEvent each : happenings) {
       lines.append(JSON.std.asString(each.document())).append('\n');
     }
     Files.writeString(newer, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

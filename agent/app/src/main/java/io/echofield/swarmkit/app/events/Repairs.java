@@ -30,13 +30,13 @@ final class Repairs {
   }
 
   /** Returns the events since the last call; of a long backlog only a part. */
-  List<Happening> next() {
+  List<FleetEvent> next() {
     return driver.query(this::next).join();
   }
 
   /** Returns the events since the last call, on the node's thread. */
-  List<Happening> next(SwarmNode node) {
-    List<Happening> found = new ArrayList<>();
+  List<FleetEvent> next(SwarmNode node) {
+    List<FleetEvent> found = new ArrayList<>();
     if (cursor < 0) {
       cursor = node.ledger().arrivals();
       return found;
@@ -52,7 +52,7 @@ final class Repairs {
     return found;
   }
 
-  private static Optional<Happening> happening(Entry entry, SwarmNode node) {
+  private static Optional<FleetEvent> happening(Entry entry, SwarmNode node) {
     Optional<TaskView> task = entry.key().flatMap((TaskKey key) -> node.ledger().task(key));
     Optional<RepairNote> rule =
         task.filter(TaskView::counts)
@@ -66,7 +66,7 @@ final class Repairs {
       return task.filter(view -> view.attempts() == 0 && view.gen() == 0)
           .map(
               view ->
-                  Happening.of(
+                  FleetEvent.of(
                           entry.hlc().wallMillis(),
                           SPARED,
                           List.of(name),
@@ -82,7 +82,7 @@ final class Repairs {
         return Optional.empty(); // the first note said it
       }
       return Optional.of(
-          Happening.of(
+          FleetEvent.of(
                   entry.hlc().wallMillis(),
                   "degraded",
                   List.of(name),
@@ -117,7 +117,7 @@ final class Repairs {
             ? "done"
             : back.isPresent() ? "failed" : rehearsed ? REHEARSED : asks ? "degraded" : "running";
     return Optional.of(
-        Happening.of(entry.hlc().wallMillis(), state, List.of(name), text, cured.isPresent())
+        FleetEvent.of(entry.hlc().wallMillis(), state, List.of(name), text, cured.isPresent())
             .byRule(rule.get().condition()));
   }
 

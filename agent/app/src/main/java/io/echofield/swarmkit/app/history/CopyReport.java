@@ -28,7 +28,7 @@ public record CopyReport(HistoryCopy copy, String name, String command) {
    *
    * @param why why the time that the other node still has was not fetched
    */
-  public void add(long spanMillis, long nowMillis, Missing why, Map<String, Object> document)
+  public void add(long spanMillis, long nowMillis, HistoryGap why, Map<String, Object> document)
       throws IOException {
     Window period = new Window(nowMillis - spanMillis, nowMillis);
     Optional<Long> first = copy.firstMillis();
@@ -45,19 +45,19 @@ public record CopyReport(HistoryCopy copy, String name, String command) {
     List<Window> gone = new ArrayList<>(List.of(new Window(period.from(), emptyUntil)));
     gone.addAll(copy.missing(new Window(Math.max(period.from(), emptyUntil), keptFrom)));
     List<Object> rows = new ArrayList<>();
-    add(rows, gone, Missing.NOT_KEPT);
+    add(rows, gone, HistoryGap.NOT_KEPT);
     add(rows, lacking, why);
     document.put("missing", rows);
   }
 
-  private void add(List<Object> rows, List<Window> missing, Missing why) {
+  private void add(List<Object> rows, List<Window> missing, HistoryGap why) {
     long bytes = missing.stream().mapToLong(CopyReport::bytes).sum();
     for (Window window : missing) {
       if (window.until() - window.from() >= MISSING_MILLIS_MIN) {
         Map<String, Object> row = row(window);
         row.put("code", why.word());
         row.put("why", why.sentence(name));
-        if (why == Missing.METERED) {
+        if (why == HistoryGap.METERED) {
           String cost =
               Texts.format(
                   " Each day costs up to about 37 kB; --since asks for fewer. To fetch up to %d kB:",

@@ -70,7 +70,7 @@ record Excerpt(Window window, Bytes summaries) {
             ? 0
             : Math.round(ahead / (double) MINUTE_MILLIS) * MINUTE_MILLIS;
     boolean set = WallTime.isPossible(nowMillis);
-    Times times = new Times();
+    SampleTimes times = new SampleTimes();
     history.forEachSummary(times::learn);
     List<Sample> found = new ArrayList<>();
     history.forEachSummary(
@@ -79,7 +79,7 @@ record Excerpt(Window window, Bytes summaries) {
           boolean unset = !set && history.isOfThisProcess(sample);
           long from = unset ? sample.fromMillis() : times.from(sample);
           long moved = from + (set || unset ? shift : 0);
-          if (from != Times.UNKNOWN && asked.has(moved) && isValid(sample)) {
+          if (from != SampleTimes.UNKNOWN && asked.has(moved) && isValid(sample)) {
             found.add(sample.at(moved));
             found.sort(Comparator.comparingLong(Sample::fromMillis));
             found.subList(0, Math.max(0, found.size() - SUMMARIES_MAX - 1)).clear();
@@ -107,7 +107,7 @@ record Excerpt(Window window, Bytes summaries) {
 
   boolean isValid() {
     try {
-      return summaries.size() <= HistoryPost.SUMMARIES_BYTES_MAX
+      return summaries.size() <= HistoryMessenger.SUMMARIES_BYTES_MAX
           && samples().size() <= SUMMARIES_MAX;
     } catch (IOException e) {
       return false;
@@ -122,7 +122,7 @@ record Excerpt(Window window, Bytes summaries) {
             .allMatch(reason -> reason.length() <= Sample.REASON_CHARACTERS_MAX);
   }
 
-  private static boolean isValid(Span span) {
+  private static boolean isValid(ReadingSummary span) {
     return Reading.isLegalName(span.name())
         && span.looks() > 0
         && isShort(span.badFromMillis())

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any thread. Only its own thread uses the files, and a health cycle never waits for it.
  */
-public final class HealthHistory extends Samples implements AutoCloseable {
+public final class HealthHistory extends SampleStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthHistory.class);
 
   /** How long cycles wait until they are written. A crash loses this much. */
@@ -66,8 +66,8 @@ public final class HealthHistory extends Samples implements AutoCloseable {
 
   // of the thread
   private final List<Sample> waiting = new ArrayList<>();
-  private final Gatherer tens = new Gatherer(TimeUnit.MINUTES.toMillis(10));
-  private final Gatherer sixties = new Gatherer(TimeUnit.HOURS.toMillis(1));
+  private final Downsampler tens = new Downsampler(TimeUnit.MINUTES.toMillis(10));
+  private final Downsampler sixties = new Downsampler(TimeUnit.HOURS.toMillis(1));
   private boolean loaded;
   private boolean failing;
   private long last;
@@ -142,7 +142,7 @@ public final class HealthHistory extends Samples implements AutoCloseable {
     }
   }
 
-  private static void write(Ring ring, Gatherer gatherer) throws IOException {
+  private static void write(Ring ring, Downsampler gatherer) throws IOException {
     List<Sample> whole = gatherer.whole();
     if (whole.size() >= WRITE_SUMMARIES) {
       ring.append(whole);

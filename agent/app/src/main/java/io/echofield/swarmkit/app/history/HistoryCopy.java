@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * the node was out of contact, and {@code wanted} that its history is still to be fetched. Any
  * thread.
  */
-public final class HistoryCopy extends Samples {
+public final class HistoryCopy extends SampleStore {
   /** Of one node; the oldest excerpts are deleted first. */
   static final int BYTES_MAX = 1 << 20;
 
@@ -185,7 +185,7 @@ public final class HistoryCopy extends Samples {
   /** Deletes a damaged file, so that its time is fetched again. */
   private List<Sample> samples(Window part) throws IOException {
     Path file = file(PART, part);
-    boolean small = Files.size(file) <= HistoryPost.SUMMARIES_BYTES_MAX;
+    boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
     Excerpt excerpt =
         new Excerpt(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
     try {

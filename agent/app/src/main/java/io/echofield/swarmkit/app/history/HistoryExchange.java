@@ -52,7 +52,7 @@ public final class HistoryExchange implements AutoCloseable {
   private final Supplier<HistoryWire> wire;
   private final HealthHistory history;
   private final long maxAgeMillis;
-  private final Returns returns = new Returns();
+  private final SilenceTracker returns = new SilenceTracker();
   private final Semaphore inbox = new Semaphore(INBOX_BYTES_MAX);
   private final long startNanos = System.nanoTime();
   private final ScheduledThreadPoolExecutor thread;
@@ -63,7 +63,7 @@ public final class HistoryExchange implements AutoCloseable {
   private volatile Optional<NodeDriver> driver = Optional.empty();
 
   // of the thread, made when first needed
-  private HistoryPost post;
+  private HistoryMessenger post;
   private HistoryFetcher fetcher;
   private Optional<Future<?>> timer = Optional.empty();
 
@@ -149,14 +149,14 @@ public final class HistoryExchange implements AutoCloseable {
    * @param paid whether a person has accepted the cost of metered links
    * @return completes with the reason why something may still be missing
    */
-  public CompletableFuture<Missing> fetch(Author of, long spanMillis, boolean paid) {
+  public CompletableFuture<HistoryGap> fetch(Author of, long spanMillis, boolean paid) {
     long now = System.currentTimeMillis();
     if (driver.isEmpty() || !WallTime.isPossible(now)) {
       return CompletableFuture.completedFuture(
-          driver.isEmpty() ? Missing.STOPPED : Missing.NO_CLOCK);
+          driver.isEmpty() ? HistoryGap.STOPPED : HistoryGap.NO_CLOCK);
     }
     Window period = new Window(now - Math.min(spanMillis, KEPT_MILLIS), now - FRESH_MILLIS);
-    CompletableFuture<CompletableFuture<Missing>> outcome = new CompletableFuture<>();
+    CompletableFuture<CompletableFuture<HistoryGap>> outcome = new CompletableFuture<>();
     submit(() -> outcome.complete(fetcher.forPerson(of, period, paid, mono())));
     return outcome.thenCompose(wish -> wish);
   }
@@ -169,7 +169,7 @@ public final class HistoryExchange implements AutoCloseable {
 
   private void run(Work work) {
     if (post == null) {
-      post = new HistoryPost(self, wire.get(), driver.orElseThrow(), history);
+      post = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
       fetcher = new HistoryFetcher(self, post, this::copy, this::settled);
     }
     try {

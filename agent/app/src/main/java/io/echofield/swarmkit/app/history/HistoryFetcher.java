@@ -35,13 +35,13 @@ final class HistoryFetcher {
   private static final int TRIES_AFTER_RETURN = 9;
 
   /** By then all nodes have noticed a return, so that they use the same answers. */
-  private static final long NOTICE_MILLIS = 2 * Returns.LOOK_MILLIS;
+  private static final long NOTICE_MILLIS = 2 * SilenceTracker.LOOK_MILLIS;
 
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   // fixed
   private final Author self;
-  private final HistoryPost post;
+  private final HistoryMessenger post;
   private final Function<Author, HistoryCopy> copies;
   private final Consumer<Author> settled;
 
@@ -57,7 +57,7 @@ final class HistoryFetcher {
     int answers;
 
     /** Completes with the reason why something is still missing; ASKING if nothing is. */
-    CompletableFuture<Missing> outcome = new CompletableFuture<>();
+    CompletableFuture<HistoryGap> outcome = new CompletableFuture<>();
 
     Wish(Window period, boolean paid, boolean afterReturn, long dueMono) {
       this.period = period;
@@ -70,7 +70,7 @@ final class HistoryFetcher {
   /** {@code settled}: gets the nodes that returned and are not to be asked again. */
   HistoryFetcher(
       Author self,
-      HistoryPost post,
+      HistoryMessenger post,
       Function<Author, HistoryCopy> copies,
       Consumer<Author> settled) {
     this.self = self;
@@ -91,10 +91,10 @@ final class HistoryFetcher {
   }
 
   /** Fetches a period for a person who waits. */
-  CompletableFuture<Missing> forPerson(Author about, Window period, boolean paid, long nowMono) {
+  CompletableFuture<HistoryGap> forPerson(Author about, Window period, boolean paid, long nowMono) {
     Wish wish = wishes.get(about);
     if (wish == null || (paid && !wish.paid)) {
-      Optional.ofNullable(wish).ifPresent(before -> before.outcome.complete(Missing.ASKING));
+      Optional.ofNullable(wish).ifPresent(before -> before.outcome.complete(HistoryGap.ASKING));
       wish = new Wish(period, paid, false, nowMono);
       wishes.put(about, wish);
     } else if (paid == wish.paid) { // what nobody pays for must not widen a paid period
@@ -117,7 +117,7 @@ final class HistoryFetcher {
       return; // it is old, or its times are by another clock
     } else if (reply.kind() != Kind.ANSWER) {
       if (mine) {
-        end(about, Missing.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
+        end(about, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
       }
       return;
     }
@@ -132,7 +132,7 @@ final class HistoryFetcher {
       copy.add(excerpt);
     } catch (IOException e) {
       LOG.info("health-history=not-kept of={} reason=\"{}\"", about, e.toString());
-      end(about, Missing.DISK, true);
+      end(about, HistoryGap.DISK, true);
       return;
     }
     wish.tries = 0;
@@ -140,7 +140,7 @@ final class HistoryFetcher {
     long pause = RETRY_MILLIS + ThreadLocalRandom.current().nextLong(RETRY_MILLIS);
     wish.dueMono = nowMono + (mine || complete ? 0 : pause);
     if (++wish.answers > HistoryCopy.PARTS_MAX) {
-      end(about, Missing.LIMIT, true);
+      end(about, HistoryGap.LIMIT, true);
     }
   }
 
@@ -159,13 +159,13 @@ final class HistoryFetcher {
     copy.forgetIfAfter(nowMillis + 2 * Excerpt.CLOCK_MILLIS);
     List<Window> missing = copy.missing(wish.period);
     if (missing.isEmpty()) {
-      end(about, Missing.ASKING, true);
+      end(about, HistoryGap.ASKING, true);
       return;
     } else if (wish.tries >= (wish.afterReturn ? TRIES_AFTER_RETURN : TRIES)) {
-      end(about, Missing.NO_ANSWER, true);
+      end(about, HistoryGap.NO_ANSWER, true);
       return;
     } else if (wish.tries == TRIES - 1) {
-      wish.outcome.complete(Missing.NO_ANSWER);
+      wish.outcome.complete(HistoryGap.NO_ANSWER);
     }
     Window newest = missing.get(missing.size() - 1);
     // The summary in which the known time ends has grown since. From a full hour on, so that
@@ -178,14 +178,14 @@ final class HistoryFetcher {
               new HistoryMessage(
                   Kind.REQUEST, about, about, wish.paid, nowMillis, from, until, Bytes.EMPTY),
               nowMono)
-          .ifPresent(why -> end(about, Missing.valueOf(why.name()), false));
+          .ifPresent(why -> end(about, HistoryGap.valueOf(why.name()), false));
     } catch (IOException e) {
       // The node is busy or stops: this counts as a request in vain.
     }
   }
 
   /** {@code forGood}: otherwise a node that returned is asked when there is news of it. */
-  private void end(Author about, Missing why, boolean forGood) {
+  private void end(Author about, HistoryGap why, boolean forGood) {
     Wish wish = wishes.remove(about);
     if (wish.afterReturn && forGood) {
       settled.accept(about);

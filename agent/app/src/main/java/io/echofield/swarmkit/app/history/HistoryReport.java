@@ -15,7 +15,7 @@ import java.util.TreeSet;
 public final class HistoryReport {
   private static final int PERIODS_MAX = 200;
 
-  private final Samples history;
+  private final SampleStore history;
   private final boolean live;
   private final long nowMillis;
   private final long gapMillis;
@@ -26,7 +26,7 @@ public final class HistoryReport {
    * @param live whether the node is running, so that present problems continue
    * @param gapMillis a longer time without a cycle is an absence of the node
    */
-  public HistoryReport(Samples history, boolean live, long nowMillis, long gapMillis) {
+  public HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
     this.history = history;
     this.live = live;
     this.nowMillis = nowMillis;
@@ -40,7 +40,7 @@ public final class HistoryReport {
     Periods periods =
         history.read(
             () -> {
-              Times times = new Times();
+              SampleTimes times = new SampleTimes();
               history.forEach(times::learn);
               Periods found =
                   new Periods(
@@ -74,15 +74,17 @@ public final class HistoryReport {
 
   /** The readings of a history. */
   private static final class Known {
-    final Times times = new Times();
+    final SampleTimes times = new SampleTimes();
     final SortedSet<String> names = new TreeSet<>();
     long first = Long.MAX_VALUE;
 
     void learnNames(Sample sample, String name, long sinceMillis) {
-      for (Span span : sample.spans()) {
+      for (ReadingSummary span : sample.spans()) {
         names.add(span.name());
         long from = times.from(sample);
-        if (span.name().equals(name) && from != Times.UNKNOWN && times.to(sample) >= sinceMillis) {
+        if (span.name().equals(name)
+            && from != SampleTimes.UNKNOWN
+            && times.to(sample) >= sinceMillis) {
           first = Math.min(first, Math.max(from, sinceMillis));
         }
       }

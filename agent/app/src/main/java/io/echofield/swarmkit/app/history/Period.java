@@ -27,7 +27,7 @@ final class Period {
   }
 
   /** Extends the period: the reading was still not ok at this time. */
-  void grow(Span span, String reason, long until) {
+  void grow(ReadingSummary span, String reason, long until) {
     to = until;
     if (span.state().compareTo(state) > 0) {
       state = span.state();
@@ -48,7 +48,7 @@ final class Period {
   }
 
   boolean endsBefore(long millis) {
-    return !lasting && to != Times.UNKNOWN && to < millis;
+    return !lasting && to != SampleTimes.UNKNOWN && to < millis;
   }
 
   Map<String, Object> document() {
@@ -57,7 +57,7 @@ final class Period {
     if (!lasting) {
       putTime(document, "to", to);
     }
-    if (from != Times.UNKNOWN && to != Times.UNKNOWN) {
+    if (from != SampleTimes.UNKNOWN && to != SampleTimes.UNKNOWN) {
       document.put("seconds", Math.max(0, to - from) / 1_000);
     }
     document.put("lasting", lasting);
@@ -72,7 +72,7 @@ final class Period {
   }
 
   static void putTime(Map<String, Object> document, String name, long millis) {
-    if (millis != Times.UNKNOWN) {
+    if (millis != SampleTimes.UNKNOWN) {
       document.put(name, Instant.ofEpochMilli(millis).toString());
     }
   }

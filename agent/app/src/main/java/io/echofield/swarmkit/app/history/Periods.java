@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Finds the periods with problems. Takes samples in their order. */
 final class Periods {
-  private final Times times;
+  private final SampleTimes times;
   private final long sinceMillis;
   private final long gapMillis;
   private final long pauseMillis;
@@ -30,7 +30,7 @@ final class Periods {
    * @param gapMillis a longer time without a sample is an absence of the node
    * @param pauseMillis the same between two samples of one process
    */
-  Periods(Times times, long sinceMillis, long gapMillis, long pauseMillis, int max) {
+  Periods(SampleTimes times, long sinceMillis, long gapMillis, long pauseMillis, int max) {
     this.times = times;
     this.sinceMillis = sinceMillis;
     this.gapMillis = gapMillis;
@@ -40,8 +40,8 @@ final class Periods {
 
   void add(Sample sample) {
     long from = times.from(sample);
-    long last = before.map(times::to).orElse(Times.UNKNOWN);
-    if (last != Times.UNKNOWN && from != Times.UNKNOWN) {
+    long last = before.map(times::to).orElse(SampleTimes.UNKNOWN);
+    if (last != SampleTimes.UNKNOWN && from != SampleTimes.UNKNOWN) {
       // If cycles are missing in between, the node ran, and nothing is known of that time.
       boolean follows = sample.first() <= before.get().number() + 1;
       if (from - last > (follows && sample.run() == before.get().run() ? pauseMillis : gapMillis)) {
@@ -51,11 +51,11 @@ final class Periods {
         }
       }
     }
-    Map<String, Span> spans = new TreeMap<>();
+    Map<String, ReadingSummary> spans = new TreeMap<>();
     sample.spans().forEach(span -> spans.put(span.name(), span));
     for (Iterator<Map.Entry<String, Period>> each = open.entrySet().iterator(); each.hasNext(); ) {
       Map.Entry<String, Period> period = each.next();
-      Span span = spans.get(period.getKey());
+      ReadingSummary span = spans.get(period.getKey());
       if (span == null) {
         each.remove(); // the check no longer runs
       } else if (!span.isBad() || span.badFromMillis() > 0) {
@@ -63,12 +63,12 @@ final class Periods {
         each.remove();
       }
     }
-    spans.values().stream().filter(Span::isBad).forEach(span -> add(sample, span, from));
+    spans.values().stream().filter(ReadingSummary::isBad).forEach(span -> add(sample, span, from));
     before = Optional.of(sample);
   }
 
-  private void add(Sample sample, Span span, long from) {
-    boolean known = from != Times.UNKNOWN;
+  private void add(Sample sample, ReadingSummary span, long from) {
+    boolean known = from != SampleTimes.UNKNOWN;
     long badFrom = known ? from + span.badFromMillis() : from;
     long badTo = known ? from + span.badToMillis() : from;
     Period period = open.get(span.name());
@@ -101,8 +101,8 @@ final class Periods {
    * @param nowMillis open periods last until now, if the newest sample is recent
    */
   Deque<Period> all(boolean live, long nowMillis) {
-    long last = before.map(times::to).orElse(Times.UNKNOWN);
-    if (live && (last == Times.UNKNOWN || nowMillis - last <= gapMillis)) {
+    long last = before.map(times::to).orElse(SampleTimes.UNKNOWN);
+    if (live && (last == SampleTimes.UNKNOWN || nowMillis - last <= gapMillis)) {
       open.values().forEach(Period::last);
     }
     Deque<Period> newest = new ArrayDeque<>();

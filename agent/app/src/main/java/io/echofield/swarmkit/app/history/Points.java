@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Summarises one reading in a limited number of equal steps. Takes samples in their order. */
 final class Points {
-  private final Times times;
+  private final SampleTimes times;
   private final String name;
   private final long fromMillis;
   private final long stepMillis;
@@ -20,9 +20,9 @@ final class Points {
     final long place;
     final long from;
     long to;
-    Span span;
+    ReadingSummary span;
 
-    Point(long place, long from, long to, Span span) {
+    Point(long place, long from, long to, ReadingSummary span) {
       this.place = place;
       this.from = from;
       this.to = to;
@@ -30,7 +30,7 @@ final class Points {
     }
   }
 
-  Points(Times times, String name, long fromMillis, long toMillis, int max) {
+  Points(SampleTimes times, String name, long fromMillis, long toMillis, int max) {
     this.times = times;
     this.name = name;
     this.fromMillis = fromMillis;
@@ -40,7 +40,7 @@ final class Points {
 
   void add(Sample sample) {
     long to = times.to(sample);
-    if (to != Times.UNKNOWN && to < fromMillis) {
+    if (to != SampleTimes.UNKNOWN && to < fromMillis) {
       return;
     }
     sample.spans().stream()
@@ -48,8 +48,8 @@ final class Points {
         .forEach(span -> add(span, times.from(sample), to));
   }
 
-  private void add(Span span, long from, long to) {
-    long place = to == Times.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
+  private void add(ReadingSummary span, long from, long to) {
+    long place = to == SampleTimes.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
     Point last = points.isEmpty() ? null : points.get(points.size() - 1);
     // A clock that was set back starts new steps, but only a limited number.
     if (last == null || (last.place != place && points.size() < 2 * max)) {

@@ -28,7 +28,7 @@ record Sample(
     long fromMillis,
     long toMillis,
     long monoMillis,
-    List<Span> spans,
+    List<ReadingSummary> spans,
     SortedMap<String, String> reasons) {
   /** Readings of one cycle; further ones are dropped. */
   static final int SPANS_MAX = 256;
@@ -41,13 +41,13 @@ record Sample(
   }
 
   static Sample of(long number, long run, long wallMillis, long monoMillis, Findings found) {
-    SortedMap<String, Span> spans = new TreeMap<>();
+    SortedMap<String, ReadingSummary> spans = new TreeMap<>();
     SortedMap<String, String> reasons = new TreeMap<>();
     List<Reading> readings = new ArrayList<>(found.readings());
     readings.addAll(found.details());
     for (Reading reading : readings) {
       if (spans.size() < SPANS_MAX) {
-        spans.putIfAbsent(reading.name(), Span.of(reading));
+        spans.putIfAbsent(reading.name(), ReadingSummary.of(reading));
         String why = found.reasons().get(reading.name());
         if (why != null && reading.state() != HealthState.OK) {
           int length = Math.min(why.length(), REASON_CHARACTERS_MAX);
@@ -55,7 +55,7 @@ record Sample(
         }
       }
     }
-    List<Span> all = List.copyOf(spans.values());
+    List<ReadingSummary> all = List.copyOf(spans.values());
     return new Sample(number, number, run, wallMillis, wallMillis, monoMillis, all, reasons);
   }
 
@@ -70,18 +70,18 @@ record Sample(
    * newer one.
    */
   Sample and(Sample other) {
-    SortedMap<String, Span> all = new TreeMap<>();
+    SortedMap<String, ReadingSummary> all = new TreeMap<>();
     spans.forEach(span -> all.put(span.name(), span));
     SortedMap<String, String> why = new TreeMap<>(reasons);
     long later = other.fromMillis - fromMillis;
-    for (Span span : other.spans) {
-      Span before = all.get(span.name());
+    for (ReadingSummary span : other.spans) {
+      ReadingSummary before = all.get(span.name());
       String reason = other.reasons.get(span.name());
       if (reason != null && (before == null || span.state().compareTo(before.state()) >= 0)) {
         why.put(span.name(), reason);
       }
-      Span moved =
-          new Span(
+      ReadingSummary moved =
+          new ReadingSummary(
               span.name(),
               span.low(),
               span.mean(),

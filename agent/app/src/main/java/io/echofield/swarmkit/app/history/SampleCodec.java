@@ -56,7 +56,7 @@ final class SampleCodec {
       signed(out, sample.toMillis() - sample.fromMillis());
       signed(out, sample.monoMillis() - before.monoMillis());
       number(out, sample.spans().size());
-      for (Span span : sample.spans()) {
+      for (ReadingSummary span : sample.spans()) {
         span(out, span, index(texts, span.name()), means.getOrDefault(span.name(), 0L));
         means.put(span.name(), span.mean());
       }
@@ -82,7 +82,7 @@ final class SampleCodec {
     return all.toByteArray();
   }
 
-  private static void span(DataOutputStream out, Span span, int name, long before)
+  private static void span(DataOutputStream out, ReadingSummary span, int name, long before)
       throws IOException {
     boolean flat = span.low() == span.high() && span.looks() == 1;
     number(out, name);
@@ -144,10 +144,10 @@ final class SampleCodec {
     long to = from + signed(in);
     long mono = before.monoMillis() + signed(in);
     int count = count(in);
-    List<Span> spans = new ArrayList<>();
+    List<ReadingSummary> spans = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String name = texts[count(in)];
-      Span span = span(in, name, means.getOrDefault(name, 0L));
+      ReadingSummary span = span(in, name, means.getOrDefault(name, 0L));
       means.put(name, span.mean());
       spans.add(span);
     }
@@ -159,18 +159,19 @@ final class SampleCodec {
     return new Sample(first, number, run, from, to, mono, spans, reasons);
   }
 
-  private static Span span(DataInputStream in, String name, long before) throws IOException {
+  private static ReadingSummary span(DataInputStream in, String name, long before)
+      throws IOException {
     int flags = in.readUnsignedByte();
     HealthState state = STATES.get(flags & 3);
     long mean = before + signed(in);
     if ((flags & FLAT) != 0) {
-      return new Span(name, mean, mean, mean, 1, state, 0, 0);
+      return new ReadingSummary(name, mean, mean, mean, 1, state, 0, 0);
     }
     long low = mean - signed(in);
     long high = mean + signed(in);
     int looks = count(in);
     boolean bad = state != HealthState.OK;
-    return new Span(
+    return new ReadingSummary(
         name, low, mean, high, looks, state, bad ? signed(in) : 0, bad ? signed(in) : 0);
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.ledger;
 
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.NodeFolders;
-import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -117,7 +117,7 @@ public final class ContinuityFile implements ContinuityKeeper {
           .map(this::compare)
           .orElseGet(() -> ContinuityFound.damaged(detail("the file " + file + " is damaged")));
     } catch (IOException e) {
-      String why = "the file " + file + " cannot be read: " + Reasons.of(e);
+      String why = "the file " + file + " cannot be read: " + FileErrors.of(e);
       return ContinuityFound.damaged(detail(why));
     }
   }
@@ -136,7 +136,7 @@ public final class ContinuityFile implements ContinuityKeeper {
       }
       FolderSync.force(file.getParent());
     } catch (IOException e) {
-      throw new IOException("cannot write " + file + ": " + Reasons.of(e), e);
+      throw new IOException("cannot write " + file + ": " + FileErrors.of(e), e);
     }
   }
 

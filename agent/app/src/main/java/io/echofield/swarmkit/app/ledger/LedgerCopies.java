@@ -2,11 +2,11 @@ package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.Reasons;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.agents.HostNodes;
+import io.echofield.swarmkit.app.carry.BundleAuthor;
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.Maker;
-import io.echofield.swarmkit.app.carry.Stock;
+import io.echofield.swarmkit.app.carry.LedgerSource;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.LogState;
@@ -36,8 +36,8 @@ final class LedgerCopies {
     this.progress = progress;
   }
 
-  /** As {@link LedgerCare#snapshot}. */
-  LedgerCare.Snapshot snapshot(Path file, boolean overOthers) throws AgentException {
+  /** As {@link LedgerMaintenance#snapshot}. */
+  LedgerMaintenance.Snapshot snapshot(Path file, boolean overOthers) throws AgentException {
     refuse(file, overOthers);
     return files.read(progress, view -> Optional.of(snapshot(view, file)));
   }
@@ -61,7 +61,7 @@ final class LedgerCopies {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot read " + file + ": " + Reasons.of(e),
+          "cannot read " + file + ": " + FileErrors.of(e),
           "choose another file",
           e);
     }
@@ -76,11 +76,11 @@ final class LedgerCopies {
     }
   }
 
-  private LedgerCare.Snapshot snapshot(StoreView view, Path file) throws AgentException {
+  private LedgerMaintenance.Snapshot snapshot(StoreView view, Path file) throws AgentException {
     requireGood(view);
     try {
       long entries = new SnapshotFile(file, identity, progress).write(view);
-      return new LedgerCare.Snapshot(file, entries, Files.size(file));
+      return new LedgerMaintenance.Snapshot(file, entries, Files.size(file));
     } catch (UncheckedIOException e) {
       throw unreadable(e);
     } catch (IOException e) {
@@ -88,7 +88,7 @@ final class LedgerCopies {
     }
   }
 
-  /** As {@link LedgerCare#export}. */
+  /** As {@link LedgerMaintenance#export}. */
   BundleFiles.Written export(
       Path file, boolean overOthers, long volumeBytesMax, Optional<SeqRanges> arrivals)
       throws AgentException {
@@ -101,8 +101,8 @@ final class LedgerCopies {
       throws AgentException {
     requireGood(view);
     Restored restored = view.restored();
-    Stock stock =
-        new Stock() {
+    LedgerSource stock =
+        new LedgerSource() {
           @Override
           public List<LogState> logs() {
             return restored.logs();
@@ -118,7 +118,7 @@ final class LedgerCopies {
         HostNodes.nameIn(folder.toAbsolutePath().getParent(), MachineMarks.ofThisMachine())
             .map(NodeId::text)
             .orElse("");
-    Maker maker = new Maker(identity.signer(), identity.swarm().swarmId(), name);
+    BundleAuthor maker = new BundleAuthor(identity.signer(), identity.swarm().swarmId(), name);
     try {
       BundleFiles.Written written =
           new BundleFiles(maker, stock, volumeBytesMax, progress)
@@ -140,8 +140,8 @@ final class LedgerCopies {
   private static AgentException notWritten(Path file, IOException e, String otherwise) {
     return new AgentException(
         Exit.CANNOT_CREATE,
-        "cannot write " + file + ": " + Reasons.of(e),
-        Reasons.advice(file, e) + ", or " + otherwise,
+        "cannot write " + file + ": " + FileErrors.of(e),
+        FileErrors.advice(file, e) + ", or " + otherwise,
         e);
   }
 }

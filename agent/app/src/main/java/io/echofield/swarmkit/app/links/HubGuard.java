@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.app.membership.HttpPassport;
+import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Verifier;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.link.http.Doorkeeper;
-import io.echofield.swarmkit.link.http.Passport.Proof;
+import io.echofield.swarmkit.link.http.HubAuthenticator;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import java.security.MessageDigest;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * <p>A member proves that it knows the newest key of the swarm, or that its own key is in the
  * roster: either node may have missed the newest key.
  */
-final class HubGuard implements Doorkeeper {
+final class HubGuard implements HubAuthenticator {
   private final Verifier verifier = new Ed25519Verifier();
   private final Bytes swarmId;
   private final Supplier<Bytes> swarmKey;
@@ -58,7 +58,7 @@ final class HubGuard implements Doorkeeper {
 
   @Override
   public Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof) {
-    Bytes covered = HttpPassport.covered(swarmId, statement);
+    Bytes covered = HubLogin.covered(swarmId, statement);
     boolean known =
         isMac(swarmKey.get(), covered, proof)
             || fellows.members().contains(verifier.author(publicKey));
@@ -67,7 +67,7 @@ final class HubGuard implements Doorkeeper {
         && verifier.verify(publicKey, covered, proof.signature())) {
       return Optional.of(Rank.MEMBER);
     }
-    Bytes asGuest = HttpPassport.covered(Bytes.EMPTY, statement);
+    Bytes asGuest = HubLogin.covered(Bytes.EMPTY, statement);
     boolean invited = guestKeys.get().stream().anyMatch(key -> isMac(key, asGuest, proof));
     return invited && verifier.verify(publicKey, asGuest, proof.signature())
         ? Optional.of(Rank.GUEST)
@@ -84,7 +84,6 @@ final class HubGuard implements Doorkeeper {
   }
 
   private static boolean isMac(Bytes secret, Bytes covered, Proof proof) {
-    return MessageDigest.isEqual(
-        HttpPassport.mac(secret, covered).toArray(), proof.mac().toArray());
+    return MessageDigest.isEqual(HubLogin.mac(secret, covered).toArray(), proof.mac().toArray());
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.links;
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.DropLinkSetting;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -11,9 +12,8 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.PasswordFile;
 import io.echofield.swarmkit.app.ProxySetting;
-import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.membership.HttpPassport;
+import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -65,14 +65,14 @@ public final class LinkModule extends AbstractModule {
 
   private final Settings settings;
   private final Identity identity;
-  private final HttpPassport passport;
+  private final HubLogin passport;
   private final LinkNotices notices;
 
   public LinkModule(Settings settings, Identity identity) {
-    this(settings, identity, HttpPassport.member(identity));
+    this(settings, identity, HubLogin.member(identity));
   }
 
-  private LinkModule(Settings settings, Identity identity, HttpPassport passport) {
+  private LinkModule(Settings settings, Identity identity, HubLogin passport) {
     this.settings = settings;
     this.identity = identity;
     this.passport = passport;
@@ -81,7 +81,7 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates links for a machine that only has an invitation of the swarm. */
   public static LinkModule guest(Settings settings, Identity identity, Bytes accountKey) {
-    return new LinkModule(settings, identity, HttpPassport.guest(identity.signer(), accountKey));
+    return new LinkModule(settings, identity, HubLogin.guest(identity.signer(), accountKey));
   }
 
   /** Returns the publisher of notices, which uses every MQTT link made here. */
@@ -331,7 +331,7 @@ public final class LinkModule extends AbstractModule {
       try {
         DropLink.remove(folder(drop), past);
       } catch (IOException e) {
-        LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, Reasons.of(e));
+        LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, FileErrors.of(e));
       }
     }
   }

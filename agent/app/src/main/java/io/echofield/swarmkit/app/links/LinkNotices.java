@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.links;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
-import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.remedy.NoticePublisher;
 import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.RemedyException;
@@ -81,18 +81,18 @@ public final class LinkNotices implements NoticePublisher {
   }
 
   /** As {@link #publish}, for notices that are kept if no broker takes them now. */
-  public void publishText(String topic, String json, long deadlineNanos) throws WayException {
+  public void publishText(String topic, String json, long deadlineNanos) throws DeliveryException {
     Optional<String> illegal = NoticeTopic.fault(topic, topicRoot);
     if (illegal.isPresent()) {
-      throw new WayException("topic " + topic + " " + illegal.get(), true, null);
+      throw new DeliveryException("topic " + topic + " " + illegal.get(), true, null);
     }
     long end = end(deadlineNanos, QUEUED_ANSWER_SECONDS_MAX);
     try {
       publishUntil(topic, json, end);
     } catch (RemedyException e) {
       throw System.nanoTime() - end >= 0
-          ? WayException.unknown(e.getMessage(), e)
-          : new WayException(e.getMessage(), links.isEmpty(), e);
+          ? DeliveryException.unknown(e.getMessage(), e)
+          : new DeliveryException(e.getMessage(), links.isEmpty(), e);
     }
   }
 

@@ -18,11 +18,11 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
-import io.echofield.swarmkit.link.nearby.Announcement;
 import io.echofield.swarmkit.link.nearby.BeaconProbe;
-import io.echofield.swarmkit.link.nearby.Claim;
+import io.echofield.swarmkit.link.nearby.DiscoveredBroker;
 import io.echofield.swarmkit.link.nearby.Mdns;
-import io.echofield.swarmkit.link.nearby.Sighting;
+import io.echofield.swarmkit.link.nearby.MdnsAdvertisement;
+import io.echofield.swarmkit.link.nearby.TxtRecord;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameKeys;
@@ -77,7 +77,7 @@ public final class NearbyBrokers implements AutoCloseable {
   private int looks;
 
   // any thread reads
-  private volatile List<Sighting> sightings = List.of();
+  private volatile List<DiscoveredBroker> sightings = List.of();
 
   /**
    * The node's own broker as others can reach it.
@@ -129,7 +129,7 @@ public final class NearbyBrokers implements AutoCloseable {
   /**
    * Returns the addresses of a broker whose key begins with {@code pin}, among these announcements.
    */
-  public static List<HostPort> placesOf(Bytes pin, List<Sighting> sightings) {
+  public static List<HostPort> placesOf(Bytes pin, List<DiscoveredBroker> sightings) {
     return sightings.stream()
         .filter(one -> one.claim().filter(claim -> claim.pin().startsWith(pin)).isPresent())
         .flatMap(one -> places(one).stream())
@@ -148,16 +148,16 @@ public final class NearbyBrokers implements AutoCloseable {
     }
   }
 
-  private Announcement announcement(OwnBroker broker) {
+  private MdnsAdvertisement announcement(OwnBroker broker) {
     // A plain connection would reveal a member's password, so the announcement does not invite
     // members.
     boolean forMembers = !broker.pin().isEmpty() || identity.swarm().open();
-    return new Announcement(
+    return new MdnsAdvertisement(
         settings.nodeId(),
         broker.port(),
         forMembers
             ? Optional.of(
-                Claim.of(settings.nodeId(), broker.pin(), broker.port(), keys().current()))
+                TxtRecord.of(settings.nodeId(), broker.pin(), broker.port(), keys().current()))
             : Optional.empty());
   }
 
@@ -170,7 +170,7 @@ public final class NearbyBrokers implements AutoCloseable {
     driver.links().forEach(link -> states.put(link.name(), link.status()));
     Map<String, Candidate> seen = new TreeMap<>();
     Set<String> covered = new HashSet<>();
-    for (Sighting sighting : sightings) {
+    for (DiscoveredBroker sighting : sightings) {
       Optional<Candidate> candidate = candidate(sighting);
       if (candidate.isPresent()) {
         seen.merge(candidate.get().id(), candidate.get(), NearbyBrokers::both);
@@ -204,14 +204,14 @@ public final class NearbyBrokers implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  private static List<HostPort> places(Sighting sighting) {
+  private static List<HostPort> places(DiscoveredBroker sighting) {
     return sighting.addresses().stream()
         .map(address -> new HostPort(address, sighting.port()))
         .toList();
   }
 
   /** Returns whether a node of this swarm vouches for the broker. */
-  private boolean isOurs(Claim claim, int port) {
+  private boolean isOurs(TxtRecord claim, int port) {
     FrameKeys now = keys();
     boolean known = !claim.pin().isEmpty() && configured.know(claim.pin());
     return known
@@ -224,7 +224,7 @@ public final class NearbyBrokers implements AutoCloseable {
    * Returns the announced broker if a link is possible: not this node's own, nor one of another
    * swarm.
    */
-  private Optional<Candidate> candidate(Sighting sighting) {
+  private Optional<Candidate> candidate(DiscoveredBroker sighting) {
     List<HostPort> places = places(sighting);
     if (sighting.claim().isEmpty()) {
       // Anybody can announce any port of another machine, so only the default port is tried.
@@ -239,7 +239,7 @@ public final class NearbyBrokers implements AutoCloseable {
                   places))
           : Optional.empty();
     }
-    Claim claim = sighting.claim().get();
+    TxtRecord claim = sighting.claim().get();
     boolean isSelf = own.get().filter(self -> self.pin().equals(claim.pin())).isPresent();
     if (!isOurs(claim, sighting.port()) || (isSelf && !claim.pin().isEmpty())) {
       return Optional.empty();
@@ -260,8 +260,8 @@ public final class NearbyBrokers implements AutoCloseable {
             claim.pin().hex(), claim.node(), false, claim.pin(), "mqtts://%s?pin=" + pin, places));
   }
 
-  private boolean isCovered(Sighting sighting, Map<LinkName, LinkStatus> states) {
-    Bytes pin = sighting.claim().map(Claim::pin).orElse(Bytes.EMPTY);
+  private boolean isCovered(DiscoveredBroker sighting, Map<LinkName, LinkStatus> states) {
+    Bytes pin = sighting.claim().map(TxtRecord::pin).orElse(Bytes.EMPTY);
     return configured.leadTo(
         places(sighting), sighting.host(), pin, states, System.currentTimeMillis());
   }

@@ -39,7 +39,7 @@ final class MembershipFile {
   /** Adds a new key as a member under this name, durably, and returns the text with that key. */
   Map<String, Object> make(NodeId name) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Required.closed(node);
+    ClosedSwarm swarm = Preconditions.closed(node);
     Ed25519Signer unused = node.authority().signer();
     if (node.authority().named(name).isPresent()) {
       throw new IllegalArgumentException(

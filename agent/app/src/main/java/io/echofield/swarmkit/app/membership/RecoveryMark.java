@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.membership;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.Reasons;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import java.io.IOException;
@@ -23,8 +23,8 @@ final class RecoveryMark {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot write " + file + ": " + Reasons.of(e),
-          Reasons.advice(file, e),
+          "cannot write " + file + ": " + FileErrors.of(e),
+          FileErrors.advice(file, e),
           e);
     }
   }

@@ -13,9 +13,9 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.app.settings.KeptSettings;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -129,7 +129,7 @@ public final class SwarmCreation {
             Authority.OPERATOR,
             List.of(),
             0);
-    return new KeyCeremony(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
+    return new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
         .make(topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()));
   }
 }

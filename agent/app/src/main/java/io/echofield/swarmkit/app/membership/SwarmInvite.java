@@ -44,10 +44,10 @@ public final class SwarmInvite {
 
   public Map<String, Object> invite(Arguments arguments) throws AgentException, KeyException {
     if (arguments.flag("offline")) {
-      return new MembershipFile(agent).make(Required.name(arguments.text("node")));
+      return new MembershipFile(agent).make(Preconditions.name(arguments.text("node")));
     }
     int uses = (int) arguments.number("uses", 1, 1, Invitation.USES_MAX);
-    Optional<NodeId> name = arguments.optionalText("node").map(Required::name);
+    Optional<NodeId> name = arguments.optionalText("node").map(Preconditions::name);
     return invite("swarm.invite", name, uses);
   }
 
@@ -55,7 +55,7 @@ public final class SwarmInvite {
   Map<String, Object> invite(String verb, Optional<NodeId> name, int uses)
       throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Required.closed(node);
+    ClosedSwarm swarm = Preconditions.closed(node);
     Ed25519Signer unused = node.authority().signer();
     if (!agent.isLive()) {
       throw new AgentException(
@@ -121,7 +121,7 @@ public final class SwarmInvite {
   /** Withdraws the open invitations of a name, an ID or a code, or all. */
   public Map<String, Object> withdraw(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Required.closed(node);
+    ClosedSwarm unused = Preconditions.closed(node);
     Ed25519Signer unusedKey = node.authority().signer();
     long now = System.currentTimeMillis();
     Optional<String> which = arguments.optionalText("which");

@@ -36,7 +36,7 @@ public final class SwarmLeave {
   /** Leaves for an open swarm; with {@code dry_run} only says what that means. */
   public Map<String, Object> leave(Arguments arguments) throws AgentException, KeyException {
     AgentNode before = agent.node();
-    ClosedSwarm unused = Required.closed(before);
+    ClosedSwarm unused = Preconditions.closed(before);
     Map<String, Object> document = Documents.of("swarm.leave");
     document.put("node", before.settings().nodeId().text());
     document.put("left", farewell(before).orElseThrow());

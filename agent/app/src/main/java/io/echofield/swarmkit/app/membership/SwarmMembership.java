@@ -40,7 +40,7 @@ public final class SwarmMembership {
 
   public Map<String, Object> members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Required.closed(node);
+    ClosedSwarm swarm = Preconditions.closed(node);
     List<Author> removed =
         node.driver().query(n -> List.copyOf(n.roster().revoked().keySet())).join();
     return Documents.of("swarm.members")
@@ -83,7 +83,7 @@ public final class SwarmMembership {
 
   public Map<String, Object> remove(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Required.closed(node);
+    Preconditions.closed(node);
     Member member = member(node, arguments.text("node"));
     Removal removal = remove(node, member);
     return Documents.of("swarm.remove")
@@ -130,9 +130,9 @@ public final class SwarmMembership {
 
   public Map<String, Object> replace(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Required.closed(node);
+    Preconditions.closed(node);
     Member old = member(node, arguments.text("old"));
-    NodeId name = Required.name(arguments.text("new"));
+    NodeId name = Preconditions.name(arguments.text("new"));
     Ed25519Signer unused = node.authority().signer();
     if (node.authority().takenBy(name, old.author()).isPresent()) {
       throw new IllegalArgumentException(name + " is a member already; choose another name");
@@ -154,7 +154,7 @@ public final class SwarmMembership {
 
   public Map<String, Object> rotate(Arguments unused) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Required.closed(node);
+    Preconditions.closed(node);
     long version = node.authority().rotate();
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     return Documents.of("swarm.rotate").with("roster_version", version);

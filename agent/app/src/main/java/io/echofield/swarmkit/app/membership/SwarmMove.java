@@ -3,9 +3,9 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
-import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -114,8 +114,8 @@ public final class SwarmMove {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot write " + draft + ": " + Reasons.of(e),
-          Reasons.advice(draft, e),
+          "cannot write " + draft + ": " + FileErrors.of(e),
+          FileErrors.advice(draft, e),
           e);
     } catch (KeyException e) {
       throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
@@ -171,7 +171,7 @@ public final class SwarmMove {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot move the files in %s into place: %s".formatted(decided, Reasons.of(e)),
+          "cannot move the files in %s into place: %s".formatted(decided, FileErrors.of(e)),
           "check the folder's owner and restart the agent",
           e);
     }

@@ -37,7 +37,7 @@ public final class SwarmRecovery {
    */
   public Map<String, Object> backup(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Required.closed(node);
+    ClosedSwarm swarm = Preconditions.closed(node);
     Ed25519Signer authority = node.authority().signer();
     Row document = Documents.of("swarm.backup").with("title", swarm.title());
     if (arguments.flag("written")) {
@@ -56,7 +56,7 @@ public final class SwarmRecovery {
 
   public Map<String, Object> recover(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Required.closed(node);
+    ClosedSwarm swarm = Preconditions.closed(node);
     node.authority().requireMember();
     RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
     if (!recovery.swarmId().equals(swarm.credentials().swarmId())) {

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.app.notices;
 
 import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.alarm.Alert;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Incident;
 import io.echofield.swarmkit.core.alarm.Kind;
-import io.echofield.swarmkit.core.alarm.Machine;
-import io.echofield.swarmkit.core.alarm.Statement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
@@ -41,7 +41,7 @@ final class AlarmTexts {
   }
 
   /** Returns the text, without the incident's number. */
-  String of(Statement statement, Instant now) {
+  String of(Alert statement, Instant now) {
     return switch (statement.stage()) {
       case BEGUN -> statement.untilMillis() > 0 ? over(statement, now) : begun(statement, now);
       case LASTS -> lasts(statement, now);
@@ -49,14 +49,14 @@ final class AlarmTexts {
     };
   }
 
-  private String begun(Statement statement, Instant now) {
+  private String begun(Alert statement, Instant now) {
     String names = names(statement.machines());
     boolean one = statement.machines().size() == 1;
     String since = since(statement, now);
     String text =
         switch (statement.kind()) {
           case SILENT -> {
-            boolean never = statement.machines().stream().allMatch(Machine::isUnknown);
+            boolean never = statement.machines().stream().allMatch(AlertedMachine::isUnknown);
             String silent =
                 names
                     + (one ? " has" : " have")
@@ -150,9 +150,9 @@ final class AlarmTexts {
         : text.substring(0, characters - 1).strip() + "\u2026";
   }
 
-  private static String critical(Statement statement) {
-    List<Machine> machines = statement.machines();
-    Machine first = machines.get(0);
+  private static String critical(Alert statement) {
+    List<AlertedMachine> machines = statement.machines();
+    AlertedMachine first = machines.get(0);
     List<Reading> faults = faults(first, Incident.readings(statement.subject()));
     String what =
         faults.isEmpty()
@@ -168,7 +168,7 @@ final class AlarmTexts {
   }
 
   /** Returns the critical readings of an incident; of a missing machine, from its last report. */
-  private static List<Reading> faults(Machine machine, List<String> names) {
+  private static List<Reading> faults(AlertedMachine machine, List<String> names) {
     return !machine.faults().isEmpty()
         ? machine.faults()
         : machine.report().stream()
@@ -179,7 +179,7 @@ final class AlarmTexts {
   }
 
   /** Returns the checks of an incident in brackets; empty if it names none. */
-  private static String checks(Statement statement) {
+  private static String checks(Alert statement) {
     return statement.kind() != Kind.CRITICAL || statement.subject().isEmpty()
         ? ""
         : " (" + checks(Incident.readings(statement.subject())) + ")";
@@ -189,7 +189,7 @@ final class AlarmTexts {
     return NoticeReport.joined(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
-  private String over(Statement statement, Instant now) {
+  private String over(Alert statement, Instant now) {
     String names = names(statement.machines());
     boolean one = statement.machines().size() == 1;
     String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
@@ -211,7 +211,7 @@ final class AlarmTexts {
         + ")";
   }
 
-  private String lasts(Statement statement, Instant now) {
+  private String lasts(Alert statement, Instant now) {
     String names = names(statement.machines());
     boolean one = statement.machines().size() == 1;
     String what =
@@ -226,14 +226,14 @@ final class AlarmTexts {
     return names + (one ? " is" : " are") + " still " + what + ", since " + since(statement, now);
   }
 
-  private static String back(Statement statement) {
+  private static String back(Alert statement) {
     String names = names(statement.machines());
     boolean one = statement.machines().size() == 1;
     String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
     String are = one ? " is" : " are";
     String still = statement.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
     String others = statement.others().isEmpty() ? "" : still + names(statement.others());
-    if (statement.machines().stream().allMatch(Machine::hasLeft)) {
+    if (statement.machines().stream().allMatch(AlertedMachine::hasLeft)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
     } else if (statement.kind() == Kind.LATE) {
       return names + are + " back, " + span + " later than expected" + others;
@@ -258,8 +258,8 @@ final class AlarmTexts {
   }
 
   /** Returns one message for many: first who is still missing. */
-  String summary(List<Statement> statements, Instant now) {
-    long since = statements.stream().mapToLong(Statement::sinceMillis).min().orElseThrow();
+  String summary(List<Alert> statements, Instant now) {
+    long since = statements.stream().mapToLong(Alert::sinceMillis).min().orElseThrow();
     List<String> missing = names(statements, false);
     List<String> back = names(statements, true);
     back.removeAll(missing);
@@ -272,11 +272,11 @@ final class AlarmTexts {
     return begin + first + second;
   }
 
-  private static List<String> names(List<Statement> statements, boolean over) {
+  private static List<String> names(List<Alert> statements, boolean over) {
     return statements.stream()
         .filter(each -> over == (each.untilMillis() > 0))
         .flatMap(each -> each.machines().stream())
-        .map(Machine::name)
+        .map(AlertedMachine::name)
         .distinct()
         .sorted()
         .collect(Collectors.toCollection(ArrayList::new));
@@ -294,11 +294,11 @@ final class AlarmTexts {
     return text.toString();
   }
 
-  private String since(Statement statement, Instant now) {
+  private String since(Alert statement, Instant now) {
     return times.of(Instant.ofEpochMilli(statement.sinceMillis()), now);
   }
 
-  private static String battery(Machine machine, String words) {
+  private static String battery(AlertedMachine machine, String words) {
     return machine.report().stream()
         .flatMap(report -> report.readings().stream())
         .filter(reading -> reading.name().equals("battery_pct"))
@@ -307,8 +307,8 @@ final class AlarmTexts {
         .orElse("");
   }
 
-  private static String names(List<Machine> machines) {
-    List<String> names = machines.stream().map(Machine::name).sorted().toList();
+  private static String names(List<AlertedMachine> machines) {
+    List<String> names = machines.stream().map(AlertedMachine::name).sorted().toList();
     if (names.size() <= NAMED_MAX) {
       return NoticeReport.joined(names);
     }

@@ -17,7 +17,7 @@ public final class NoticeReport {
   /**
    * Returns where notices go: {@code notices go to ntfy at ntfy.example.org, 2 wait}.
    *
-   * @param rows those of {@link NoticeOffice#rows}
+   * @param rows those of {@link NoticeDispatcher#rows}
    * @param speakers other nodes that tell people about this one's swarm
    */
   public static String text(List<Map<String, Object>> rows, List<String> speakers) {

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.notices;
 
-import io.echofield.swarmkit.api.ComingTime;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class NoticeTimes {
   String of(Instant time, Instant now) {
     return Duration.between(time, now).compareTo(RECENT) < 0
         ? time.atZone(zone).format(HOUR)
-        : ComingTime.text(time, now, zone);
+        : ReturnTimeFormat.text(time, now, zone);
   }
 
   /** Returns a notice that waited, with the time when it was written. */

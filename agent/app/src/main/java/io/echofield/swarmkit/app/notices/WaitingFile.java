@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.notices;
 
 import io.echofield.swarmkit.core.alarm.Kind;
-import io.echofield.swarmkit.core.alarm.Waiting;
+import io.echofield.swarmkit.core.alarm.PendingIncident;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.nio.file.Path;
@@ -15,17 +15,17 @@ import java.util.TreeMap;
 
 /** Stores the incidents that nobody could be told of yet. One thread at a time. */
 final class WaitingFile {
-  private final LetterFile file;
+  private final JsonListFile file;
 
   WaitingFile(Path folder) {
-    this.file = new LetterFile(folder.resolve("incidents.json"));
+    this.file = new JsonListFile(folder.resolve("incidents.json"));
   }
 
-  void write(Collection<Waiting> all) {
+  void write(Collection<PendingIncident> all) {
     file.write(all.stream().map(WaitingFile::document).toList());
   }
 
-  List<Waiting> read() {
+  List<PendingIncident> read() {
     return file.read().stream().map(WaitingFile::read).flatMap(Optional::stream).toList();
   }
 
@@ -34,7 +34,7 @@ final class WaitingFile {
     return read().stream().filter(each -> !each.sent()).count();
   }
 
-  private static Map<String, Object> document(Waiting each) {
+  private static Map<String, Object> document(PendingIncident each) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("number", each.number());
     document.put("kind", each.kind().name());
@@ -49,7 +49,7 @@ final class WaitingFile {
   }
 
   /** Reads a document; empty if it is none. */
-  private static Optional<Waiting> read(Map<?, ?> document) {
+  private static Optional<PendingIncident> read(Map<?, ?> document) {
     try {
       SortedMap<Author, Long> machines = new TreeMap<>();
       ((Map<?, ?>) document.get("machines"))
@@ -58,7 +58,7 @@ final class WaitingFile {
                   machines.put(
                       new Author(Bytes.ofHex((String) machine)), ((Number) back).longValue()));
       return Optional.of(
-              new Waiting(
+              new PendingIncident(
                   (String) document.get("number"),
                   Kind.valueOf((String) document.get("kind")),
                   (String) document.get("link"),

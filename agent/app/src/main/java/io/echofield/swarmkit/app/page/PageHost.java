@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 public final class PageHost implements AutoCloseable {
   private static final String METRICS = "/metrics";
 
-  private final PageRoom room;
+  private final PageHandler room;
   private final boolean metrics;
   private volatile ReaderKey key;
   private final CallThreads threads = new CallThreads("page");
@@ -26,7 +26,7 @@ public final class PageHost implements AutoCloseable {
   public PageHost(AgentCalls calls, ReaderKey key, boolean metrics) {
     this.key = key;
     this.metrics = metrics;
-    this.room = new PageRoom(calls, () -> this.key);
+    this.room = new PageHandler(calls, () -> this.key);
   }
 
   public ReaderKey key() {
@@ -70,9 +70,9 @@ public final class PageHost implements AutoCloseable {
   private HttpHandler metrics(Predicate<HttpExchange> guard) {
     return exchange -> {
       if (!exchange.getRequestURI().getPath().equals(METRICS)) {
-        PageRoom.refuse(exchange, 404, "there is nothing at this address", "");
+        PageHandler.refuse(exchange, 404, "there is nothing at this address", "");
       } else if (!guard.test(exchange)) {
-        PageRoom.refuse(exchange, 401, "the reader's key is missing", "echofield open --print");
+        PageHandler.refuse(exchange, 401, "the reader's key is missing", "echofield open --print");
       } else {
         room.metrics(exchange);
       }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.pause;
 
-import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ReadingReasons;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
@@ -62,7 +62,7 @@ public record Pause(Optional<Instant> until, String reason) {
 
   private String end(Instant now) {
     return until
-        .map(time -> " until " + ComingTime.text(time, now, ZoneId.systemDefault()))
+        .map(time -> " until " + ReturnTimeFormat.text(time, now, ZoneId.systemDefault()))
         .orElse("");
   }
 

@@ -7,8 +7,8 @@ import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class RootActions {
 
   /** Whether an action needs root's rights, by its nature or because its setting says so. */
   public static boolean needsRoot(Action action) {
-    return OF_ROOT.contains(action.handler()) || CommandHandler.isAsRoot(action.fixed());
+    return OF_ROOT.contains(action.handler()) || ProgramHandler.isAsRoot(action.fixed());
   }
 
   /** Returns why this process cannot run an action, with what to do; empty if it can. */
@@ -73,7 +73,7 @@ public final class RootActions {
     return (parameters, dryRun, deadlineNanos) -> {
       if (dryRun) {
         // Only root may see what such an action names.
-        return CommandHandler.isAsRoot(action.fixed())
+        return ProgramHandler.isAsRoot(action.fixed())
             ? "would run " + action.name() + " as root"
             : local.run(parameters, true, deadlineNanos);
       }

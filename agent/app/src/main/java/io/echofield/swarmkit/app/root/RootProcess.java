@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.jobs.MachineBusy;
-import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.jobs.OrderRegistry;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
@@ -28,8 +28,8 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.io.IOException;
@@ -173,7 +173,7 @@ public final class RootProcess {
           .filter(RootActions::needsRoot)
           .orElseThrow(() -> refused(RootSetup.CONFIG + " has no action " + name + " for root"));
     }
-    Orders orders = OrderBook.read(settings);
+    Orders orders = OrderRegistry.read(settings);
     String missing = "this machine has no order " + name + " for root";
     return orders
         .action(name)
@@ -253,7 +253,7 @@ public final class RootProcess {
       case RestartHandler.NAME -> new RestartHandler(new Services(), new Interfaces());
       case PowerHandler.REBOOT -> PowerHandler.reboot(root);
       case PowerHandler.POWEROFF -> PowerHandler.poweroff(root);
-      case CommandHandler.NAME -> new CommandHandler();
+      case ProgramHandler.NAME -> new ProgramHandler();
       default ->
           new CleanDirectoryHandler(
               settings.dataDir(), Path.of("/root"), InstantSource.system(), new Mounts());

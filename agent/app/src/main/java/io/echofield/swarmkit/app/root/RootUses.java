@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -50,7 +50,8 @@ public final class RootUses {
     // No action has this name, and only root can open it: a reader's lock would hold root up.
     Path mutex = folder.resolve(".lock");
     try (FileChannel lock =
-        FileChannel.open(mutex, Set.of(CREATE, WRITE), UnixRights.forNew(mutex, "rw-------"))) {
+        FileChannel.open(
+            mutex, Set.of(CREATE, WRITE), UnixPermissions.forNew(mutex, "rw-------"))) {
       FileLock unused = lock.lock(); // until the channel closes
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
       Path file = folder.resolve(action.text());

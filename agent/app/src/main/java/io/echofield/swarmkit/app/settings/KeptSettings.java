@@ -4,11 +4,11 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.links.FoundBrokers;
@@ -101,7 +101,10 @@ public record KeptSettings(
       mapping = YamlReader.read(file.toString(), text, faults);
     } catch (IOException e) {
       throw new AgentException(
-          Exit.CANNOT_CREATE, "cannot read " + file + ": " + Reasons.of(e), "check its owner", e);
+          Exit.CANNOT_CREATE,
+          "cannot read " + file + ": " + FileErrors.of(e),
+          "check its owner",
+          e);
     }
     KeptSettings kept = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
     if (!faults.isEmpty()) {
@@ -179,7 +182,7 @@ public record KeptSettings(
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot write " + folders.kept() + ": " + Reasons.of(e),
+          "cannot write " + folders.kept() + ": " + FileErrors.of(e),
           "check its owner and the free space",
           e);
     }

@@ -74,7 +74,7 @@ public class SettingKey<T> {
   static final Value<Long> MAX_AGE =
       span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
 
-  /** Its default depends on the sync interval, see {@link SettingsChoice}. */
+  /** Its default depends on the sync interval, see {@link SettingsResolver}. */
   static final Value<Long> LEASE =
       span("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
 

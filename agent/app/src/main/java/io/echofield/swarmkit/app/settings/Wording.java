@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.settings;
 
-import io.echofield.swarmkit.api.Nearest;
+import io.echofield.swarmkit.api.DidYouMean;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +77,6 @@ public final class Wording {
   }
 
   private static int distance(String one, String other) {
-    return Nearest.distance(plain(one), plain(other));
+    return DidYouMean.distance(plain(one), plain(other));
   }
 }

@@ -9,7 +9,7 @@
  *   <li>{@code ConfigFile}: finds the file; {@code yaml} parses it, and {@code FileReader} puts it
  *       into a second {@code Layer}, with the readers in {@code links}, {@code checks} and {@code
  *       rules} for what is more than a single value.
- *   <li>{@code SettingsChoice}: takes each setting from the options, else from the file, else its
+ *   <li>{@code SettingsResolver}: takes each setting from the options, else from the file, else its
  *       default, and checks what depends on several settings.
  * </ol>
  *
@@ -21,7 +21,7 @@
  * <ol>
  *   <li>{@code Settings}: a component for the value.
  *   <li>{@code SettingKey}: one line with the key, the default and the limits.
- *   <li>{@code SettingsChoice.settings}: pass the value on.
+ *   <li>{@code SettingsResolver.settings}: pass the value on.
  *   <li>{@code echo_config.yaml}: the key with its default and a comment. The copies in {@code
  *       tools} and in the agent's resources must be equal.
  * </ol>

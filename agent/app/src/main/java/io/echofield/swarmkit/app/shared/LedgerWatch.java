@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.Companion;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Runs a job at the start, and whenever new entries may change the shared settings. Has no thread
  * and no timer while no entries arrive.
  */
-final class LedgerWatch implements Companion, AutoCloseable {
+final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
 
   /** Entries that arrive together are read together. */
@@ -83,7 +83,7 @@ final class LedgerWatch implements Companion, AutoCloseable {
   private void look() {
     planned.set(false);
     try {
-      due |= SharedBook.ask(driver, this::hasNews);
+      due |= SharedVersions.ask(driver, this::hasNews);
       due = due && !job.run();
       if (due) {
         plan(AGAIN_MILLIS);

@@ -48,9 +48,9 @@ public final class ShareCalls {
   /** Answers {@code config.shared}. */
   public Map<String, Object> shared(Arguments arguments) throws AgentException {
     NodeDriver driver = closed().driver();
-    SharedBook book = SharedBook.read(driver);
+    SharedVersions book = SharedVersions.read(driver);
     SharedReport report =
-        SharedBook.ask(driver, node -> new SharedReport(node, agent.isLive(), book));
+        SharedVersions.ask(driver, node -> new SharedReport(node, agent.isLive(), book));
     return report.document();
   }
 
@@ -64,7 +64,7 @@ public final class ShareCalls {
     NodeDriver driver = node.driver();
     requireOperator(driver);
     String label = label(arguments);
-    SharedBook book = SharedBook.read(driver);
+    SharedVersions book = SharedVersions.read(driver);
     List<Share> earlier = book.byLabel().getOrDefault(label, List.of());
     Draft draft = draft(arguments, earlier, driver);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
@@ -90,7 +90,7 @@ public final class ShareCalls {
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
     return document.with(
-        "nodes", SharedBook.ask(driver, swarm -> SharedReport.names(swarm, label)));
+        "nodes", SharedVersions.ask(driver, swarm -> SharedReport.names(swarm, label)));
   }
 
   /**
@@ -115,7 +115,7 @@ public final class ShareCalls {
     }
     Share before = earlier.get(1);
     Optional<String> yaml =
-        SharedBook.ask(driver, before::text)
+        SharedVersions.ask(driver, before::text)
             .flatMap(text -> text.fold(Optional::of, reason -> Optional.empty()));
     if (yaml.isEmpty()) {
       throw failure("this machine lacks the text of settings " + before.number(), "share its file");
@@ -134,7 +134,7 @@ public final class ShareCalls {
       faults.add(whole, "too long: at most 32 kB, and 10 kB when compressed; remove comments");
       return parts;
     }
-    Set<String> offered = SharedBook.ask(node.driver(), ShareCalls::offered);
+    Set<String> offered = SharedVersions.ask(node.driver(), ShareCalls::offered);
     List<Action> known = node.settings().own().remediation().actions();
     SharedReader.Read read =
         SharedReader.read(
@@ -182,10 +182,10 @@ public final class ShareCalls {
 
   private static void requireOperator(NodeDriver driver) throws AgentException {
     List<Member> operators =
-        SharedBook.ask(driver, node -> node.roster().members()).stream()
+        SharedVersions.ask(driver, node -> node.roster().members()).stream()
             .filter(member -> member.may(Capability.OPERATOR))
             .toList();
-    Author self = SharedBook.ask(driver, SwarmNode::self);
+    Author self = SharedVersions.ask(driver, SwarmNode::self);
     if (operators.stream().noneMatch(member -> member.author().equals(self))) {
       throw new AgentException(
           Exit.DENIED,

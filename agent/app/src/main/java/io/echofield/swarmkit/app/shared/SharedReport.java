@@ -38,7 +38,7 @@ final class SharedReport {
    *
    * @param live whether it runs
    */
-  SharedReport(SwarmNode node, boolean live, SharedBook book) {
+  SharedReport(SwarmNode node, boolean live, SharedVersions book) {
     this.node = node;
     this.live = live;
     book.ignored().forEach(share -> ignored.add(ignored(share, "no-operator")));

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.traffic;
 
 import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.traffic.Accounts.Kept;
+import io.echofield.swarmkit.app.traffic.TrafficMeter.Kept;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.driver.Clocks;
@@ -39,8 +39,8 @@ public final class TrafficCounter implements AutoCloseable {
   // fixed
   private final NodeDriver driver;
   private final Supplier<Now> clocks = new Clocks();
-  private final AccountsFile file;
-  private final Accounts accounts;
+  private final TrafficFile file;
+  private final TrafficMeter accounts;
   private final ScheduledExecutorService thread = Daemons.timer("traffic");
 
   // of the thread
@@ -50,12 +50,12 @@ public final class TrafficCounter implements AutoCloseable {
 
   private TrafficCounter(Path file, Collection<LinkSetting> links, NodeDriver driver) {
     this.driver = driver;
-    this.file = new AccountsFile(file);
+    this.file = new TrafficFile(file);
     this.written = this.file.read();
     Map<LinkName, Tariff> tariffs = new TreeMap<>();
     links.forEach(link -> link.tariff().ifPresent(tariff -> tariffs.put(link.name(), tariff)));
     Now now = clocks.get();
-    this.accounts = new Accounts(now, ZoneId.systemDefault(), tariffs, written);
+    this.accounts = new TrafficMeter(now, ZoneId.systemDefault(), tariffs, written);
     this.writtenMono = now.monoMillis();
   }
 

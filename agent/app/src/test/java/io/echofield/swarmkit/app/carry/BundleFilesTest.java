@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Entries as files of a limited size. */
 final class BundleFilesTest {
-  private static final Maker MAKER =
-      new Maker(
+  private static final BundleAuthor MAKER =
+      new BundleAuthor(
           Ed25519Signer.ofSeed(Bytes.ofHex("01".repeat(32))),
           new SwarmId(Bytes.ofHex("00".repeat(16))));
   private static final EntryWire CODEC = new EntryWire(MAKER.hash());
@@ -76,8 +76,8 @@ final class BundleFilesTest {
 
   @Test
   void eachFileHasItsOwnNumberOfEntries() throws Exception {
-    BundleTaker taker =
-        new BundleTaker(
+    BundleImporter taker =
+        new BundleImporter(
             openSwarm(MAKER.signer().author().toString()),
             Optional.empty(),
             (doing, done, total) -> {});
@@ -97,11 +97,11 @@ final class BundleFilesTest {
     String key = MAKER.signer().author().toString();
     AgentCalls node = openSwarm(known.isEmpty() ? key : known);
     Path file =
-        files(new Maker(MAKER.signer(), MAKER.swarm(), told))
+        files(new BundleAuthor(MAKER.signer(), MAKER.swarm(), told))
             .write(SeqRanges.upTo(1), number -> folder.resolve("a.bundle"))
             .files()
             .get(0);
-    BundleTaker taker = new BundleTaker(node, Optional.empty(), (doing, done, total) -> {});
+    BundleImporter taker = new BundleImporter(node, Optional.empty(), (doing, done, total) -> {});
     assertThat(taker.check(file, false).maker()).isEqualTo(shown.equals("key") ? key : shown);
   }
 
@@ -124,7 +124,7 @@ final class BundleFilesTest {
   void anUnfinishedFileLeavesTheExistingOneIntact() throws Exception {
     Path file = folder.resolve("a.bundle");
     Files.writeString(file, "the one before");
-    Files.writeString(Volume.hidden(file), "of a process that was killed");
+    Files.writeString(BundleVolume.hidden(file), "of a process that was killed");
     fails = true;
     assertThatThrownBy(() -> write(file, SeqRanges.upTo(10))).hasMessage("pulled out");
     assertThat(names()).containsExactly("a.bundle");
@@ -135,9 +135,9 @@ final class BundleFilesTest {
     return files(MAKER).write(wanted, number -> BundleFiles.volume(first, number));
   }
 
-  private BundleFiles files(Maker maker) {
-    Stock stock =
-        new Stock() {
+  private BundleFiles files(BundleAuthor maker) {
+    LedgerSource stock =
+        new LedgerSource() {
           @Override
           public List<LogState> logs() {
             return List.of();

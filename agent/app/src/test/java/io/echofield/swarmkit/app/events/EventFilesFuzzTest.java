@@ -22,7 +22,7 @@ class EventFilesFuzzTest {
   @Test
   void damageInOneLineLeavesTheOthers(@TempDir Path folder) throws IOException {
     EventFiles files = new EventFiles(folder);
-    Happening good = Happening.of(1_790_000_000_000L, "ok", List.of("a"), "fine", true);
+    FleetEvent good = FleetEvent.of(1_790_000_000_000L, "ok", List.of("a"), "fine", true);
     files.append(List.of(good, good, good));
     Path file = folder.resolve("events.jsonl");
     String text = Files.readString(file, StandardCharsets.ISO_8859_1);
@@ -42,9 +42,9 @@ class EventFilesFuzzTest {
     EventFiles files = new EventFiles(folder);
     files.append(
         List.of(
-            Happening.of(1_790_000_000_000L, "critical", List.of("a", "b"), "disk is full", false)
+            FleetEvent.of(1_790_000_000_000L, "critical", List.of("a", "b"), "disk is full", false)
                 .byRule("disk_pct > 90"),
-            Happening.of(1_790_000_100_000L, "ok", List.of("a"), "disk is fine", true)));
+            FleetEvent.of(1_790_000_100_000L, "ok", List.of("a"), "disk is fine", true)));
     Path file = folder.resolve("events.jsonl");
     assertThat(files.read()).hasSize(2);
     Target target =

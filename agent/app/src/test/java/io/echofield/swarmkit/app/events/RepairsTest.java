@@ -47,7 +47,7 @@ class RepairsTest {
     assertThat(repairs.next(van.core())).isEmpty();
     swarm.run(1_200_000);
     assertThat(repairs.next(van.core()))
-        .extracting(Happening::text)
+        .extracting(FleetEvent::text)
         .containsExactly(
             "van has a problem: web is down. It tries restart.",
             "van repaired itself: web is up. It used restart.");
@@ -67,13 +67,13 @@ class RepairsTest {
     assertThat(repairs.next(van.core())).isEmpty();
     van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     swarm.run(300_000);
-    List<Happening> begun = repairs.next(van.core());
-    assertThat(begun).extracting(Happening::state).containsExactly("running", "degraded");
+    List<FleetEvent> begun = repairs.next(van.core());
+    assertThat(begun).extracting(FleetEvent::state).containsExactly("running", "degraded");
     assertThat(begun.get(0).text()).startsWith("van has a problem: web is down.");
     van.machine = VirtualMachine.WELL;
     swarm.run(1_200_000);
     assertThat(repairs.next(van.core()))
-        .extracting(Happening::state, Happening::over)
+        .extracting(FleetEvent::state, FleetEvent::over)
         .containsExactly(tuple(Repairs.SPARED, true));
   }
 }

@@ -145,7 +145,7 @@ class ExcerptTest {
   void summariesThatBreakALimitAreRefused() throws IOException {
     Sample good = sample(NOW - HOUR, "load1");
     assertThat(excerpt(WEEK, List.of(good)).isValid()).isTrue();
-    Span span = good.spans().get(0);
+    ReadingSummary span = good.spans().get(0);
     Sample full =
         new Sample(1, 1, 1, NOW - 1, NOW - 1, 0, Collections.nCopies(256, span), new TreeMap<>());
     assertThat(
@@ -170,7 +170,7 @@ class ExcerptTest {
             List.of(HistoryFuzzTest.inflated(valid)),
             IOException.class,
             input -> {
-              Times times = new Times();
+              SampleTimes times = new SampleTimes();
               Periods periods = new Periods(times, 0, 1, 1, 10);
               Points points = new Points(times, "load1", WEEK.from(), NOW, 10);
               Bytes bytes = Bytes.copyOf(HistoryFuzzTest.deflated(input));
@@ -229,7 +229,7 @@ class ExcerptTest {
   }
 
   private static Sample sample(long millis, String reading) {
-    Span span = new Span(reading, 1, 1, 1, 1, HealthState.OK, 0, 0);
+    ReadingSummary span = new ReadingSummary(reading, 1, 1, 1, 1, HealthState.OK, 0, 0);
     return new Sample(1, 1, 1, millis, millis, 0, List.of(span), new TreeMap<>());
   }
 

@@ -3,10 +3,10 @@ package io.echofield.swarmkit.app.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.links.HubGuard.Fellows;
-import io.echofield.swarmkit.app.membership.HttpPassport;
+import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.link.http.Doorkeeper.Rank;
-import io.echofield.swarmkit.link.http.Passport.Proof;
+import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
@@ -27,8 +27,8 @@ class HubGuardTest {
   private final HubGuard guard = new HubGuard(SWARM, () -> KEY, () -> List.of(INVITATION), NOBODY);
 
   private Proof proof(Bytes swarm, Bytes secret) {
-    Bytes covered = HttpPassport.covered(swarm, STATEMENT);
-    return new Proof(HttpPassport.mac(secret, covered), caller.sign(covered));
+    Bytes covered = HubLogin.covered(swarm, STATEMENT);
+    return new Proof(HubLogin.mac(secret, covered), caller.sign(covered));
   }
 
   private Optional<Rank> admit(Proof proof) {

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.app.notices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.alarm.Alert;
+import io.echofield.swarmkit.core.alarm.Alert.Stage;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Kind;
-import io.echofield.swarmkit.core.alarm.Machine;
-import io.echofield.swarmkit.core.alarm.Statement;
-import io.echofield.swarmkit.core.alarm.Statement.Stage;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -31,14 +31,14 @@ class AlarmTextsTest {
   private static final long SINCE = Instant.parse("2026-12-21T02:10:00Z").toEpochMilli();
   private final AlarmTexts texts = new AlarmTexts(new NoticeTimes(ZoneOffset.UTC));
 
-  private static Machine machine(String name, HealthState state, Reading... readings) {
+  private static AlertedMachine machine(String name, HealthState state, Reading... readings) {
     HealthReport report =
         new HealthReport(state, 50, HybridTime.ZERO, List.of(readings), 9, 0, 0, 0, 1);
     Author id = new Author(Bytes.copyOf(new byte[Author.BYTES]));
-    return new Machine(id, 1, name, Optional.of(report));
+    return new AlertedMachine(id, 1, name, Optional.of(report));
   }
 
-  private static List<Machine> masts(int... numbers) {
+  private static List<AlertedMachine> masts(int... numbers) {
     return Stream.of(numbers)
         .flatMap(all -> java.util.Arrays.stream(all).boxed())
         .map(number -> machine("mast-" + number, HealthState.OK))
@@ -49,13 +49,13 @@ class AlarmTextsTest {
       Stage stage,
       Kind kind,
       String link,
-      List<Machine> machines,
-      List<Machine> others,
+      List<AlertedMachine> machines,
+      List<AlertedMachine> others,
       long until,
       int times) {
     String over = link.isEmpty() && stage == Stage.BEGUN ? "ridge" : "";
     return texts.of(
-        new Statement(
+        new Alert(
             stage,
             Optional.empty(),
             "q68j",
@@ -72,8 +72,8 @@ class AlarmTextsTest {
 
   @Test
   void doesNotNameTheLinkToTheOwnBroker() {
-    Statement silent =
-        new Statement(
+    Alert silent =
+        new Alert(
             Stage.BEGUN,
             Optional.empty(),
             "q68j",
@@ -90,7 +90,7 @@ class AlarmTextsTest {
 
   @Test
   void describesASilentMachine() {
-    Machine mast =
+    AlertedMachine mast =
         machine("mast-4", HealthState.OK, new Reading("battery_pct", 4_200, HealthState.CRITICAL));
     assertThat(text(Stage.BEGUN, Kind.SILENT, "", List.of(mast), List.of(), 0, 1))
         .isEqualTo(
@@ -121,7 +121,7 @@ class AlarmTextsTest {
   @Test
   @Tag("words")
   void describesAMachineThatCannotRepairItself() {
-    Machine barn =
+    AlertedMachine barn =
         machine(
             "barn-3",
             HealthState.CRITICAL,
@@ -133,8 +133,9 @@ class AlarmTextsTest {
         .isEqualTo("barn-3 is well again after 5 h");
   }
 
-  private static Machine waiting(StalledTask.For kind, HealthState state, Reading... readings) {
-    Machine van = machine("van-2", state, readings);
+  private static AlertedMachine waiting(
+      StalledTask.For kind, HealthState state, Reading... readings) {
+    AlertedMachine van = machine("van-2", state, readings);
     StalledTask plea =
         new StalledTask(
             kind,
@@ -145,14 +146,15 @@ class AlarmTextsTest {
             "no such folder",
             SINCE,
             true);
-    return new Machine(van.id(), 1, van.name(), van.report(), List.of(), false, Optional.of(plea));
+    return new AlertedMachine(
+        van.id(), 1, van.name(), van.report(), List.of(), false, Optional.of(plea));
   }
 
   @Test
   @Tag("words")
   void aMachineThatWaitsForPeopleSaysWhatToType() {
     Reading low = new Reading("disk_free_pct", 2_000, HealthState.CRITICAL);
-    Machine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, low);
+    AlertedMachine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, low);
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
         .isEqualTo(
             "van-2 has 2 % of its disk left, since 02:10; clean-video waits for your approval:"
@@ -164,19 +166,19 @@ class AlarmTextsTest {
     assertThat(begun(StalledTask.For.FAILED))
         .isEqualTo(
             "van-2: the task clean-video has failed, no such folder: echofield why task 2eea1f53");
-    Machine well = waiting(StalledTask.For.APPROVAL, HealthState.OK);
+    AlertedMachine well = waiting(StalledTask.For.APPROVAL, HealthState.OK);
     assertThat(text(Stage.LASTS, Kind.STUCK, "", List.of(well), List.of(), 0, 1))
         .isEqualTo("van-2 is still waiting for you, since 02:10");
   }
 
   private String begun(StalledTask.For kind) {
-    Machine machine = waiting(kind, HealthState.OK);
+    AlertedMachine machine = waiting(kind, HealthState.OK);
     return text(Stage.BEGUN, Kind.STUCK, "", List.of(machine), List.of(), 0, 1);
   }
 
   @Test
   void describesAMachineThatShutDown() {
-    List<Machine> van = List.of(machine("van-2", HealthState.OFFLINE));
+    List<AlertedMachine> van = List.of(machine("van-2", HealthState.OFFLINE));
     assertThat(text(Stage.BEGUN, Kind.SHUTDOWN, "", van, List.of(), 0, 1))
         .isEqualTo("van-2 shut down at 02:10 and has not come back");
     assertThat(text(Stage.BEGUN, Kind.SHUTDOWN, "", masts(1, 2), List.of(), 0, 1))
@@ -189,7 +191,7 @@ class AlarmTextsTest {
 
   @Test
   void anAllClearNamesWhatIsStillCritical() {
-    List<Machine> van =
+    List<AlertedMachine> van =
         List.of(
             machine(
                 "van-2", HealthState.CRITICAL, new Reading("pump_up", 0, HealthState.CRITICAL)));
@@ -206,7 +208,7 @@ class AlarmTextsTest {
                 i ->
                     new Reading("irrigation_controller_zone_" + i + "_up", 0, HealthState.CRITICAL))
             .toArray(Reading[]::new);
-    Machine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, faults);
+    AlertedMachine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, faults);
 
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
         .hasSizeLessThanOrEqualTo(194)
@@ -215,7 +217,7 @@ class AlarmTextsTest {
 
   @Test
   void describesAMachineThatIsOffOrLate() {
-    Machine van =
+    AlertedMachine van =
         machine("van-2", HealthState.OFFLINE, new Reading("battery_pct", 4_000, HealthState.OK));
     assertThat(text(Stage.BEGUN, Kind.OFF, "", List.of(van), List.of(), 0, 1))
         .isEqualTo("van-2 switched itself off at 02:10, battery 4 %");
@@ -225,11 +227,11 @@ class AlarmTextsTest {
 
   @Test
   void aSummaryNamesTheMachinesThatAreStillMissing() {
-    List<Statement> all = new ArrayList<>();
+    List<Alert> all = new ArrayList<>();
     for (int i = 1; i <= 40; i++) {
       long until = i <= 3 ? NOW.toEpochMilli() : 0;
       all.add(
-          new Statement(
+          new Alert(
               Stage.BEGUN,
               Optional.empty(),
               "q68j",

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.ForwardingExecutorService;
 import com.google.common.util.concurrent.MoreExecutors;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.Way;
-import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.NoticeSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,13 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SlowDeliveryTest {
   @TempDir Path folder;
   private final List<Runnable> calls = new ArrayList<>();
-  private final Map<String, WayException> faults = new HashMap<>();
+  private final Map<String, DeliveryException> faults = new HashMap<>();
   private final List<String> attempts = new ArrayList<>();
   private final List<Notice> notices = new ArrayList<>();
   private Instant now = Instant.parse("2026-12-21T02:10:00Z");
-  private NoticeOffice office;
+  private NoticeDispatcher dispatcher;
 
-  private final class Scripted implements Way {
+  private final class Scripted implements NoticeSender {
     private final String name;
 
     Scripted(String name) {
@@ -44,7 +44,7 @@ class SlowDeliveryTest {
     }
 
     @Override
-    public String send(Notice notice, long deadlineNanos) throws WayException {
+    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
       attempts.add(name + ": " + notice.text());
       notices.add(notice);
       if (faults.containsKey(name)) {
@@ -54,7 +54,7 @@ class SlowDeliveryTest {
     }
 
     @Override
-    public Way only(String receiver) {
+    public NoticeSender only(String receiver) {
       return new Scripted(receiver);
     }
   }
@@ -77,8 +77,8 @@ class SlowDeliveryTest {
 
   private void open(String... names) {
     calls.clear();
-    office =
-        new NoticeOffice(
+    dispatcher =
+        new NoticeDispatcher(
             to -> new Scripted(to.address()),
             Stream.of(names).map(SlowDeliveryTest::to).toList(),
             folder,
@@ -88,7 +88,7 @@ class SlowDeliveryTest {
   }
 
   private Future<Boolean> tell(String text) {
-    return office.tell(new Notice("base", text, "", now, true));
+    return dispatcher.tell(new Notice("base", text, "", now, true));
   }
 
   private void endAll() {
@@ -106,7 +106,7 @@ class SlowDeliveryTest {
   private void pass(Duration time) {
     for (long seconds = 0; seconds < time.toSeconds(); seconds += 5) {
       now = now.plusSeconds(5);
-      office.deliver(action -> false);
+      dispatcher.deliver(action -> false);
       endAll();
     }
   }
@@ -134,7 +134,7 @@ class SlowDeliveryTest {
     Runnable slow = calls.remove(0);
     pass(Duration.ofMinutes(9));
     assertThat(result).isNotDone();
-    faults.put("slow", new WayException("no space", null));
+    faults.put("slow", new DeliveryException("no space", null));
     slow.run();
     assertThat(result.get()).isFalse();
     pass(Duration.ofHours(1));
@@ -144,7 +144,7 @@ class SlowDeliveryTest {
   @Test
   void aFailedDestinationIsRetriedWhileAnotherHangs() throws Exception {
     open("hangs", "fast");
-    faults.put("fast", new WayException("no network", null));
+    faults.put("fast", new DeliveryException("no network", null));
     Future<Boolean> result = tell("a");
     calls.remove(0);
     endAll();
@@ -161,7 +161,7 @@ class SlowDeliveryTest {
   void anActionDoesNotWaitForASlowDestination() throws Exception {
     open();
     assertThat(
-            office.send(
+            dispatcher.send(
                 to("slow"), new Notice("base", "a", "", now, false), "tell", System.nanoTime()))
         .contains("slow has not answered yet");
     pass(Duration.ofHours(1));
@@ -171,7 +171,7 @@ class SlowDeliveryTest {
   @Test
   void aMessageThatMayHaveArrivedIsResentUnchanged() throws Exception {
     open("mute", "fast");
-    faults.put("mute", WayException.unknown("no answer", null));
+    faults.put("mute", DeliveryException.unknown("no answer", null));
     assertThat(told("a")).isTrue();
     pass(Duration.ofMinutes(30));
     assertThat(notices).hasSizeGreaterThan(5).containsOnly(notices.get(0));
@@ -180,9 +180,9 @@ class SlowDeliveryTest {
   @Test
   void aDeferredReceiverGetsTheMailLaterAndTheOthersOnce() throws Exception {
     open("mail");
-    faults.put("mail", WayException.partly("greylisted", List.of("bert"), false));
+    faults.put("mail", DeliveryException.partly("greylisted", List.of("bert"), false));
     assertThat(told("a")).isTrue();
-    assertThat(office.rows().get(0))
+    assertThat(dispatcher.rows().get(0))
         .containsEntry("waiting", 1L)
         .containsEntry("fault", "greylisted")
         .containsEntry("refuses", false);
@@ -192,29 +192,29 @@ class SlowDeliveryTest {
     open("mail"); // as after a restart
     pass(Duration.ofHours(1));
     assertThat(attempts).containsExactly("mail: a", "mail: b", "bert: a");
-    assertThat(office.rows().get(0)).containsEntry("waiting", 0L).doesNotContainKey("fault");
+    assertThat(dispatcher.rows().get(0)).containsEntry("waiting", 0L).doesNotContainKey("fault");
   }
 
   @Test
   void aRefusedReceiverIsShownAndNotRetried() throws Exception {
     open("mail");
-    faults.put("mail", WayException.partly("no such user", List.of(), true));
+    faults.put("mail", DeliveryException.partly("no such user", List.of(), true));
     assertThat(told("a")).isTrue();
     pass(Duration.ofHours(1));
     assertThat(attempts).containsExactly("mail: a");
-    assertThat(office.rows().get(0))
+    assertThat(dispatcher.rows().get(0))
         .containsEntry("fault", "no such user")
         .containsEntry("needs_you", true);
-    assertThat(office.isHeard()).isTrue();
+    assertThat(dispatcher.isHeard()).isTrue();
     faults.clear();
     assertThat(told("b")).isTrue();
-    assertThat(office.rows().get(0)).doesNotContainKey("fault");
+    assertThat(dispatcher.rows().get(0)).doesNotContainKey("fault");
   }
 
   @Test
   void aRefusedTextDoesNotBlockLaterOnes() throws Exception {
     open("picky", "fast");
-    faults.put("picky", new WayException("spam", true, null));
+    faults.put("picky", new DeliveryException("spam", true, null));
     assertThat(told("a")).isTrue();
     now = now.plusSeconds(5);
     assertThat(told("b")).isTrue();

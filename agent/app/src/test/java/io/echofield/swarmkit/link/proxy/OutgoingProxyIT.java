@@ -24,10 +24,10 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.WayException;
-import io.echofield.swarmkit.notice.host.HostWays;
+import io.echofield.swarmkit.notice.host.HostSenders;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -185,7 +185,7 @@ class OutgoingProxyIT {
     try (WebStandIn plain = WebStandIn.start();
         WebStandIn secure = WebStandIn.start(keys.server());
         Tinyproxy proxy = new Tinyproxy(folder, "BasicAuth me secret")) {
-      HostWays ways = ways(environment("me:secret@127.0.0.1:" + proxy.port()), keys);
+      HostSenders ways = ways(environment("me:secret@127.0.0.1:" + proxy.port()), keys);
       assertThat(send(ways, "http://" + plain.hostPort() + "/hook")).isEqualTo("answered 200");
       assertThat(send(ways, "https://" + secure.hostPort() + "/hook")).isEqualTo("answered 200");
       for (WebStandIn service : List.of(plain, secure)) {
@@ -243,20 +243,20 @@ class OutgoingProxyIT {
     }
   }
 
-  private static HostWays ways(Proxies proxies, BrokerKeys keys) {
-    return new HostWays(
+  private static HostSenders ways(Proxies proxies, BrokerKeys keys) {
+    return new HostSenders(
         (topic, json, deadline) -> {}, proxies, Tls.authorities(keys.certificate()));
   }
 
-  private static String send(HostWays ways, String address) throws WayException {
+  private static String send(HostSenders ways, String address) throws DeliveryException {
     return ways.to(Destination.of(Destination.Kind.URL, address))
         .send(
             new Notice("base", "mast-4 is silent", "a1", Instant.EPOCH, false),
             Waits.ampleDeadlineNanos());
   }
 
-  private static String refused(HostWays ways, String address) {
-    return catchThrowableOfType(WayException.class, () -> send(ways, address)).getMessage();
+  private static String refused(HostSenders ways, String address) {
+    return catchThrowableOfType(DeliveryException.class, () -> send(ways, address)).getMessage();
   }
 
   /** Those of variables, which also serve addresses of this machine. */

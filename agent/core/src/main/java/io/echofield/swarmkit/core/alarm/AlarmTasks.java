@@ -28,7 +28,8 @@ import java.util.TreeMap;
  *   <li>{@link #ALARM}: an incident that was reported. Its notes say which machines joined it,
  *       which are back, and when people were told again that it lasts.
  *   <li>{@link #PRESENCE}: whether a machine is expected to be there, or that one of its problems
- *       is {@link Known}. Versions that do not know a value of {@code is} ignore the task.
+ *       is {@link Acknowledgement}. Versions that do not know a value of {@code is} ignore the
+ *       task.
  * </ul>
  */
 public final class AlarmTasks {
@@ -72,7 +73,9 @@ public final class AlarmTasks {
     return withReason(facts(machine, state.word(), untilMillis, 0), reason);
   }
 
-  /** Returns the record that a problem is {@link Known}; {@code until}: 0 takes that back. */
+  /**
+   * Returns the record that a problem is {@link Acknowledgement}; {@code until}: 0 takes that back.
+   */
   public static Command known(
       Author machine, String about, HealthState level, long untilMillis, String reason) {
     SortedMap<String, String> facts = facts(machine, KNOWN, untilMillis, 0);
@@ -187,14 +190,14 @@ public final class AlarmTasks {
                     task.create().hlc()));
   }
 
-  static Optional<Known> known(TaskView task) {
+  static Optional<Acknowledgement> known(TaskView task) {
     SortedMap<String, String> facts = task.spec().parameters();
     boolean critical = HealthState.CRITICAL.word().equals(facts.get("level"));
     return Optional.ofNullable(facts.get("about"))
         .filter(about -> KNOWN.equals(facts.get("is")))
         .map(
             about ->
-                new Known(
+                new Acknowledgement(
                     about,
                     critical ? HealthState.CRITICAL : HealthState.DEGRADED,
                     number(facts, "until") * 1_000,

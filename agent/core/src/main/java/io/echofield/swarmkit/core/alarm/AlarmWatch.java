@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * Decides what this node tells people about the machines of its swarm.
  *
  * <p>One incident is one message, whoever sends it: each is recorded in the ledger, and all nodes
- * that can send messages take turns (see {@link SpeakingOrder}). What nobody could send yet waits.
+ * that can send messages take turns (see {@link SenderOrder}). What nobody could send yet waits.
  * Call all methods on the node's thread; {@link #look} every few seconds.
  */
 public final class AlarmWatch {
@@ -37,26 +37,26 @@ public final class AlarmWatch {
 
   // fixed
   private final LastLinks links = new LastLinks();
-  private final AlarmBook book = new AlarmBook();
+  private final AlarmIndex book = new AlarmIndex();
   private final WatchedTime watched = new WatchedTime();
   private final CriticalReadings readings;
   private final TroubleFinder finder;
-  private final Patience patience;
-  private final Unreported unreported;
-  private final Reported reported;
+  private final SendDelay patience;
+  private final PendingIncidents unreported;
+  private final OpenIncidents reported;
 
   // while the process runs
-  private final Returns returns = new Returns();
+  private final ReturnTracker returns = new ReturnTracker();
   private final SortedMap<String, Command> records = new TreeMap<>();
 
   /** Continues with the incidents that an earlier process could not report. */
-  public AlarmWatch(AlarmSettings settings, Collection<Waiting> waiting) {
-    SpeakingOrder order = new SpeakingOrder(book, links);
+  public AlarmWatch(AlarmSettings settings, Collection<PendingIncident> waiting) {
+    SenderOrder order = new SenderOrder(book, links);
     this.readings = new CriticalReadings(settings.silentAfterMillis());
     this.finder = new TroubleFinder(book, links, settings, watched, readings);
-    this.patience = new Patience(order);
-    this.unreported = new Unreported(book, links, patience, waiting);
-    this.reported = new Reported(book, patience, settings.silentAfterMillis());
+    this.patience = new SendDelay(order);
+    this.unreported = new PendingIncidents(book, links, patience, waiting);
+    this.reported = new OpenIncidents(book, patience, settings.silentAfterMillis());
   }
 
   /**
@@ -67,7 +67,7 @@ public final class AlarmWatch {
    * @param openSinceMono since when messages can leave this node; empty if they cannot, or if
    *     nobody knows
    */
-  public Speech look(
+  public AlertPlan look(
       SwarmNode node,
       Predicate<LinkName> broken,
       boolean waitsForBroker,
@@ -75,7 +75,7 @@ public final class AlarmWatch {
       Now now) {
     links.follow(node);
     if (!catchUp(node)) {
-      return Speech.NOTHING;
+      return AlertPlan.NOTHING;
     }
     book.forget(now.wallMillis());
     if (book.speaks(node.self()).filter(sends -> sends).isEmpty()) {
@@ -90,20 +90,20 @@ public final class AlarmWatch {
     List<Trouble> troubles =
         finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
     returns.follow(views, now.wallMillis());
-    Scene scene = Scene.of(node, now, views, troubles, paused, returns, readings);
+    FleetSnapshot fleet = FleetSnapshot.of(node, now, views, troubles, paused, returns, readings);
     patience.at(node, now, openSinceMono);
-    List<Statement> statements = new ArrayList<>();
-    unreported.look(scene, new Absences(links, broken), statements, records);
-    reported.look(scene, statements, records);
+    List<Alert> statements = new ArrayList<>();
+    unreported.look(fleet, new Absences(links, broken), statements, records);
+    reported.look(fleet, statements, records);
     statements.removeIf(each -> records.containsKey(each.key()));
     if (watched.isRecovering()) {
       // Meanwhile the others may have come back, and another sender may have sent the alert.
       statements.removeIf(each -> !isOwnMatter(each, node));
     }
-    return new Speech(statements, records, patience.asked());
+    return new AlertPlan(statements, records, patience.asked());
   }
 
-  private boolean isOwnMatter(Statement statement, SwarmNode node) {
+  private boolean isOwnMatter(Alert statement, SwarmNode node) {
     return book.speakers().size() <= 1
         && statement.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
@@ -171,10 +171,10 @@ public final class AlarmWatch {
    *
    * @param text as people read it
    * @return its record, to write immediately: others repeat the message if they do not see it.
-   *     Until {@link #recorded} is called, it is also part of {@link Speech#records}
+   *     Until {@link #recorded} is called, it is also part of {@link AlertPlan#records}
    */
-  public Command sent(Statement statement, String text) {
-    List<Author> machines = statement.machines().stream().map(Machine::id).toList();
+  public Command sent(Alert statement, String text) {
+    List<Author> machines = statement.machines().stream().map(AlertedMachine::id).toList();
     Command record =
         switch (statement.stage()) {
           case BEGUN -> {
@@ -199,20 +199,23 @@ public final class AlarmWatch {
               AlarmTasks.back(
                   statement.alarm().orElseThrow(),
                   machines,
-                  statement.machines().stream().filter(Machine::hasLeft).map(Machine::id).toList(),
+                  statement.machines().stream()
+                      .filter(AlertedMachine::hasLeft)
+                      .map(AlertedMachine::id)
+                      .toList(),
                   text);
         };
     records.put(statement.key(), record);
     return record;
   }
 
-  /** Call when a command of {@link Speech#records} was carried out. */
+  /** Call when a command of {@link AlertPlan#records} was carried out. */
   public void recorded(String record) {
     records.remove(record);
   }
 
   /** Returns the incidents that nobody has reported yet, for the next process. */
-  public List<Waiting> waiting() {
+  public List<PendingIncident> waiting() {
     return unreported.waiting();
   }
 
@@ -222,7 +225,7 @@ public final class AlarmWatch {
   }
 
   /** Returns what the ledger has about messages to people. */
-  public AlarmBook book() {
+  public AlarmIndex book() {
     return book;
   }
 }

@@ -78,7 +78,7 @@ final class CriticalReadings {
   void follow(List<PeerView> views, Now now, long stepMillis) {
     SortedSet<Author> known = new TreeSet<>();
     for (PeerView view : views) {
-      known.add(Machine.idOf(view));
+      known.add(AlertedMachine.idOf(view));
       if (view.state().isThere()) {
         follow(view, now, stepMillis);
       }
@@ -88,7 +88,7 @@ final class CriticalReadings {
   }
 
   private void follow(PeerView view, Now now, long stepMillis) {
-    Author machine = Machine.idOf(view);
+    Author machine = AlertedMachine.idOf(view);
     boolean first = !faults.containsKey(machine);
     SortedMap<String, Fault> own = faults.computeIfAbsent(machine, any -> new TreeMap<>());
     SortedMap<String, Reading> critical = critical(view);

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** What a node declares about itself, once, and again when its configuration changes. */
 public final class Declarations {
-  private final AlarmBook book = new AlarmBook();
+  private final AlarmIndex book = new AlarmIndex();
 
   /**
    * Returns what the ledger lacks; empty while the ledger is not read yet.

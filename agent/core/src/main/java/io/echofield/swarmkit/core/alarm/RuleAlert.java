@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
-import io.echofield.swarmkit.core.node.RuleText;
+import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ public record RuleAlert(
   /** Returns the alert that a task stands for, whether it was sent or not. */
   static Optional<RuleAlert> of(TaskView task) {
     TaskKey key = task.id().key();
-    return RuleText.of(task)
+    return RuleNotification.of(task)
         .map(
             said ->
                 new RuleAlert(

@@ -38,7 +38,7 @@ public final class RuleWatch {
   // fixed
   private final LastLinks links = new LastLinks();
   private final UnsentAlerts unsent;
-  private final Patience patience;
+  private final SendDelay patience;
 
   // while the process runs
   private final SortedMap<TaskKey, Found> found = new TreeMap<>();
@@ -58,9 +58,9 @@ public final class RuleWatch {
    * @param causes of the alerts that this node sends
    * @param book names the other senders; the caller keeps it up to date
    */
-  public RuleWatch(Set<RuleAlert.Cause> causes, AlarmBook book) {
+  public RuleWatch(Set<RuleAlert.Cause> causes, AlarmIndex book) {
     this.unsent = new UnsentAlerts(causes);
-    this.patience = new Patience(new SpeakingOrder(book, links));
+    this.patience = new SendDelay(new SenderOrder(book, links));
   }
 
   /** Reads some of what is new in the ledger; returns whether {@link #due} can decide now. */
@@ -153,7 +153,7 @@ public final class RuleWatch {
         || patience.may(
             node,
             alert.task().toString(),
-            new Machine(alert.machine(), 0, "", Optional.empty()),
+            new AlertedMachine(alert.machine(), 0, "", Optional.empty()),
             Optional.of(alert.machine()));
   }
 

@@ -25,7 +25,7 @@ record Trouble(
     Optional<CriticalReadings.Fault> fault,
     Optional<StalledTask> stalled) {
   Author machine() {
-    return Machine.idOf(view);
+    return AlertedMachine.idOf(view);
   }
 
   /** Returns what distinguishes it from others of the same kind and machine; may be empty. */
@@ -46,12 +46,12 @@ record Trouble(
         };
   }
 
-  /** Whether somebody said that it is {@link Known}, so that no alert is sent. */
-  boolean isAcknowledged(SwarmNode node, AlarmBook book, long nowWallMillis) {
+  /** Whether somebody said that it is {@link Acknowledgement}, so that no alert is sent. */
+  boolean isAcknowledged(SwarmNode node, AlarmIndex book, long nowWallMillis) {
     String about =
         switch (kind) {
-          case SILENT, OFF, SHUTDOWN, LATE -> Known.MISSING;
-          case STUCK -> Known.task(stalled.orElseThrow().task());
+          case SILENT, OFF, SHUTDOWN, LATE -> Acknowledgement.MISSING;
+          case STUCK -> Acknowledgement.task(stalled.orElseThrow().task());
           case CRITICAL -> subject();
         };
     HealthState level = kind == Kind.STUCK ? HealthState.DEGRADED : HealthState.CRITICAL;

@@ -29,7 +29,7 @@ final class TroubleFinder {
   /** The alert that a machine is back may be sent just after it has left again. */
   private static final long CROSSING_MILLIS = 2 * 60_000;
 
-  private final AlarmBook book;
+  private final AlarmIndex book;
   private final LastLinks links;
   private final AlarmSettings settings;
   private final long usualMillis;
@@ -55,7 +55,7 @@ final class TroubleFinder {
   }
 
   TroubleFinder(
-      AlarmBook book,
+      AlarmIndex book,
       LastLinks links,
       AlarmSettings settings,
       WatchedTime watched,
@@ -84,7 +84,7 @@ final class TroubleFinder {
     List<Trouble> found = new ArrayList<>();
     for (PeerView view : views) {
       follow(view);
-      Author machine = Machine.idOf(view);
+      Author machine = AlertedMachine.idOf(view);
       if (paused.contains(machine)) {
         continue;
       } else if (!view.state().isThere()) {
@@ -116,7 +116,7 @@ final class TroubleFinder {
                         DueRepairs.covers(
                             report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
                 .isPresent();
-    boolean alone = !due && !repairs.tries(Machine.idOf(view), fault.reading().name());
+    boolean alone = !due && !repairs.tries(AlertedMachine.idOf(view), fault.reading().name());
     return new Trouble(
         view,
         Kind.CRITICAL,
@@ -162,7 +162,7 @@ final class TroubleFinder {
                 .isPresent();
     return views.stream()
         .filter(view -> ends || Maintenance.endMillis(view) > now.wallMillis())
-        .map(Machine::idOf)
+        .map(AlertedMachine::idOf)
         .toList();
   }
 
@@ -173,7 +173,7 @@ final class TroubleFinder {
   }
 
   private Optional<Trouble> missing(PeerView view, Now now) {
-    Author id = Machine.idOf(view);
+    Author id = AlertedMachine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
     // Another node may have received something later, if its clock can be believed.
     long back = book.backMillis(id);

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.RepairNote;
-import io.echofield.swarmkit.core.node.RuleText;
+import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
@@ -118,7 +118,8 @@ final class UnsentAlerts {
       return note.text().equals(SENT_ALL)
           || (causes.contains(RuleAlert.Cause.REPAIR) && RepairNote.isCure(note));
     }
-    return entry.body() instanceof Body.Create create && create.action().equals(RuleText.ACTION);
+    return entry.body() instanceof Body.Create create
+        && create.action().equals(RuleNotification.ACTION);
   }
 
   private void findInLists(SwarmNode node) {
@@ -127,7 +128,8 @@ final class UnsentAlerts {
     sendsSinceMillis = sendsSinceMillis(node);
     unread.addAll(unsent.keySet());
     List<TaskFilter> lists = new ArrayList<>();
-    lists.add(new TaskFilter(Optional.empty(), Optional.of(RuleText.ACTION), Optional.empty()));
+    lists.add(
+        new TaskFilter(Optional.empty(), Optional.of(RuleNotification.ACTION), Optional.empty()));
     if (causes.contains(RuleAlert.Cause.REPAIR)) {
       lists.add(new TaskFilter(Optional.of(TaskStatus.DONE), Optional.empty(), Optional.empty()));
     }

@@ -29,7 +29,7 @@ public final class ActionHistory {
   /** Names the limit of all rules together, in place of an action. */
   public static final String ALL = "all repairs of this node";
 
-  private final List<Deed> deeds;
+  private final List<ActionRun> deeds;
 
   /**
    * Limit of all rules together. A rule that had no repair in that time may still have one, and
@@ -37,16 +37,16 @@ public final class ActionHistory {
    */
   private final Allowance all;
 
-  ActionHistory(List<Deed> deeds, Allowance all) {
+  ActionHistory(List<ActionRun> deeds, Allowance all) {
     this.deeds = new ArrayList<>(deeds);
     this.all = all;
   }
 
-  List<Deed> all() {
+  List<ActionRun> all() {
     return List.copyOf(deeds);
   }
 
-  void add(Deed deed) {
+  void add(ActionRun deed) {
     deeds.removeIf(old -> deed.run() - old.run() > KEPT_MILLIS);
     if (deeds.size() >= KEPT_MAX) {
       deeds.remove(oldestOfMost());
@@ -55,7 +55,7 @@ public final class ActionHistory {
   }
 
   /** Returns the oldest deed of the most frequent action, so that rare ones keep their limits. */
-  private Deed oldestOfMost() {
+  private ActionRun oldestOfMost() {
     SortedMap<ActionName, Integer> times = new TreeMap<>();
     deeds.forEach(deed -> times.merge(deed.action(), 1, Integer::sum));
     return deeds.stream().max(Comparator.comparing(deed -> times.get(deed.action()))).orElseThrow();
@@ -73,9 +73,9 @@ public final class ActionHistory {
 
   private void mark(String rule, boolean cured) {
     for (int i = deeds.size() - 1; i >= 0; i--) {
-      Deed deed = deeds.get(i);
+      ActionRun deed = deeds.get(i);
       if (deed.rule().equals(rule)) {
-        deeds.set(i, new Deed(rule, deed.action(), deed.run(), cured));
+        deeds.set(i, new ActionRun(rule, deed.action(), deed.run(), cured));
         return;
       }
     }
@@ -102,7 +102,7 @@ public final class ActionHistory {
     List<Long> same = new ArrayList<>();
     List<Long> counted = new ArrayList<>();
     boolean itsFirst = all.times() > 0;
-    for (Deed deed : deeds) {
+    for (ActionRun deed : deeds) {
       boolean own = deed.rule().equals(rule);
       if (own || deed.cured()) {
         counted.add(deed.run());

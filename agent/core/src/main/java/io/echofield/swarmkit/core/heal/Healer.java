@@ -203,7 +203,7 @@ public final class Healer {
   private Optional<Decision> over(Episode episode, long run) {
     EpisodeState state = episode.state();
     int flaps = run - state.ended() > CALM_MILLIS ? 1 : state.flaps() + 1;
-    long pause = flaps == 1 ? 0 : RetryPause.after(flaps - 1, random);
+    long pause = flaps == 1 ? 0 : RetryBackoff.after(flaps - 1, random);
     episode.become(state.over(flaps, run + pause, run));
     return state.task().map(key -> new Decision.Over(episode, key));
   }
@@ -233,7 +233,7 @@ public final class Healer {
     if (failures > RELAPSES_MAX) {
       advance(episode, run);
     } else {
-      long pause = failures == 1 ? 0 : RetryPause.after(failures - 1, random);
+      long pause = failures == 1 ? 0 : RetryBackoff.after(failures - 1, random);
       episode.become(state.next(state.step(), failures, run + pause));
     }
   }
@@ -306,7 +306,7 @@ public final class Healer {
     }
     EpisodeState state = episode.state();
     boolean notifies = step.getAsInt() > state.step();
-    long pause = notifies ? 0 : RetryPause.after(Math.max(1, state.failures()), random);
+    long pause = notifies ? 0 : RetryBackoff.after(Math.max(1, state.failures()), random);
     long notBefore = Math.max(run, state.acted() + pause);
     episode.become(state.next(step.getAsInt(), state.failures(), notBefore));
     return true;
@@ -346,7 +346,7 @@ public final class Healer {
     ActionName action = episode.action();
     episode.notified(!precautions.apply(action).changes());
     if (!dryRun && precautions.apply(action).changes()) {
-      history.add(new Deed(episode.rule().name(), action, run, false));
+      history.add(new ActionRun(episode.rule().name(), action, run, false));
     }
     episode.become(episode.state().acts(run, boot));
   }
@@ -391,7 +391,7 @@ public final class Healer {
   public Ended untried(Episode episode, long run) {
     EpisodeState state = episode.state();
     int failures = state.failures() + 1;
-    episode.become(state.next(state.step(), failures, run + RetryPause.after(failures, random)));
+    episode.become(state.next(state.step(), failures, run + RetryBackoff.after(failures, random)));
     return Ended.FAILED;
   }
 
@@ -417,7 +417,7 @@ public final class Healer {
       again--;
     }
     int failed = anyChanges(steps) ? failures : failures + 1;
-    long pause = RetryPause.after(Math.max(1, failed - again), random);
+    long pause = RetryBackoff.after(Math.max(1, failed - again), random);
     episode.become(state.next(again, failed, run + pause));
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * @param deeds oldest first
  */
 public record HealingState(
-    long run, long wallMillis, List<EpisodeState> episodes, List<Deed> deeds) {
+    long run, long wallMillis, List<EpisodeState> episodes, List<ActionRun> deeds) {
   public static final HealingState NOTHING = new HealingState(0, 0, List.of(), List.of());
 
   public HealingState {

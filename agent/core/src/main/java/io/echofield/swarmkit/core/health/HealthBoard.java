@@ -34,7 +34,7 @@ public final class HealthBoard {
   // fixed
   private final long maxAgeMillis;
   private final long beaconMillis;
-  private final PeerJudge judge;
+  private final FailureDetector judge;
 
   // durable: rebuilt by restore()
   private final SortedMap<Author, KnownPeer> known = new TreeMap<>();
@@ -46,7 +46,7 @@ public final class HealthBoard {
   private final Unheard unheard = new Unheard();
 
   // since the process started: the peers that were reachable
-  private final SortedMap<Author, Rhythm> live = new TreeMap<>();
+  private final SortedMap<Author, BeaconInterval> live = new TreeMap<>();
 
   // since the process started: how long a retained message of each peer counts as new
   private final SortedMap<Author, Long> retained = new TreeMap<>();
@@ -67,7 +67,8 @@ public final class HealthBoard {
     }
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
-    this.judge = new PeerJudge(maxAgeMillis, beaconMillis, known, live, retained, this::label);
+    this.judge =
+        new FailureDetector(maxAgeMillis, beaconMillis, known, live, retained, this::label);
   }
 
   /** Adds the peers stored before a restart. Call before anything else. */
@@ -212,7 +213,7 @@ public final class HealthBoard {
 
   /** Whether a member's report is newer than the last direct message and the silence after it. */
   private boolean isSurpassed(KnownPeer before, Peer news) {
-    Rhythm rhythm = live.get(before.peer().author());
+    BeaconInterval rhythm = live.get(before.peer().author());
     long patience =
         Math.max(MISSED_BEACONS * beaconMillis, rhythm == null ? 0 : rhythm.patienceMillis());
     long silent = before.peer().heardWallMillis() + patience;
@@ -256,7 +257,7 @@ public final class HealthBoard {
           author,
           (same, before) ->
               before == null
-                  ? new Rhythm(heard, radio, promisedMillis)
+                  ? new BeaconInterval(heard, radio, promisedMillis)
                   : before.next(heard, radio, promisedMillis));
     }
   }
@@ -271,7 +272,8 @@ public final class HealthBoard {
     KnownPeer peer = known.get(author);
     if (peer != null) {
       long promisedMillis = fed ? pauseMillis() : maxAgeMillis;
-      live.putIfAbsent(author, new Rhythm(peer.peer().heardWallMillis(), false, promisedMillis));
+      live.putIfAbsent(
+          author, new BeaconInterval(peer.peer().heardWallMillis(), false, promisedMillis));
     }
   }
 

@@ -36,7 +36,7 @@ final class ClaimPlanner {
   static final long PRESENT_MILLIS_MAX = 86_400_000;
 
   /** The same for a holder that may be at a site behind a radio, where nobody reports on it. */
-  static final long BEHIND_RADIO_MILLIS = 3 * LeaseBook.RADIO_MILLIS;
+  static final long BEHIND_RADIO_MILLIS = 3 * LeaseTable.RADIO_MILLIS;
 
   /** Peers come and go without an event that concerns a task. */
   private static final long LOOK_AGAIN_MILLIS = 1_000;
@@ -110,12 +110,12 @@ final class ClaimPlanner {
   private final Candidates candidates;
   private final BacklogGate backlog;
   private final ClaimSettling settling;
-  private final LeaseBook leases;
+  private final LeaseTable leases;
   private final EarlierClaims earlier;
   // while the process runs
   private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
 
-  ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseBook leases) {
+  ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseTable leases) {
     this.node = node;
     this.gate = gate;
     this.labels = new Labels(node.settings.labels());
@@ -195,7 +195,7 @@ final class ClaimPlanner {
       return new NextStep.Rests();
     }
     boolean bearsMyName = task.holder().filter(node.self::equals).isPresent();
-    Optional<LeaseBook.Held> held =
+    Optional<LeaseTable.Held> held =
         leases
             .held(key)
             .filter(claim -> bearsMyName && task.status() == TaskStatus.CLAIMED)
@@ -230,11 +230,11 @@ final class ClaimPlanner {
 
   /** Decides about a claim of this node: of this process, or of an earlier session. */
   private NextStep claimed(
-      TaskView task, Optional<LeaseBook.Held> held, boolean handsFree, Now now) {
+      TaskView task, Optional<LeaseTable.Held> held, boolean handsFree, Now now) {
     if (held.isEmpty() || leases.lost(held.get(), now)) {
       return release(task);
     }
-    LeaseBook.Held claim = held.get();
+    LeaseTable.Held claim = held.get();
     if (!claim.isSettled()) {
       Optional<NextStep> waits = settles(task, claim, now);
       if (waits.isPresent()) {
@@ -269,7 +269,7 @@ final class ClaimPlanner {
   }
 
   /** Returns what a claim waits for; empty if it has settled. */
-  private Optional<NextStep> settles(TaskView task, LeaseBook.Held claim, Now now) {
+  private Optional<NextStep> settles(TaskView task, LeaseTable.Held claim, Now now) {
     Reason reason = WaitCode.WAIT_OTHER_CLAIMS.reason();
     long mono = now.monoMillis();
     if (mono < claim.claimedMono() + SLOT_MILLIS) {
@@ -302,7 +302,7 @@ final class ClaimPlanner {
   }
 
   /** Returns the entry of a claim; empty if the node has begun another log epoch since. */
-  private Optional<StoredEntry> entryOf(TaskView task, LeaseBook.Held claim) {
+  private Optional<StoredEntry> entryOf(TaskView task, LeaseTable.Held claim) {
     return node.ledger.reader().live(task.id().key()).stream()
         .filter(stored -> stored.entry().log().equals(node.own.id()))
         .filter(
@@ -447,7 +447,7 @@ final class ClaimPlanner {
   void renewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
     for (Message.Beacon.Lease renewal : renewals) {
       watches.computeIfPresent(
-          LeaseBook.key(renewal.task()),
+          LeaseTable.key(renewal.task()),
           (key, watch) ->
               watch.term() == renewal.term() && watch.holder().filter(sender::equals).isPresent()
                   ? watch.heard(now.monoMillis())
@@ -462,7 +462,7 @@ final class ClaimPlanner {
 
   /** Returns which node holds the task, and until when; empty if none does. */
   Optional<LeaseView> lease(TaskView task, boolean runs, Now now) {
-    Optional<LeaseBook.Held> held = leases.held(task.id().key());
+    Optional<LeaseTable.Held> held = leases.held(task.id().key());
     if (runs && held.isPresent()) {
       boolean overtaken = task.term() != held.get().term() || task.gen() != held.get().gen();
       boolean lost = overtaken || leases.lost(held.get(), now);

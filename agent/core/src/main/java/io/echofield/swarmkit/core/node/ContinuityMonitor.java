@@ -54,7 +54,7 @@ final class ContinuityMonitor {
     now = at;
     node.incarnations.started(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
     Optional<ContinuityBreak> broken =
-        ContinuityJudge.judge(node.self, restored, found, at.wallMillis());
+        ContinuityCheck.judge(node.self, restored, found, at.wallMillis());
     if (broken.isPresent()) {
       lastBreak = broken;
       writer.openEpoch(Body.EpochStart.Cause.NONCE, floor());

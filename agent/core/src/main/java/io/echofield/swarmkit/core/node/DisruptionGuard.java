@@ -2,8 +2,8 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
-import io.echofield.swarmkit.core.heal.FleetBrake;
-import io.echofield.swarmkit.core.heal.FleetBrake.AgedReport;
+import io.echofield.swarmkit.core.heal.FleetCircuitBreaker;
+import io.echofield.swarmkit.core.heal.FleetCircuitBreaker.AgedReport;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.heal.Turns;
@@ -40,7 +40,7 @@ final class DisruptionGuard {
 
   private final NodeContext node;
   private final Turns turns = new Turns();
-  private final SecondLook look = new SecondLook();
+  private final FreshCycleGate look = new FreshCycleGate();
 
   /** Since when no link is up; {@link Long#MAX_VALUE} while one is. */
   private long cutMono = Long.MAX_VALUE;
@@ -142,7 +142,7 @@ final class DisruptionGuard {
   private Optional<NextStep> heldByOthers(Episode episode, Now now) {
     List<AgedReport> reports = reports(now);
     Optional<Reason> brake =
-        FleetBrake.held(
+        FleetCircuitBreaker.held(
             reports, episode.rule().trouble().reading(), episode.troubleMillis(now.monoMillis()));
     if (brake.isPresent()) {
       become(Turn.NONE);
@@ -192,7 +192,7 @@ final class DisruptionGuard {
         precautions(episode).restarts()
             ? DARK_MILLIS + Math.floorMod(node.self.hashCode(), DARK_MILLIS)
             : CUT_MILLIS;
-    return FleetBrake.silenced(
+    return FleetCircuitBreaker.silenced(
         remembered(now, memory), trouble, episode.troubleMillis(now.monoMillis()));
   }
 

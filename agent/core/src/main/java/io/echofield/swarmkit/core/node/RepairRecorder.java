@@ -226,7 +226,7 @@ final class RepairRecorder {
   private void alert(TaskView task, ActionName action, LedgerWriter writer) {
     String text = node.settings.healing().alerts().get(action);
     if (text != null && !RepairNote.hasRun(task, action)) {
-      writer.recordTask(new RuleText(text, action.text()).record());
+      writer.recordTask(new RuleNotification(text, action.text()).record());
     }
   }
 

@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * Runs the due tasks of this node one after the other, and its orders in the same way beside them.
  * Each start is durable before its action.
  *
- * <p>{@link BoundTasks} decides the next step of a targeted task, {@link ClaimPlanner} that of an
- * any-node task. This class keeps the order and carries the steps out. One thread.
+ * <p>{@link TargetedTasks} decides the next step of a targeted task, {@link ClaimPlanner} that of
+ * an any-node task. This class keeps the order and carries the steps out. One thread.
  */
 final class TaskRunner {
   /**
@@ -67,9 +67,9 @@ final class TaskRunner {
 
   // fixed
   private final NodeContext node;
-  private final BoundTasks bound;
+  private final TargetedTasks bound;
   private final ClaimPlanner claims;
-  private final LeaseBook leases;
+  private final LeaseTable leases;
   private final RepairRecorder repairs;
   private final Steps steps;
   // durable: the keys
@@ -91,8 +91,8 @@ final class TaskRunner {
     ExecutionGate gate =
         (asked, self, roster, wallMillis) ->
             node.parts.gate().judge(approvals.with(asked), self, roster, wallMillis);
-    this.leases = new LeaseBook(node.settings.leaseMillis());
-    this.bound = new BoundTasks(node, gate, repairs);
+    this.leases = new LeaseTable(node.settings.leaseMillis());
+    this.bound = new TargetedTasks(node, gate, repairs);
     this.claims = new ClaimPlanner(node, gate, leases);
     this.repairs = repairs;
     this.steps = steps;

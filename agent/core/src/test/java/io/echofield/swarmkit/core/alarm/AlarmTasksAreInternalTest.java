@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
-import io.echofield.swarmkit.core.node.RuleText;
+import io.echofield.swarmkit.core.node.RuleNotification;
 import org.junit.jupiter.api.Test;
 
 /** Lists for people hide each kind of task that alerts store. */
@@ -15,6 +15,6 @@ class AlarmTasksAreInternalTest {
         .isNotEmpty()
         .allMatch(action -> InternalTasks.has(action, TaskStatus.DONE))
         .noneMatch(action -> InternalTasks.has(action, TaskStatus.FAILED));
-    assertThat(InternalTasks.has(RuleText.ACTION, TaskStatus.DONE)).isTrue();
+    assertThat(InternalTasks.has(RuleNotification.ACTION, TaskStatus.DONE)).isTrue();
   }
 }

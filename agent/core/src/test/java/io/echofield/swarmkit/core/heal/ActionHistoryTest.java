@@ -19,7 +19,7 @@ class ActionHistoryTest {
   private ActionHistory deeds = new ActionHistory(List.of(), ActionHistory.NODE);
 
   private void done(String rule, String action, long run, boolean helped) {
-    deeds.add(new Deed(rule, new ActionName(action), run, helped));
+    deeds.add(new ActionRun(rule, new ActionName(action), run, helped));
   }
 
   private Optional<String> held(String rule, String action, Precautions precautions, long run) {

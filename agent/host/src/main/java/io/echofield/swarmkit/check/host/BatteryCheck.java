@@ -20,11 +20,11 @@ import java.util.OptionalLong;
  */
 final class BatteryCheck implements DetailedCheck {
   private final Path supplies;
-  private final Judge judge;
+  private final Hysteresis judge;
 
   BatteryCheck(Path sys, Limit limit) {
     this.supplies = sys.resolve("class").resolve("power_supply");
-    this.judge = Judge.low(limit);
+    this.judge = Hysteresis.low(limit);
   }
 
   @Override

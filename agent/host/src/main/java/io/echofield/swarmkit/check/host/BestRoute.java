@@ -40,8 +40,8 @@ final class BestRoute {
    */
   void require(String wanted, String host, long deadlineNanos)
       throws IOException, InterruptedException {
-    InetAddress to = Outlet.resolve(host)[0];
-    String from = Outlet.address(wanted, to).getHostAddress().replaceAll("%.*", "");
+    InetAddress to = EgressInterface.resolve(host)[0];
+    String from = EgressInterface.address(wanted, to).getHostAddress().replaceAll("%.*", "");
     StringBuilder question = new StringBuilder(to.getHostAddress()).append(' ').append(from);
     TABLES.forEach(table -> question.append(KernelFiles.text(table).orElse("")));
     if (!question.toString().equals(asked) || System.nanoTime() - askedNanos > KNOWN_NANOS_MAX) {

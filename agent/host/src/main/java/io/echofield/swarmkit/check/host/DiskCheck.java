@@ -4,7 +4,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.Patience;
+import io.echofield.swarmkit.machine.HangGuard;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -38,11 +38,11 @@ final class DiskCheck implements DetailedCheck {
   private final String name;
   private final Path folder;
   private final boolean isOwn;
-  private final Judge freePct;
-  private final Judge inodesPct;
+  private final Hysteresis freePct;
+  private final Hysteresis inodesPct;
   private final MountWatch mount;
   private final Inodes inodes;
-  private final Patience patience = new Patience();
+  private final HangGuard patience = new HangGuard();
 
   // until the process ends
   private boolean inodesLow;
@@ -52,8 +52,8 @@ final class DiskCheck implements DetailedCheck {
     this.name = name;
     this.folder = folder;
     this.isOwn = isOwn;
-    this.freePct = Judge.low(freePct);
-    this.inodesPct = Judge.low(freePct);
+    this.freePct = Hysteresis.low(freePct);
+    this.inodesPct = Hysteresis.low(freePct);
     this.mount = mount;
     this.inodes = new Inodes(folder);
   }

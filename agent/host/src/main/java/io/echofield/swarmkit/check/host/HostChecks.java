@@ -28,7 +28,7 @@ public final class HostChecks {
         all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings);
     Integer load = Integer.getInteger("echofield.fixed-load");
     if (load != null) {
-      Judge judge = Judge.high(settings.thresholds().loadPerCore());
+      Hysteresis judge = Hysteresis.high(settings.thresholds().loadPerCore());
       checks.put("load", deadlineNanos -> List.of(LoadCheck.reading(load, 1, judge)));
     }
     return checks;
@@ -57,10 +57,10 @@ public final class HostChecks {
       checks.put("load", new JvmLoadCheck(thresholds.loadPerCore()));
       checks.put("memory", new JvmMemoryCheck(thresholds.memoryPct()));
     }
-    Map<String, TermedCheck> named = new TreeMap<>();
+    Map<String, ScheduledCheck> named = new TreeMap<>();
     for (NamedCheck check : settings.named()) {
-      Optional<TermedCheck> after = check.after().map(named::get);
-      named.put(check.name(), new TermedCheck(check, settings.cycleMillis(), after));
+      Optional<ScheduledCheck> after = check.after().map(named::get);
+      named.put(check.name(), new ScheduledCheck(check, settings.cycleMillis(), after));
     }
     checks.putAll(named);
     return checks;

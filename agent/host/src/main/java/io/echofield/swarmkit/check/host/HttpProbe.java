@@ -44,10 +44,10 @@ final class HttpProbe {
    * @throws IOException with a reason for people if there is no answer
    */
   static int status(Target target, long deadlineNanos) throws IOException {
-    InetAddress address = Outlet.resolve(target.host())[0];
+    InetAddress address = EgressInterface.resolve(target.host())[0];
     boolean connected = false;
     try (SocketChannel channel = SocketChannel.open()) {
-      Outlet.bind(channel, target.via(), address);
+      EgressInterface.bind(channel, target.via(), address);
       Socket socket = channel.socket();
       socket.connect(new InetSocketAddress(address, target.port()), left(deadlineNanos));
       connected = true;

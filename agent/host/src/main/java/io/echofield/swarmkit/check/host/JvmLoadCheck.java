@@ -10,10 +10,10 @@ import java.util.List;
  * JVM. Returns no reading if the system does not report a load.
  */
 final class JvmLoadCheck implements HealthCheck {
-  private final Judge perProcessor;
+  private final Hysteresis perProcessor;
 
   JvmLoadCheck(Limit perProcessor) {
-    this.perProcessor = Judge.high(perProcessor);
+    this.perProcessor = Hysteresis.high(perProcessor);
   }
 
   @Override

@@ -22,10 +22,10 @@ final class JvmMemoryCheck implements HealthCheck {
   private static final Path VM_STAT = Path.of("/usr/bin/vm_stat");
   private static final Pattern PAGE = Pattern.compile("page size of ([0-9]{1,9}) bytes");
 
-  private final Judge judge;
+  private final Hysteresis judge;
 
   JvmMemoryCheck(Limit limit) {
-    this.judge = Judge.high(limit);
+    this.judge = Hysteresis.high(limit);
   }
 
   @Override

@@ -18,12 +18,12 @@ final class LoadCheck implements HealthCheck {
 
   private final Path file;
   private final Path sys;
-  private final Judge perProcessor;
+  private final Hysteresis perProcessor;
 
   LoadCheck(Path proc, Path sys, Limit perProcessor) {
     this.file = proc.resolve("loadavg");
     this.sys = sys;
-    this.perProcessor = Judge.high(perProcessor);
+    this.perProcessor = Hysteresis.high(perProcessor);
   }
 
   @Override
@@ -38,7 +38,7 @@ final class LoadCheck implements HealthCheck {
     return List.of(reading(load, Processors.online(sys), perProcessor));
   }
 
-  static Reading reading(double load, int processors, Judge perProcessor) {
+  static Reading reading(double load, int processors, Hysteresis perProcessor) {
     long milli = Math.round(load * 1_000);
     return new Reading("load1", milli, perProcessor.judge(milli / processors));
   }

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.machine.Services;
  * @param service name of a systemd unit, an init script or a container
  * @param startMillis how long it may take to start
  */
-public record LocalService(String service, Proof proof, long startMillis)
+public record LocalService(String service, ServiceProbe proof, long startMillis)
     implements NamedCheck.Subject {
   public static final String LONGEST_SUFFIX = "_starting";
   public static final long START_MILLIS = 30_000;

@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 final class MemoryCheck implements DetailedCheck {
   private final Path file;
   private final ControlGroup group;
-  private final Judge judge;
+  private final Hysteresis judge;
 
   MemoryCheck(Path proc, Path sys, Limit limit) {
     this.file = proc.resolve("meminfo");
     this.group = new ControlGroup(proc, sys);
-    this.judge = Judge.high(limit);
+    this.judge = Hysteresis.high(limit);
   }
 
   @Override
@@ -55,7 +55,7 @@ final class MemoryCheck implements DetailedCheck {
         reading, explains ? "of the " + total / 1_000_000 + " MB allowed here" : "");
   }
 
-  static Reading reading(long used, long total, Judge judge) {
+  static Reading reading(long used, long total, Hysteresis judge) {
     long percent = Measure.percentMilli(Math.max(0, used), total);
     return new Reading("mem_pct", percent, judge.judge(percent));
   }

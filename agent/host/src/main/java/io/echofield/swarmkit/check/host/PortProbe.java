@@ -35,7 +35,7 @@ final class PortProbe {
       long deadlineNanos)
       throws IOException {
     List<SocketChannel> channels = new ArrayList<>();
-    InetAddress[] addresses = Outlet.resolve(host);
+    InetAddress[] addresses = EgressInterface.resolve(host);
     try (Selector selector = Selector.open()) {
       IOException last = null;
       int open = 0;
@@ -45,7 +45,7 @@ final class PortProbe {
             SocketChannel channel = SocketChannel.open();
             channels.add(channel);
             channel.configureBlocking(false);
-            Outlet.bind(channel, via, addresses[i]);
+            EgressInterface.bind(channel, via, addresses[i]);
             if (channel.connect(new InetSocketAddress(addresses[i], port))) {
               return;
             }

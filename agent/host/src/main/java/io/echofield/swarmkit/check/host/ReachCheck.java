@@ -4,7 +4,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.Patience;
+import io.echofield.swarmkit.machine.HangGuard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,17 +20,17 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReachCheck implements DetailedCheck {
   private final String name;
-  private final List<Asker> askers;
+  private final List<Prober> askers;
 
   ReachCheck(String name, List<Target> targets) {
     this.name = name;
-    this.askers = targets.stream().flatMap(target -> Asker.of(target).stream()).toList();
+    this.askers = targets.stream().flatMap(target -> Prober.of(target).stream()).toList();
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     long begun = System.nanoTime();
-    BlockingQueue<Asker.Answer> answers = new LinkedBlockingQueue<>();
+    BlockingQueue<Prober.Answer> answers = new LinkedBlockingQueue<>();
     List<Thread> threads = new ArrayList<>();
     Map<String, String> faults = new LinkedHashMap<>();
     Map<String, String> unasked = new LinkedHashMap<>();
@@ -38,16 +38,16 @@ final class ReachCheck implements DetailedCheck {
     try {
       askers.forEach(asker -> threads.add(asker.ask(deadlineNanos, answers::add)));
       for (int i = 0; i < askers.size(); i++) {
-        long left = deadlineNanos + Patience.GRACE_NANOS - System.nanoTime();
-        Asker.Answer answer = answers.poll(left, TimeUnit.NANOSECONDS);
+        long left = deadlineNanos + HangGuard.GRACE_NANOS - System.nanoTime();
+        Prober.Answer answer = answers.poll(left, TimeUnit.NANOSECONDS);
         if (answer == null) {
           break;
         }
         if (answer.fault().isEmpty()) {
           return up(answer.asker().target(), System.nanoTime() - begun);
         }
-        blind |= answer.attempt() == Asker.Attempt.BLIND;
-        if (answer.attempt() != Asker.Attempt.ASKED) {
+        blind |= answer.attempt() == Prober.Attempt.BLIND;
+        if (answer.attempt() != Prober.Attempt.ASKED) {
           unasked.put(answer.asker().target().text(), answer.fault());
           continue;
         }
@@ -64,7 +64,7 @@ final class ReachCheck implements DetailedCheck {
       throw new CheckException("cannot look: " + reason(unasked));
     }
     unasked.forEach(faults::putIfAbsent);
-    for (Asker asker : askers) {
+    for (Prober asker : askers) {
       faults.putIfAbsent(
           asker.target().text(),
           NamedFindings.timed(NamedFindings.NO_ANSWER, deadlineNanos - begun));
@@ -87,7 +87,7 @@ final class ReachCheck implements DetailedCheck {
 
   /** Prefers any other reason to a missing echo, which says the least. */
   private static String better(String one, String other) {
-    return one.equals(Asker.NO_ECHO) ? other : one;
+    return one.equals(Prober.NO_ECHO) ? other : one;
   }
 
   private static String reason(Map<String, String> faults) {

@@ -28,20 +28,20 @@ final class ServiceCheck implements DetailedCheck {
   private final String name;
   private final LocalService wanted;
   private final Services services;
-  private final ProofReader proof;
-  private final Shortage shortage;
+  private final ServiceProber proof;
+  private final ResourcePressure shortage;
   private final Starts starts = new Starts();
 
   ServiceCheck(String name, LocalService wanted, Services services) {
-    this(name, wanted, services, new Shortage(Path.of("/proc"), Path.of("/sys")));
+    this(name, wanted, services, new ResourcePressure(Path.of("/proc"), Path.of("/sys")));
   }
 
-  ServiceCheck(String name, LocalService wanted, Services services, Shortage shortage) {
+  ServiceCheck(String name, LocalService wanted, Services services, ResourcePressure shortage) {
     this.shortage = shortage;
     this.name = name;
     this.wanted = wanted;
     this.services = services;
-    this.proof = new ProofReader(wanted.proof());
+    this.proof = new ServiceProber(wanted.proof());
   }
 
   @Override
@@ -54,7 +54,7 @@ final class ServiceCheck implements DetailedCheck {
         Findings judged = judged(service.get(), begun, deadlineNanos);
         return judged.and(numbers(service.get(), judged.readings().contains(up())));
       }
-      if (wanted.proof() instanceof Proof.Running) {
+      if (wanted.proof() instanceof ServiceProbe.Running) {
         String none = "no service " + wanted.service() + " here: no unit, init script or container";
         throw new CheckException("cannot look: " + service.map(Service::reason).orElse(none));
       }
@@ -75,7 +75,7 @@ final class ServiceCheck implements DetailedCheck {
     try {
       return services.look(wanted.service(), deadlineNanos);
     } catch (IOException e) {
-      if (wanted.proof() instanceof Proof.Running) {
+      if (wanted.proof() instanceof ServiceProbe.Running) {
         throw e;
       }
       return Optional.empty();
@@ -86,7 +86,7 @@ final class ServiceCheck implements DetailedCheck {
     return switch (service.life()) {
       case RUNS, STARTING, STOPPED, IDLE, DOWN, FAILING -> true;
       case UNKNOWN -> false;
-      case UNSEEN -> !(wanted.proof() instanceof Proof.Running);
+      case UNSEEN -> !(wanted.proof() instanceof ServiceProbe.Running);
     };
   }
 
@@ -94,21 +94,21 @@ final class ServiceCheck implements DetailedCheck {
       throws IOException, InterruptedException {
     return switch (service.life()) {
       case STARTING ->
-          service.loop().isEmpty() || wanted.proof() instanceof Proof.Running
+          service.loop().isEmpty() || wanted.proof() instanceof ServiceProbe.Running
               ? detail("_starting", service.reason())
               : running(service, begunNanos, deadlineNanos);
       case STOPPED, DOWN, UNKNOWN -> withoutProcess(service, begunNanos, deadlineNanos);
       // A request would start it.
-      case IDLE -> up(ProofReader.Seen.fault(""));
+      case IDLE -> up(ServiceProber.Seen.fault(""));
       // Only an answer shows that it has recovered: each failure may write to its log.
       case FAILING ->
-          service.loop().isEmpty() || !(wanted.proof() instanceof Proof.Answer)
-              ? up(ProofReader.Seen.fault(service.reason()))
+          service.loop().isEmpty() || !(wanted.proof() instanceof ServiceProbe.Answer)
+              ? up(ServiceProber.Seen.fault(service.reason()))
               : running(service, begunNanos, deadlineNanos);
       case UNSEEN -> {
         String fault = proof.look(Long.MAX_VALUE, begunNanos, deadlineNanos).fault();
         yield fault.isEmpty()
-            ? up(ProofReader.Seen.fault(""))
+            ? up(ServiceProber.Seen.fault(""))
             : stopped(fault + "; stopped or failed? " + service.reason());
       }
       case RUNS -> running(service, begunNanos, deadlineNanos);
@@ -119,8 +119,8 @@ final class ServiceCheck implements DetailedCheck {
       throws IOException, InterruptedException {
     boolean hasTime = service.loop().isEmpty() && !service.pids().isEmpty();
     long age = hasTime ? service.ageMillis() : Long.MAX_VALUE;
-    Shortage.Mark before = shortage.mark(service);
-    ProofReader.Seen seen = proof.look(age, begunNanos, deadlineNanos);
+    ResourcePressure.Mark before = shortage.mark(service);
+    ServiceProber.Seen seen = proof.look(age, begunNanos, deadlineNanos);
     if (seen.fault().isEmpty()) {
       starts.proven();
       return up(seen);
@@ -132,7 +132,7 @@ final class ServiceCheck implements DetailedCheck {
         seen.fault().startsWith(ACCEPTS) ? shortage.since(before, service) : Optional.empty();
     if (cause.isEmpty()) {
       String loop = service.loop().map(often -> often + "; ").orElse("");
-      return up(ProofReader.Seen.fault(loop + seen.fault()));
+      return up(ServiceProber.Seen.fault(loop + seen.fault()));
     }
     return detail("_slow", seen.fault() + ", but this machine is busy: " + cause.get());
   }
@@ -142,21 +142,21 @@ final class ServiceCheck implements DetailedCheck {
       throws IOException, InterruptedException {
     boolean isHalted = service.life() == Service.Life.DOWN && !service.pids().isEmpty();
     String reason = service.reason();
-    if (wanted.proof() instanceof Proof.Answer answer) {
+    if (wanted.proof() instanceof ServiceProbe.Answer answer) {
       String fault = proof.look(Long.MAX_VALUE, begunNanos, deadlineNanos).fault();
       // The kernel accepts connections for a halted process.
       boolean proves = !isHalted || answer.target().kind() != Target.Kind.TCP;
       if (fault.isEmpty() && proves) {
-        return up(ProofReader.Seen.fault(""));
+        return up(ServiceProber.Seen.fault(""));
       }
       reason = isHalted && !fault.isEmpty() ? fault : reason;
     }
     return service.life() == Service.Life.STOPPED
         ? stopped("stopped, it seems: " + reason)
-        : up(ProofReader.Seen.fault(reason));
+        : up(ServiceProber.Seen.fault(reason));
   }
 
-  private Findings up(ProofReader.Seen seen) {
+  private Findings up(ServiceProber.Seen seen) {
     Reading down = new Reading(name + "_up", 0, HealthState.CRITICAL);
     return NamedFindings.of(seen.fault().isEmpty() ? up() : down, seen.fault());
   }

@@ -29,13 +29,13 @@ public final class TemperatureCheck implements DetailedCheck {
 
   private final Path sys;
   private final List<String> ignored;
-  private final Judge judge;
+  private final Hysteresis judge;
 
   /** {@code ignored}: sensors to ignore, by any of their {@link Sensor#names}. */
   public TemperatureCheck(Path sys, Limit limit, List<String> ignored) {
     this.sys = sys;
     this.ignored = List.copyOf(ignored);
-    this.judge = Judge.high(limit);
+    this.judge = Hysteresis.high(limit);
   }
 
   @Override

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.WayException;
 import java.util.Map;
 
 /**
@@ -23,8 +23,8 @@ public final class AliveCall {
   /** Returns what people know the service by, without any secret. */
   public static String name(String url) {
     try {
-      return AddressWay.address(url).name();
-    } catch (WayException e) {
+      return AddressSender.address(url).name();
+    } catch (DeliveryException e) {
       return Destination.of(Destination.Kind.URL, url).name();
     }
   }
@@ -35,13 +35,13 @@ public final class AliveCall {
    * @param url as in the configuration, so it may be {@code file:PATH}
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
    * @return what the service answered, in a few words without secrets
-   * @throws WayException if the service did not accept the call; without the URL
+   * @throws DeliveryException if the service did not accept the call; without the URL
    */
-  public String call(String url, long deadlineNanos) throws WayException {
-    Address to = AddressWay.address(url);
-    return InTime.call(
+  public String call(String url, long deadlineNanos) throws DeliveryException {
+    Address to = AddressSender.address(url);
+    return CallDeadline.call(
         to.name(),
         deadlineNanos,
-        () -> web.call(to, WebhookWay.target(to, Template.EMPTY), "GET", Map.of(), ""));
+        () -> web.call(to, WebhookSender.target(to, Template.EMPTY), "GET", Map.of(), ""));
   }
 }

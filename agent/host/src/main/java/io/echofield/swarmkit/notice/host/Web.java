@@ -5,7 +5,7 @@ import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
-import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -68,10 +68,10 @@ final class Web {
    * @param service whose name stands in all messages
    * @param body empty: none
    * @return the status and a few words
-   * @throws WayException if the answer is no success
+   * @throws DeliveryException if the answer is no success
    */
   String call(Address service, URI target, String method, Map<String, String> headers, String body)
-      throws WayException {
+      throws DeliveryException {
     String name = service.name();
     HttpRequest request;
     try {
@@ -88,25 +88,25 @@ final class Web {
       request = builder.build();
     } catch (IllegalArgumentException e) {
       // The exception shows the URL or the header.
-      throw new WayException("the address of " + name + " is none", true, null);
+      throw new DeliveryException("the address of " + name + " is none", true, null);
     }
     HttpResponse<String> answer;
     try {
       answer = send(request);
     } catch (ProxyException e) {
-      throw new WayException("no way to " + name + ": " + e.getMessage() + "; " + e.next(), e);
+      throw new DeliveryException("no way to " + name + ": " + e.getMessage() + "; " + e.next(), e);
     } catch (IOException e) {
       throw failed(e, service);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw WayException.unknown(name + " did not answer in time", e);
+      throw DeliveryException.unknown(name + " did not answer in time", e);
     }
     int status = answer.statusCode();
     Optional<LoginPage> login =
         LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
     if (login.isPresent()) {
       // The way works again after the login. The page's path may have secrets.
-      throw new WayException(
+      throw new DeliveryException(
           LoginPage.REASON
               + " and does not let this node through to "
               + name
@@ -115,7 +115,7 @@ final class Web {
               + " in a browser",
           null);
     } else if (status >= 300 && status < 400) {
-      throw new WayException(
+      throw new DeliveryException(
           name
               + " redirects to "
               + host(answer)
@@ -123,7 +123,7 @@ final class Web {
           true,
           null);
     }
-    return judged(answer, service, new Secrets(service, headers.values()));
+    return judged(answer, service, new SecretRedactor(service, headers.values()));
   }
 
   /** Routers forget an idle connection, and a request on it would wait for the whole timeout. */
@@ -137,15 +137,15 @@ final class Web {
   }
 
   /** Returns the status and a few words of an answer that is a success. */
-  private static String judged(HttpResponse<String> answer, Address service, Secrets secrets)
-      throws WayException {
+  private static String judged(HttpResponse<String> answer, Address service, SecretRedactor secrets)
+      throws DeliveryException {
     int status = answer.statusCode();
     AnswerBody body = new AnswerBody(answer.body());
     String words = secrets.hide(body.reason(), WORDS_CHARACTERS_MAX);
     String rest = words.isEmpty() ? "" : ": " + words;
     String answered = service.name() + " answered " + status;
     if (UNANSWERED.contains(status) && retryAfter(answer, body).isZero()) {
-      throw WayException.unknown(answered + rest, null);
+      throw DeliveryException.unknown(answered + rest, null);
     } else if (status >= 400) {
       throw refused(
           answered + rest, status < 500 && !PASSING.contains(status), retryAfter(answer, body));
@@ -156,12 +156,12 @@ final class Web {
               .orElse("an error");
       throw refused(answered + " with " + code + rest, !body.isPassing(), retryAfter(answer, body));
     } else if (body.isUptimeKuma()) {
-      throw new WayException(
+      throw new DeliveryException(
           answered + " with the dashboard of Uptime Kuma; write the URL of a push monitor",
           true,
           null);
     } else if (body.isPage() && service.service() != Address.Service.WEBHOOK) {
-      throw new WayException(
+      throw new DeliveryException(
           answered + " with a web page; check the host, and whether this network asks for a login",
           null);
     }
@@ -173,12 +173,12 @@ final class Web {
         List.of(RetryAfter.of(answer.headers(), Instant.now()), body.retryAfter()));
   }
 
-  private static WayException refused(String message, boolean lasting, Duration retryAfter) {
+  private static DeliveryException refused(String message, boolean lasting, Duration retryAfter) {
     long seconds = retryAfter.toSeconds();
     String time = seconds < 120 ? seconds + " s" : retryAfter.toMinutes() + " min";
     return retryAfter.isZero()
-        ? new WayException(message, lasting, null)
-        : WayException.busy(message + "; it asked to wait " + time, retryAfter);
+        ? new DeliveryException(message, lasting, null)
+        : DeliveryException.busy(message + "; it asked to wait " + time, retryAfter);
   }
 
   /** Sends a request through the proxy, and directly if one of the environment does not help. */
@@ -189,7 +189,7 @@ final class Web {
     try {
       Optional<ProxyServer> by = proxies.find(target);
       if (by.isEmpty()) {
-        return direct().send(request, info -> new Beginning());
+        return direct().send(request, info -> new TruncatedBody());
       }
       HttpRequest.Builder withLogin = HttpRequest.newBuilder(request, (name, value) -> true);
       ClientProxies.login(by.get(), withLogin);
@@ -199,7 +199,7 @@ final class Web {
                   withLogin.build(),
                   info -> {
                     said.set(info.statusCode());
-                    return new Beginning();
+                    return new TruncatedBody();
                   });
       int status = answer.statusCode();
       Optional<ProxyException> refused = proxies.refusalBy(target, status);
@@ -221,7 +221,7 @@ final class Web {
       throw refusal;
     }
     try {
-      return direct().send(request, info -> new Beginning());
+      return direct().send(request, info -> new TruncatedBody());
     } catch (IOException e) {
       throw refusal.orDirectly(e);
     }
@@ -265,21 +265,21 @@ final class Web {
     }
   }
 
-  private static WayException failed(IOException e, Address service) {
+  private static DeliveryException failed(IOException e, Address service) {
     String name = service.name();
     if (e instanceof HttpConnectTimeoutException) {
-      return new WayException(
+      return new DeliveryException(
           "no connection to " + name + " within " + CONNECT_MAX.toSeconds() + " s", e);
     } else if (e instanceof HttpTimeoutException) {
-      return WayException.unknown(
+      return DeliveryException.unknown(
           name + " did not answer within " + ANSWER_MAX.toMinutes() + " min", e);
     }
     String reason = Reachable.reason(e, service);
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException || cause instanceof SSLHandshakeException) {
-        return new WayException(reason, e); // before the request was sent
+        return new DeliveryException(reason, e); // before the request was sent
       }
     }
-    return WayException.unknown(reason, e);
+    return DeliveryException.unknown(reason, e);
   }
 }

@@ -98,7 +98,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
         "recursive",
         "until",
         "max_files",
-        CommandHandler.AS,
+        ProgramHandler.AS,
         CleanableFolder.SURE);
     Parameters.flag(parameters, CleanableFolder.SURE);
     boolean recursive = Parameters.flag(parameters, "recursive");
@@ -107,7 +107,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     long olderThan = Parameters.spanMillis(parameters, "older_than");
     String path = Parameters.required(parameters, "path");
     Path folder = CleanableFolder.named(path, dataFolder, home);
-    if (CommandHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
+    if (ProgramHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
       // Others could change the link.
       throw new RemedyException(
           OneLine.result("root follows no link to " + path + "; name " + folder));
@@ -175,12 +175,12 @@ public final class CleanDirectoryHandler implements RemediationHandler {
 
   /** Fails with the reason if cleaning did not help. */
   private static void judge(Sweep sweep, Path folder, long deadlineNanos) throws RemedyException {
-    DiskFiller filler = new DiskFiller(folder, deadlineNanos);
-    Optional<DiskFiller.Holder> holder = filler.holder();
+    FullDiskDiagnosis filler = new FullDiskDiagnosis(folder, deadlineNanos);
+    Optional<FullDiskDiagnosis.Holder> holder = filler.holder();
     if (sweep.nothingOld()) {
       String why =
           holder
-              .map(DiskFiller.Holder::text)
+              .map(FullDiskDiagnosis.Holder::text)
               .or(() -> files(filler))
               .map(text -> "; " + text)
               .orElse("");
@@ -194,7 +194,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     }
   }
 
-  private static Optional<String> files(DiskFiller filler) {
+  private static Optional<String> files(FullDiskDiagnosis filler) {
     try {
       return filler.files();
     } catch (InterruptedException e) {

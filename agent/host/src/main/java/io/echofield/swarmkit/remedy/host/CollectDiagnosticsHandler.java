@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.Busiest;
+import io.echofield.swarmkit.machine.TopProcesses;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
@@ -107,7 +107,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
       }
     }
     text.append("--- most memory, then most processor time\n");
-    for (Busiest.Usage usage : busiest()) {
+    for (TopProcesses.Usage usage : busiest()) {
       text.append(
           Texts.format(
               "%d %s %d MB %.0f %%\n",
@@ -126,9 +126,9 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
     }
   }
 
-  private static List<Busiest.Usage> busiest() {
+  private static List<TopProcesses.Usage> busiest() {
     try {
-      return Busiest.now(BUSIEST_MAX);
+      return TopProcesses.now(BUSIEST_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();

@@ -158,13 +158,13 @@ final class NeededFiles {
     } else if (isRootFree && path.equals(root)) {
       return Optional.empty();
     }
-    KnownData.Names names = new KnownData.Names(path, data -> true);
+    ProtectedData.Names names = new ProtectedData.Names(path, data -> true);
     // The caller reads the names too, and each stream gives them once.
     try (SecureDirectoryStream<Path> again =
         folder.newDirectoryStream(Path.of("."), LinkOption.NOFOLLOW_LINKS)) {
       for (Path entry : again) {
         Path name = entry.getFileName();
-        Optional<KnownData> data = names.add(name.toString());
+        Optional<ProtectedData> data = names.add(name.toString());
         if (data.isPresent()) {
           return data.map(known -> "holds " + known.what() + " (" + name + ")");
         } else if (!isShared(path) && isDatabase(again, name)) {
@@ -197,7 +197,7 @@ final class NeededFiles {
     try {
       BasicFileAttributes file = attributes(folder, name);
       return file.isRegularFile()
-          && (KnownData.isDatabase(name.toString())
+          && (ProtectedData.isDatabase(name.toString())
               || (file.size() > 0 && file.size() % BLOCK_BYTES == 0 && hasHead(folder, name)));
     } catch (NoSuchFileException e) {
       return false;
@@ -230,7 +230,8 @@ final class NeededFiles {
   private Optional<String> findAbove() {
     for (Path top = root.getParent(); top != null; top = top.getParent()) {
       Path below = top.relativize(root);
-      Optional<KnownData> owner = find(top, new KnownData.Names(top, data -> !data.frees(below)));
+      Optional<ProtectedData> owner =
+          find(top, new ProtectedData.Names(top, data -> !data.frees(below)));
       // The machine's own root is a whole system, of course.
       if (owner.isPresent() && top.getNameCount() > 0) {
         return Optional.of("belongs to " + owner.get().what() + " in " + top);
@@ -247,10 +248,10 @@ final class NeededFiles {
     return Optional.empty();
   }
 
-  private static Optional<KnownData> find(Path folder, KnownData.Names names) {
+  private static Optional<ProtectedData> find(Path folder, ProtectedData.Names names) {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
-        Optional<KnownData> data = names.add(entry.getFileName().toString());
+        Optional<ProtectedData> data = names.add(entry.getFileName().toString());
         if (data.isPresent()) {
           return data;
         }
@@ -258,7 +259,7 @@ final class NeededFiles {
       return Optional.empty();
     } catch (IOException | DirectoryIteratorException e) {
       // This user may not list it, but can ask for single names.
-      return KnownData.plainNames()
+      return ProtectedData.plainNames()
           .filter(name -> Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
           .flatMap(name -> names.add(name).stream())
           .findFirst();

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeDesk;
-import io.echofield.swarmkit.notice.WayException;
+import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
@@ -47,19 +47,19 @@ public final class NotifyHandler implements RemediationHandler {
   private final Path old;
   private final InstantSource clock;
   private final String node;
-  private final NoticeDesk desk;
+  private final NoticeSink desk;
   private final String action;
 
   /**
    * @param node name of this node, for people who receive notices from several
    * @param desk for notices that leave this machine
    */
-  public NotifyHandler(Path dataFolder, InstantSource clock, String node, NoticeDesk desk) {
+  public NotifyHandler(Path dataFolder, InstantSource clock, String node, NoticeSink desk) {
     this(dataFolder, clock, node, desk, "");
   }
 
   private NotifyHandler(
-      Path dataFolder, InstantSource clock, String node, NoticeDesk desk, String action) {
+      Path dataFolder, InstantSource clock, String node, NoticeSink desk, String action) {
     this.file = dataFolder.resolve(FILE);
     this.old = dataFolder.resolve(FILE + ".1");
     this.clock = clock;
@@ -106,7 +106,7 @@ public final class NotifyHandler implements RemediationHandler {
           desk.send(destination(way, to), notice, action, deadlineNanos)
               .ifPresent(why -> faults.add(way + " waits: " + why));
           taken = true;
-        } catch (WayException e) {
+        } catch (DeliveryException e) {
           faults.add(e.getMessage());
         }
       }

@@ -16,8 +16,8 @@ import java.util.Map;
 /**
  * Finds the files of installed packages on Debian and its descendants, whose dpkg lists them.
  *
- * <p>On other systems it finds none. There, {@link KnownData} still protects the package database,
- * and {@link CleanableFolder} the folders in which packages keep their programs.
+ * <p>On other systems it finds none. There, {@link ProtectedData} still protects the package
+ * database, and {@link CleanableFolder} the folders in which packages keep their programs.
  */
 final class PackageFiles {
   private static final String ENDING = ".list";

@@ -53,7 +53,7 @@ public final class PowerHandler implements RemediationHandler {
       throws RemedyException {
     Parameters.only(parameters, "program");
     String given = parameters.get("program");
-    List<String> command = given == null ? usual() : CommandHandler.line(given).words();
+    List<String> command = given == null ? usual() : ProgramHandler.line(given).words();
     String text = String.join(" ", command);
     if (dryRun) {
       return OneLine.result("would run " + text);

@@ -120,7 +120,7 @@ public record ScriptFolder(Path path) {
           file + ": `# as: root` works only in " + Orders.FOLDER + "; remove that line");
     } else if (header.asRoot()) {
       Program.checkInterpreter(file);
-      fixed.put(CommandHandler.AS, CommandHandler.ROOT);
+      fixed.put(ProgramHandler.AS, ProgramHandler.ROOT);
     } else {
       Program.check(file.toString());
     }

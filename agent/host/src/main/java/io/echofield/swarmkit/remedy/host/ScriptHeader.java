@@ -85,8 +85,8 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     String value = setting.group(2).strip();
     if (!given.add(key)) {
       return new Decoded.Rejected<>(key + " is set twice; remove one");
-    } else if (key.equals(CommandHandler.AS)) {
-      return value.equals(CommandHandler.ROOT)
+    } else if (key.equals(ProgramHandler.AS)) {
+      return value.equals(ProgramHandler.ROOT)
           ? new Decoded.Accepted<>(new ScriptHeader(help, true, timeoutMillis))
           : new Decoded.Rejected<>("write `# as: root`, or remove the line for the node's user");
     }

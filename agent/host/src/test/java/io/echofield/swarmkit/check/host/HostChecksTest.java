@@ -262,7 +262,7 @@ class HostChecksTest {
 
   @Test
   void aValueNearAThresholdDoesNotFlipItsStateOnEachCheck() {
-    Judge high = Judge.high(Limit.of(80, 100));
+    Hysteresis high = Hysteresis.high(Limit.of(80, 100));
     List<HealthState> states =
         Stream.of(79_999L, 80_000L, 78_000L, 77_999L, 79_999L, 100_000L, 99_000L, 97_999L, 70_000L)
             .map(high::judge)

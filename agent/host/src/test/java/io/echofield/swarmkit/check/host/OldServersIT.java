@@ -88,7 +88,8 @@ class OldServersIT {
     assertThat(new ReachCheck("site", List.of(target)).look(deadline).readings())
         .containsExactly(new Reading("site_up", 1_000, HealthState.OK));
     LocalService router =
-        new LocalService("none-of-this-name", new Proof.Answer(target), LocalService.START_MILLIS);
+        new LocalService(
+            "none-of-this-name", new ServiceProbe.Answer(target), LocalService.START_MILLIS);
     assertThat(new ServiceCheck("web", router, new Services()).look(deadline).readings())
         .containsExactly(new Reading("web_up", 1_000, HealthState.OK));
   }

@@ -104,7 +104,10 @@ class ServiceCheckIT {
     LocalService service = new LocalService("ef-web", url("/"), 0);
     ServiceCheck check =
         new ServiceCheck(
-            "web", service, new Services(machine.root()), new Shortage(proc, Path.of("/sys")));
+            "web",
+            service,
+            new Services(machine.root()),
+            new ResourcePressure(proc, Path.of("/sys")));
     await(Duration.ofSeconds(30))
         .until(() -> NO_ANSWER.equals(unanswered(check).reasons().get("web_up")));
 
@@ -160,7 +163,7 @@ class ServiceCheckIT {
             "web_stopped",
             "connection refused; stopped or failed? its script has no status and no pid file:"
                 + " let start write /run/ef-web.pid, and stop remove it");
-    assertThatThrownBy(() -> look(check(new Proof.Running(), 0)))
+    assertThatThrownBy(() -> look(check(new ServiceProbe.Running(), 0)))
         .isInstanceOf(CheckException.class)
         .hasMessageStartingWith("cannot look: its script has no status and no pid file");
   }
@@ -178,7 +181,7 @@ class ServiceCheckIT {
     assertThat(answers.readings()).containsExactly(UP);
     // Something answers, but nobody knows its process.
     assertThat(answers.details()).extracting(Reading::name).containsExactly("web_starts");
-    assertThat(look(check(new Proof.Running(), 0)).readings()).containsExactly(DOWN);
+    assertThat(look(check(new ServiceProbe.Running(), 0)).readings()).containsExactly(DOWN);
     Files.writeString(machine.pidFile(), right);
   }
 
@@ -198,7 +201,7 @@ class ServiceCheckIT {
         new ProcessBuilder("/usr/bin/python3", "-c", "import time; time.sleep(50)").start();
     Files.writeString(machine.pidFile(), other.pid() + "\n");
     Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
-    assertThatThrownBy(() -> look(check(new Proof.Running(), 0)))
+    assertThatThrownBy(() -> look(check(new ServiceProbe.Running(), 0)))
         .isInstanceOf(CheckException.class)
         .hasMessageStartingWith("cannot look: cannot tell whether process " + other.pid());
     assertThat(look(check(url("/"), 0)).readings()).containsExactly(DOWN);
@@ -222,7 +225,7 @@ class ServiceCheckIT {
     Files.setLastModifiedTime(log, FileTime.fromMillis(System.currentTimeMillis() - 600_000));
     machine.web("start");
     awaitReading(check(url("/"), 0), UP);
-    ServiceCheck check = check(new Proof.WrittenFile(log, 3_600_000), 0);
+    ServiceCheck check = check(new ServiceProbe.WrittenFile(log, 3_600_000), 0);
     assertThat(look(check).reasons()).containsEntry("web_starting", "web.log silent for 10 min");
     Files.writeString(log, "new line\n");
     assertThat(look(check).readings()).containsExactly(UP);
@@ -235,18 +238,18 @@ class ServiceCheckIT {
     Services services = new Services(machine.root());
     LocalService answers = new LocalService("app", url("/"), 0);
     assertThat(look(new ServiceCheck("web", answers, services)).readings()).containsExactly(UP);
-    LocalService runs = new LocalService("app", new Proof.Running(), 0);
+    LocalService runs = new LocalService("app", new ServiceProbe.Running(), 0);
     assertThatThrownBy(() -> look(new ServiceCheck("web", runs, services)))
         .isInstanceOf(CheckException.class)
         .hasMessage("cannot look: no service app here: no unit, init script or container");
   }
 
-  private Proof url(String path) {
+  private ServiceProbe url(String path) {
     return target("http://127.0.0.1:" + machine.port() + path);
   }
 
-  private static Proof target(String url) {
-    return new Proof.Answer(
+  private static ServiceProbe target(String url) {
+    return new ServiceProbe.Answer(
         Target.parse(url)
             .fold(
                 target -> target,
@@ -255,7 +258,7 @@ class ServiceCheckIT {
                 }));
   }
 
-  private ServiceCheck check(Proof proof, long startMillis) {
+  private ServiceCheck check(ServiceProbe proof, long startMillis) {
     LocalService service = new LocalService("ef-web", proof, startMillis);
     return new ServiceCheck("web", service, new Services(machine.root()));
   }

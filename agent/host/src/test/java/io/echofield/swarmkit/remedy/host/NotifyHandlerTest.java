@@ -3,9 +3,9 @@ package io.echofield.swarmkit.remedy.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.WayException;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.testing.Waits;
 import java.nio.charset.StandardCharsets;
@@ -125,9 +125,9 @@ class NotifyHandlerTest {
 
   /** Takes what a handler sends; returns why it waits. */
   private Optional<String> take(Destination to, Notice notice, String action, long deadlineNanos)
-      throws WayException {
+      throws DeliveryException {
     if (to.address().equals("wrong")) {
-      throw new WayException("it is refused", true, null);
+      throw new DeliveryException("it is refused", true, null);
     }
     String how = to.method().isEmpty() ? "" : " by " + to.method();
     taken.add(to.name() + ": " + notice.text() + how);

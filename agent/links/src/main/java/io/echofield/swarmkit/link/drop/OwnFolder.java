@@ -61,11 +61,11 @@ final class OwnFolder {
   void open() throws IOException {
     Path root = folder.getParent();
     if (make(root)) {
-      SharedRights.share(root);
+      SharedPermissions.share(root);
     }
     for (Path own : List.of(folder, out)) {
       make(own);
-      SharedRights.showFolder(own);
+      SharedPermissions.showFolder(own);
     }
     removeUnfinished(folder);
     removeUnfinished(out);
@@ -131,7 +131,7 @@ final class OwnFolder {
     // CREATE_NEW never follows a symbolic link that a stranger created under this name.
     try (FileChannel channel =
         FileChannel.open(hidden, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      SharedRights.showFile(hidden);
+      SharedPermissions.showFile(hidden);
       ByteBuffer buffer = ByteBuffer.wrap(content);
       while (buffer.hasRemaining()) {
         channel.write(buffer);

@@ -4,9 +4,9 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
-import io.echofield.swarmkit.link.http.Doorkeeper.Rank;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
+import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.link.http.Outbound.Batch;
 import java.util.Arrays;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class Caller {
   private volatile Optional<Listening> listening;
 
   /** A call that waits for frames to answer with. */
-  record Held(Reply reply, int room, long pulseMillis, long untilMillis) {}
+  record Held(HubExchange reply, int room, long pulseMillis, long untilMillis) {}
 
   /** Receives the frames of one call. */
   interface Taker {
@@ -170,7 +170,7 @@ final class Caller {
    *
    * @return the previous call, which has to be ended without frames
    */
-  synchronized Optional<Held> hold(Reply reply, Call call, long nowMillis, long untilMillis) {
+  synchronized Optional<Held> hold(HubExchange reply, Call call, long nowMillis, long untilMillis) {
     Optional<Held> before = held;
     // A second earlier, because the hub looks once a second.
     long pulseMillis =
@@ -217,6 +217,6 @@ final class Caller {
   }
 
   Batch next(int room) {
-    return outbound.next(Math.min(Math.max(room, 0), Pace.BYTES_MAX));
+    return outbound.next(Math.min(Math.max(room, 0), CallSizer.BYTES_MAX));
   }
 }

@@ -49,7 +49,7 @@ final class Callers {
   /** Collects what the node sends in quick succession into one answer. */
   private static final long GATHER_MILLIS = 5;
 
-  private final Doorkeeper doorkeeper;
+  private final HubAuthenticator authenticator;
   private final Consumer<Caller> missed;
   private final Map<Bytes, Caller> all = new ConcurrentHashMap<>();
   private final ScheduledExecutorService clock = Daemons.timer("http-callers");
@@ -59,8 +59,8 @@ final class Callers {
   private volatile Consumer<Held> pulse = held -> {};
 
   /** {@code missed}: receives members that became silent. */
-  Callers(Doorkeeper doorkeeper, Consumer<Caller> missed) {
-    this.doorkeeper = doorkeeper;
+  Callers(HubAuthenticator authenticator, Consumer<Caller> missed) {
+    this.authenticator = authenticator;
     this.missed = missed;
   }
 
@@ -150,7 +150,7 @@ final class Callers {
       }
       boolean gone =
           each.silentMillis(nowMillis) > (metered ? METERED_SILENT_MILLIS_MAX : SILENT_MILLIS_MAX);
-      if (gone || !doorkeeper.mayStay(each.opening.publicKey(), each.rank)) {
+      if (gone || !authenticator.mayStay(each.opening.publicKey(), each.rank)) {
         remove(each);
       } else {
         answerIfDue(each);

@@ -30,7 +30,7 @@ final class HttpClientCalls {
   private static final Duration DIAL_MAX = Duration.ofSeconds(5);
 
   /** Less than a hub's, so that it does not close a connection that a call begins to use. */
-  private static final int IDLE_SECONDS_MAX = HubDoor.IDLE_SECONDS_MAX - 30;
+  private static final int IDLE_SECONDS_MAX = HubHttpHandler.IDLE_SECONDS_MAX - 30;
 
   private static final int OK = 200;
 

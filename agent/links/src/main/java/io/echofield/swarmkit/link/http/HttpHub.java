@@ -12,7 +12,7 @@ import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
-import io.echofield.swarmkit.link.http.Doorkeeper.Rank;
+import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.web.HttpPort;
 import io.echofield.swarmkit.wire.EnrolWire;
 import java.io.IOException;
@@ -58,8 +58,8 @@ public final class HttpHub extends BoardLink {
   private final HubSettings settings;
   private final Author self;
   private final Callers callers;
-  private final HubDoor door;
-  private final Kept kept = new Kept();
+  private final HubHttpHandler door;
+  private final RetainedFrames kept = new RetainedFrames();
   private final LinkThread thread;
 
   // set by start
@@ -72,13 +72,14 @@ public final class HttpHub extends BoardLink {
   private volatile long refusedSinceMillis;
 
   /** {@code self}: the key of this node. */
-  public HttpHub(HubSettings settings, Author self, Doorkeeper doorkeeper) {
+  public HttpHub(HubSettings settings, Author self, HubAuthenticator authenticator) {
     super(new LinkBoard(settings.name(), "http", address(settings)));
     this.settings = settings;
     this.self = self;
     this.port = settings.port();
-    this.callers = new Callers(doorkeeper, this::missed);
-    this.door = new HubDoor(callers, doorkeeper, this::welcome, this::offerKept, this::take);
+    this.callers = new Callers(authenticator, this::missed);
+    this.door =
+        new HubHttpHandler(callers, authenticator, this::welcome, this::offerKept, this::take);
 
     this.thread = new LinkThread(board);
   }

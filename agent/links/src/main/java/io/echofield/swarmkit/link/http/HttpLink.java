@@ -60,16 +60,16 @@ public final class HttpLink extends BoardLink {
   private final RandomGenerator random;
 
   // fixed, and shared with the sessions
-  final Passport passport;
+  final HubCredentials credentials;
   final HttpClientCalls calls;
   final Outbound outbound = new Outbound();
   final LinkThread thread;
 
   /** In bytes a call; lasts from session to session, as the network does. */
-  final Pace upload = new Pace();
+  final CallSizer upload = new CallSizer();
 
-  final Pace download = new Pace();
-  final Waits waits = new Waits(HttpSession.WAIT_SECONDS_MAX);
+  final CallSizer download = new CallSizer();
+  final LongPollTimeout waits = new LongPollTimeout(HttpSession.WAIT_SECONDS_MAX);
 
   // set by start
   private volatile LinkHello hello;
@@ -84,10 +84,10 @@ public final class HttpLink extends BoardLink {
   private volatile Listening listening = Listening.FEED;
 
   /** {@code random}: for the jitter between attempts; used by the link's thread only. */
-  public HttpLink(HttpLinkSettings settings, Passport passport, RandomGenerator random) {
+  public HttpLink(HttpLinkSettings settings, HubCredentials credentials, RandomGenerator random) {
     super(new LinkBoard(settings.name(), "http", settings.address().toString()));
     this.settings = settings;
-    this.passport = passport;
+    this.credentials = credentials;
     this.random = random;
     this.calls = new HttpClientCalls(settings, board.traffic());
     this.thread = new LinkThread(board);

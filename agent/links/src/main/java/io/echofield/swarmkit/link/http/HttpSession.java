@@ -8,8 +8,8 @@ import io.echofield.swarmkit.link.http.HttpFault.CallException;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Kind;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import io.echofield.swarmkit.link.http.Outbound.Batch;
-import io.echofield.swarmkit.link.http.Passport.Proof;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class HttpSession {
   // fixed
   private final HttpLink link;
   private final Outbound outbound;
-  private final Waits waits;
+  private final LongPollTimeout waits;
 
   // while it is open
   private final Deque<HttpFrame> inbound = new ArrayDeque<>();
@@ -137,8 +137,8 @@ final class HttpSession {
             link.hello().node(),
             link.name().text(),
             link.cell(),
-            link.passport.publicKey());
-    Proof proof = link.passport.prove(opening.statement());
+            link.credentials.publicKey());
+    Proof proof = link.credentials.prove(opening.statement());
     byte[] answer =
         ask(
             HttpWire.call(
@@ -339,7 +339,7 @@ final class HttpSession {
   /** Whether a call was interrupted while it waited, as by a proxy that ends silent calls. */
   private static boolean isCut(CallException e, Exchange exchange, long lastedMillis) {
     return !e.isUnreached()
-        && lastedMillis > Waits.SECONDS_MIN * 1_000L
+        && lastedMillis > LongPollTimeout.SECONDS_MIN * 1_000L
         && lastedMillis < exchange.waitSeconds() * 1_000L;
   }
 

@@ -26,7 +26,7 @@ final class RadioWatch {
   private final MeshtasticSettings link;
 
   // guarded by this
-  private Pace pace;
+  private AirtimeThrottle pace;
   private Load load;
   private boolean refused;
   private long memberMono;
@@ -35,14 +35,15 @@ final class RadioWatch {
   RadioWatch(RadioSetup setup, MeshtasticSettings link, Load load, long nowMono) {
     this.setup = setup;
     this.link = link;
-    this.pace = Pace.of(setup.air().modem(), setup.air().dutyPercent(), link.airtimePercent());
+    this.pace =
+        AirtimeThrottle.of(setup.air().modem(), setup.air().dutyPercent(), link.airtimePercent());
     this.memberMono = nowMono;
     boolean unused = measured(load);
   }
 
   /** Takes the radio's report of a minute; returns whether it changed the pace. */
   synchronized boolean measured(Load reported) {
-    Pace before = pace;
+    AirtimeThrottle before = pace;
     load =
         Load.newBuilder()
             .setBusy(percent(reported.getBusy()))
@@ -93,7 +94,7 @@ final class RadioWatch {
       notes.put(
           "the radio has used most of its " + duty + " of this hour" + slower,
           "wait, or " + FASTER);
-    } else if (load.getBusy() >= Pace.BUSY_PERCENT) {
+    } else if (load.getBusy() >= AirtimeThrottle.BUSY_PERCENT) {
       notes.put("the channel is " + Math.round(load.getBusy()) + " % busy" + slower, FASTER);
     }
     notes.putAll(setup.notes());

@@ -9,8 +9,8 @@ import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Listener;
-import io.echofield.swarmkit.link.mqtt.Entrance.Admitted;
-import io.echofield.swarmkit.link.mqtt.Entrance.RefusedException;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.Admitted;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -79,8 +79,8 @@ public final class BrokerProbe {
   }
 
   private List<Finding> run() throws InterruptedException {
-    Entrance entrance =
-        new Entrance(
+    ConnectNegotiator negotiator =
+        new ConnectNegotiator(
             "test",
             settings.broker(),
             new ClientIdentity(settings, settings.naming().clientId().orElse(self.text())),
@@ -89,23 +89,24 @@ public final class BrokerProbe {
     for (int attempt = 1; in == null; attempt++) {
       begin = System.nanoTime();
       try {
-        in = entrance.enter(connection -> new Mailbox());
+        in = negotiator.enter(connection -> new Mailbox());
       } catch (RefusedException e) {
-        if (!e.again() && !mayKnowOtherVersion(entrance, e.fault(), attempt, millisSince(begin))) {
+        if (!e.again()
+            && !mayKnowOtherVersion(negotiator, e.fault(), attempt, millisSince(begin))) {
           add("connection", e.fault().reason(), Verdict.BAD, e.fault().next());
           return findings;
         }
       }
     }
     try {
-      connection(entrance, millisSince(begin));
+      connection(negotiator, millisSince(begin));
       exchange();
     } catch (ConnectException e) {
-      MqttFault fault = MqttFault.ofConnect(e, entrance.parties());
+      MqttFault fault = MqttFault.ofConnect(e, negotiator.parties());
       add("exchange", fault.reason(), Verdict.BAD, fault.next());
     } finally {
       in.connection().leave();
-      entrance.leave();
+      negotiator.leave();
     }
     return findings;
   }
@@ -115,8 +116,8 @@ public final class BrokerProbe {
    * of a version that they do not know, and {@link ProtocolChoice} then changes to the other one.
    */
   private static boolean mayKnowOtherVersion(
-      Entrance entrance, MqttFault fault, int attempt, long millis) {
-    return entrance.reached()
+      ConnectNegotiator negotiator, MqttFault fault, int attempt, long millis) {
+    return negotiator.reached()
         && !fault.slow()
         && attempt <= ProtocolChoice.SILENT_CLOSES_MAX
         && millis < CLOSE_MILLIS_MAX;
@@ -126,12 +127,12 @@ public final class BrokerProbe {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 
-  private void connection(Entrance entrance, long millis) {
-    limits = ConnectionLimits.of(in.answer(), entrance.concessions(), topics.bytesMax());
+  private void connection(ConnectNegotiator negotiator, long millis) {
+    limits = ConnectionLimits.of(in.answer(), negotiator.concessions(), topics.bytesMax());
     String way = settings.broker().tls().isPresent() ? ", encrypted" : "";
     add(
         "connection",
-        Texts.format("MQTT %s%s, in %d ms", entrance.version(), way, millis),
+        Texts.format("MQTT %s%s, in %d ms", negotiator.version(), way, millis),
         Verdict.GOOD,
         "");
     int frame = limits.frameBytesMax();
@@ -139,7 +140,7 @@ public final class BrokerProbe {
       MqttFault fault =
           MqttFault.ofSmallPackets(
               LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax(),
-              entrance.parties());
+              negotiator.parties());
       add("message size", fault.reason(), Verdict.BAD, fault.next());
     } else if (frame < LinkLimits.LAN_FRAME_BYTES) {
       add(

@@ -5,9 +5,10 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
 import java.util.Optional;
 
 /** Client ID and account of a connection that is not a link, so it has no will. */
-record ClientIdentity(MqttLinkSettings settings, String clientId) implements Entrance.Guest {
+record ClientIdentity(MqttLinkSettings settings, String clientId)
+    implements ConnectNegotiator.Guest {
   @Override
-  public Hello hello(Concessions made) {
+  public Hello hello(DisabledFeatures made) {
     return new Hello(
         clientId,
         settings.account().map(Account::userName),

@@ -39,7 +39,7 @@ record ConnectionLimits(
    * @param topicBytesMax length of the longest topic
    */
   static ConnectionLimits of(
-      Optional<Connack> connack, Concessions concessions, int topicBytesMax) {
+      Optional<Connack> connack, DisabledFeatures concessions, int topicBytesMax) {
     Connack said = connack.orElseGet(() -> Connack.of(0));
     int packet = Math.min(said.packetBytesMax(), concessions.packetBytesMax());
     return new ConnectionLimits(

@@ -43,10 +43,11 @@ final class DialledSocket extends Socket {
   private final PacketLimiter input;
   private final OutputStream output;
   private final CountDownLatch clientSpoke = new CountDownLatch(1);
-  private final Pulse pulse = new Pulse(LinkThread.monoMillis());
-  private final Line line;
+  private final BrokerLiveness liveness = new BrokerLiveness(LinkThread.monoMillis());
+  private final ConnectionActivity line;
 
-  private DialledSocket(Socket socket, InputStream input, OutputStream output, Line line) {
+  private DialledSocket(
+      Socket socket, InputStream input, OutputStream output, ConnectionActivity line) {
     this.socket = socket;
     this.line = line;
     this.input = new PacketLimiter(new HearingInput(input));
@@ -96,7 +97,7 @@ final class DialledSocket extends Socket {
       tls.setSoTimeout(millisMax);
       shakeHands(tls);
     }
-    Line line = new Line(traffic, LinkThread.monoMillis());
+    ConnectionActivity line = new ConnectionActivity(traffic, LinkThread.monoMillis());
     InputStream input = line.counting(socket.getInputStream());
     OutputStream output = line.counting(socket.getOutputStream());
     if (way.webSocket().isEmpty()) {
@@ -127,12 +128,12 @@ final class DialledSocket extends Socket {
   }
 
   /** Tells whether the broker still answers. */
-  Pulse pulse() {
-    return pulse;
+  BrokerLiveness liveness() {
+    return liveness;
   }
 
   /** Measures for how long the connection is idle. */
-  Line line() {
+  ConnectionActivity line() {
     return line;
   }
 
@@ -251,7 +252,7 @@ final class DialledSocket extends Socket {
     public int read() throws IOException {
       awaitClient();
       int next = in.read();
-      pulse.heard();
+      liveness.heard();
       return next;
     }
 
@@ -259,7 +260,7 @@ final class DialledSocket extends Socket {
     public int read(byte[] target, int offset, int length) throws IOException {
       awaitClient();
       int count = in.read(target, offset, length);
-      pulse.heard();
+      liveness.heard();
       return count;
     }
 
@@ -294,7 +295,7 @@ final class DialledSocket extends Socket {
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
       if (length == 2 && source[offset] == PINGREQ) {
-        pulse.asked();
+        liveness.asked();
       }
       try {
         out.write(source, offset, length);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Client ID, account and will with which a link introduces its node to a broker. */
-final class MqttIdentity implements Entrance.Guest {
+final class MqttIdentity implements ConnectNegotiator.Guest {
   /** The broker module allows this many characters behind {@code <node>~}. */
   private static final int PURPOSE_CHARACTERS_MAX = 31;
 
@@ -33,7 +33,7 @@ final class MqttIdentity implements Entrance.Guest {
   }
 
   @Override
-  public Hello hello(Concessions made) {
+  public Hello hello(DisabledFeatures made) {
     Optional<char[]> password = settings.account().map(account -> account.password().get());
     String text = password.map(String::new).orElse("");
     blanks = !text.equals(text.strip());
@@ -49,7 +49,7 @@ final class MqttIdentity implements Entrance.Guest {
         settings.radio().isPresent() || !made.wills() ? Optional.empty() : Optional.of(will(made)));
   }
 
-  private Will will(Concessions made) {
+  private Will will(DisabledFeatures made) {
     LinkHello self = node.get();
     String topic = topics.topic(Channel.HEALTH, 0, self.node());
     return new Will(topic, self.will(), made.retains(), made.qosMax());

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.SetAside;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
-import io.echofield.swarmkit.link.mqtt.Entrance.RefusedException;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import io.echofield.swarmkit.link.mqtt.MqttSession.Ending;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +73,11 @@ public final class MqttLink extends BoardLink {
   final Topics topics;
   final Function<Bytes, Optional<VanishedHint>> healthReader;
   final SendQueue queue = new SendQueue();
-  final Denials denials = new Denials();
+  final DeniedTopics denials = new DeniedTopics();
   final PeerHealthRight peerHealth = new PeerHealthRight();
   final PeerBeacons peerBeacons;
   final LinkThread thread;
-  final Entrance entrance;
+  final ConnectNegotiator negotiator;
 
   // set by start
   private volatile LinkHello hello;
@@ -116,8 +116,8 @@ public final class MqttLink extends BoardLink {
     this.topics = settings.naming().topics();
     this.peerBeacons = new PeerBeacons(topics);
 
-    this.entrance =
-        new Entrance(
+    this.negotiator =
+        new ConnectNegotiator(
             settings.name().text(),
             settings.broker(),
             new MqttIdentity(settings, topics, () -> hello, idleLimit),
@@ -198,7 +198,7 @@ public final class MqttLink extends BoardLink {
       LinkStatus now = board.status();
       sender.accept(Optional.of(new MqttFault(now.reason(), now.next(), false)));
     } else if (denials.isDead(topic, LinkThread.monoMillis())) {
-      sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, entrance.parties())));
+      sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, negotiator.parties())));
     } else if (!queue.offer(topic, json, sender)) {
       sender.accept(
           Optional.of(new MqttFault("too many messages are waiting to be sent", "", false)));
@@ -276,7 +276,7 @@ public final class MqttLink extends BoardLink {
   public void stop(long graceMillis) {
     thread.requestStop(graceMillis);
     if (!up) {
-      entrance.abort(); // ends an attempt; Paho must not be called while it connects (rule 4)
+      negotiator.abort(); // ends an attempt; Paho must not be called while it connects (rule 4)
     }
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     board.stopped();
@@ -315,7 +315,7 @@ public final class MqttLink extends BoardLink {
     if (hello == null) {
       return List.of();
     }
-    return denials.setAside(topic -> MqttFault.ofDeniedPublish(topic, entrance.parties()));
+    return denials.setAside(topic -> MqttFault.ofDeniedPublish(topic, negotiator.parties()));
   }
 
   @Override
@@ -352,18 +352,18 @@ public final class MqttLink extends BoardLink {
 
   private Ending attempt() throws InterruptedException {
     try {
-      Entrance.Admitted<MqttSession> in =
-          entrance.enter(connection -> new MqttSession(this, connection));
+      ConnectNegotiator.Admitted<MqttSession> in =
+          negotiator.enter(connection -> new MqttSession(this, connection));
       try {
         Ending ending = in.listener().run(in);
         if (thread.isStopping() || ending.again() || ending.fault().equals(MqttFault.SUSPENDED)) {
           return ending; // another address would not help
         }
-        boolean again = entrance.avoid() && ending.upMillis() == 0;
+        boolean again = negotiator.avoid() && ending.upMillis() == 0;
         return new Ending(
             ending.fault().among(settings.broker().addresses()), ending.upMillis(), again);
       } finally {
-        entrance.leave();
+        negotiator.leave();
       }
     } catch (RefusedException e) {
       return new Ending(e.fault().among(settings.broker().addresses()), 0, e.again());
@@ -375,7 +375,7 @@ public final class MqttLink extends BoardLink {
     long base = slow ? slowMillis : settings.times().backoffBaseMillis();
     long cap = slow ? slowMillis : settings.times().backoffCapMillis();
     if (isMetered()) {
-      cap = slow || entrance.reached() ? METERED_REACHED_CAP_MILLIS : METERED_CAP_MILLIS;
+      cap = slow || negotiator.reached() ? METERED_REACHED_CAP_MILLIS : METERED_CAP_MILLIS;
     }
     thread.pause(Backoff.delayMillis(failures, base, cap, random.nextDouble()));
     while (suspended && !thread.isStopping()) {
@@ -411,18 +411,18 @@ public final class MqttLink extends BoardLink {
    * Whether to leave a silent broker for the next address. A single address is left to Paho's
    * pings, except on a metered link, which has its own.
    */
-  boolean isGone(Pulse pulse) {
+  boolean isGone(BrokerLiveness liveness) {
     long now = LinkThread.monoMillis();
     if (isMetered()) {
-      return pulse.isGone(
-          queue.bytesInFlight(), Pulse.keepAliveMillis(idleLimit.answerMillisMax()), now);
+      return liveness.isGone(
+          queue.bytesInFlight(), BrokerLiveness.keepAliveMillis(idleLimit.answerMillisMax()), now);
     }
     return settings.broker().addresses().size() > 1
-        && pulse.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
+        && liveness.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
   }
 
   /** Returns when to send pings on this connection; empty if Paho does. */
-  Optional<PingSchedule> pingSchedule(Line line, Optional<Connack> answer) {
+  Optional<PingSchedule> pingSchedule(ConnectionActivity line, Optional<Connack> answer) {
     int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
     int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
     return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))
@@ -445,9 +445,9 @@ public final class MqttLink extends BoardLink {
   }
 
   void worked() {
-    entrance.worked();
+    negotiator.worked();
     if (settings.broker().addresses().size() > 1) {
-      board.at(entrance.parties().address() + " of " + settings.broker().text());
+      board.at(negotiator.parties().address() + " of " + settings.broker().text());
     }
   }
 
@@ -473,6 +473,6 @@ public final class MqttLink extends BoardLink {
   }
 
   MqttFault.Parties parties() {
-    return entrance.parties();
+    return negotiator.parties();
   }
 }

@@ -59,8 +59,8 @@ final class MqttSession implements BrokerConnection.Listener {
   // fixed
   private final MqttLink link;
   private final BrokerConnection connection;
-  private final Gate gate = new Gate();
-  private final Echoes echoes = new Echoes();
+  private final DeliveryGate gate = new DeliveryGate();
+  private final EchoFilter echoes = new EchoFilter();
   private final Receiver receiver;
   private final DeliveryMonitor delivery = new DeliveryMonitor();
 
@@ -89,12 +89,12 @@ final class MqttSession implements BrokerConnection.Listener {
    *
    * @param in this session's own
    */
-  Ending run(Entrance.Admitted<MqttSession> in) throws InterruptedException {
+  Ending run(ConnectNegotiator.Admitted<MqttSession> in) throws InterruptedException {
     long upSinceMillis = Long.MAX_VALUE;
     MqttFault fault;
     try {
       limits =
-          ConnectionLimits.of(in.answer(), link.entrance.concessions(), link.topics.bytesMax());
+          ConnectionLimits.of(in.answer(), link.negotiator.concessions(), link.topics.bytesMax());
       pingSchedule = link.pingSchedule(in.line(), in.answer());
       Optional<MqttFault> refused = link.agreed(limits).or(this::subscribeAll);
       if (refused.isPresent()) {
@@ -109,7 +109,7 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       upSinceMillis = LinkThread.monoMillis();
       gate.open(this::announce);
-      fault = serve(in.pulse());
+      fault = serve(in.liveness());
       if (loss != null) {
         pingSchedule.ifPresent(ended -> ended.lost(LinkThread.monoMillis()));
       }
@@ -238,7 +238,7 @@ final class MqttSession implements BrokerConnection.Listener {
     }
   }
 
-  private MqttFault serve(Pulse pulse) throws InterruptedException {
+  private MqttFault serve(BrokerLiveness liveness) throws InterruptedException {
     progressMillis = LinkThread.monoMillis();
     while (true) {
       Loss known = loss;
@@ -274,7 +274,7 @@ final class MqttSession implements BrokerConnection.Listener {
                 "no answer to a publish for " + PROGRESS_MILLIS_MAX / 1_000 + " s");
         continue;
       }
-      if (link.isGone(pulse)) {
+      if (link.isGone(liveness)) {
         loss = new Loss(SILENT, "the broker does not answer");
         continue;
       }
@@ -360,14 +360,14 @@ final class MqttSession implements BrokerConnection.Listener {
     if (reasonCode < BrokerConnection.REASON_REFUSED_MIN) {
       link.board.sent(item.payload().size());
       link.denials.taken(item.topic());
-      link.entrance.concessions().taken(item.payload().size());
+      link.negotiator.concessions().taken(item.payload().size());
       delivery.taken(isOwnBeacon(item.topic()), LinkThread.monoMillis());
       item.sender().accept(Optional.empty());
       if (isHealthOfPeer(item.topic())) {
         link.peerHealth.taken();
       }
-    } else if (reasonCode == Concessions.PACKET_TOO_LARGE) {
-      link.entrance.concessions().tooLarge(item.payload().size());
+    } else if (reasonCode == DisabledFeatures.PACKET_TOO_LARGE) {
+      link.negotiator.concessions().tooLarge(item.payload().size());
       link.board.refused(1);
       item.sender().accept(Optional.of(MqttFault.TOO_LARGE));
       tooLarge = true;
@@ -425,7 +425,8 @@ final class MqttSession implements BrokerConnection.Listener {
         .filter(item -> !item.clears())
         .filter(item -> link.denials.suspected(item.topic(), LinkThread.monoMillis()))
         .ifPresent(item -> bury(item.topic()));
-    return oldest.isPresent() && link.entrance.concessions().closed(oldest.get().payload().size());
+    return oldest.isPresent()
+        && link.negotiator.concessions().closed(oldest.get().payload().size());
   }
 
   @Override

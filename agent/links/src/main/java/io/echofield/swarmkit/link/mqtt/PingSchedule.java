@@ -15,14 +15,14 @@ final class PingSchedule {
   private static final long EARLY_MILLIS_MAX = 5_000;
 
   private final IdleLimit idleLimit;
-  private final Line line;
+  private final ConnectionActivity line;
   private final long unsentMillisMax;
   private long waitUntilMillis = Long.MIN_VALUE / 2; // so that differences do not overflow
 
   /**
    * @param keepAliveSeconds the one announced in CONNECT, or the broker's own
    */
-  PingSchedule(IdleLimit idleLimit, Line line, int keepAliveSeconds) {
+  PingSchedule(IdleLimit idleLimit, ConnectionActivity line, int keepAliveSeconds) {
     this.idleLimit = idleLimit;
     this.line = line;
     long keepAliveMillis = TimeUnit.SECONDS.toMillis(keepAliveSeconds);

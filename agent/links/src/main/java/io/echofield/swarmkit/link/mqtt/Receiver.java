@@ -15,10 +15,10 @@ import java.util.Optional;
 final class Receiver {
   private final MqttLink link;
   private final NodeId self;
-  private final Gate gate;
-  private final Echoes echoes;
+  private final DeliveryGate gate;
+  private final EchoFilter echoes;
 
-  Receiver(MqttLink link, Gate gate, Echoes echoes) {
+  Receiver(MqttLink link, DeliveryGate gate, EchoFilter echoes) {
     this.link = link;
     this.self = link.node().node();
     this.gate = gate;

@@ -6,8 +6,8 @@ import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
-import io.echofield.swarmkit.link.mqtt.Entrance.Admitted;
-import io.echofield.swarmkit.link.mqtt.Entrance.RefusedException;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.Admitted;
+import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -40,7 +40,7 @@ public final class SideConnection implements AutoCloseable {
   private final MqttLinkSettings settings;
   private final Talk talk;
   private final RandomGenerator random;
-  private final Entrance entrance;
+  private final ConnectNegotiator negotiator;
   private final Thread thread;
 
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -92,8 +92,8 @@ public final class SideConnection implements AutoCloseable {
     this.settings = settings;
     this.talk = talk;
     this.random = random;
-    this.entrance =
-        new Entrance(
+    this.negotiator =
+        new ConnectNegotiator(
             name, settings.broker(), new ClientIdentity(settings, clientId), new Traffic());
     String called = "side-" + name;
     // In a group of its own, see PahoThreads.
@@ -105,7 +105,7 @@ public final class SideConnection implements AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
-    entrance.abort(); // and no interrupt: Paho may be at work
+    negotiator.abort(); // and no interrupt: Paho may be at work
     Inbox last = inbox;
     if (last != null) {
       last.wake();
@@ -147,15 +147,15 @@ public final class SideConnection implements AutoCloseable {
   /** Connects once and returns why the connection ended, for the log. */
   private String attempt() throws InterruptedException {
     try {
-      Admitted<Inbox> in = entrance.enter(connection -> new Inbox());
+      Admitted<Inbox> in = negotiator.enter(connection -> new Inbox());
       inbox = in.listener();
       try {
         return serve(in);
       } catch (ConnectException e) {
-        return MqttFault.ofConnect(e, entrance.parties()).text();
+        return MqttFault.ofConnect(e, negotiator.parties()).text();
       } finally {
         in.connection().leave();
-        entrance.leave();
+        negotiator.leave();
       }
     } catch (RefusedException e) {
       return e.fault().text();
@@ -163,18 +163,18 @@ public final class SideConnection implements AutoCloseable {
   }
 
   private String serve(Admitted<Inbox> in) throws ConnectException, InterruptedException {
-    ConnectionLimits limits = ConnectionLimits.of(in.answer(), entrance.concessions(), 0);
+    ConnectionLimits limits = ConnectionLimits.of(in.answer(), negotiator.concessions(), 0);
     List<String> topics = talk.filters();
     List<Integer> codes =
         in.connection()
             .subscribe(topics.stream().map(topic -> new Filter(topic, false, true)).toList());
     for (int i = 0; i < Math.min(codes.size(), topics.size()); i++) {
       if (codes.get(i) >= BrokerConnection.REASON_REFUSED_MIN) {
-        return MqttFault.ofDeniedSubscription(topics.get(i), codes.get(i), entrance.parties())
+        return MqttFault.ofDeniedSubscription(topics.get(i), codes.get(i), negotiator.parties())
             .text();
       }
     }
-    entrance.worked();
+    negotiator.worked();
     talk.connected();
     long upMillis = LinkThread.monoMillis();
     long lookMillis = upMillis + LOOK_MILLIS;
@@ -191,7 +191,7 @@ public final class SideConnection implements AutoCloseable {
           publish(in, said, limits);
         }
         if (!logged.isEmpty() && LinkThread.monoMillis() - upMillis >= MqttLink.STABLE_MILLIS) {
-          log.info("link={} beside=up broker={}", name, entrance.parties().address());
+          log.info("link={} beside=up broker={}", name, negotiator.parties().address());
           logged = "";
         }
         lookMillis = LinkThread.monoMillis() + LOOK_MILLIS;
@@ -254,14 +254,14 @@ public final class SideConnection implements AutoCloseable {
       String topic = unanswered.remove(itemId);
       if (reasonCode >= BrokerConnection.REASON_REFUSED_MIN && !denied) {
         denied = true; // log only the first one
-        MqttFault fault = MqttFault.ofDeniedPublish(topic, entrance.parties());
+        MqttFault fault = MqttFault.ofDeniedPublish(topic, negotiator.parties());
         log.warn("link={} beside=denied reason=\"{}\"", name, fault.text());
       }
     }
 
     @Override
     public void lost(int reasonCode, String why) {
-      ended = MqttFault.ofLoss(reasonCode, why, entrance.parties()).text();
+      ended = MqttFault.ofLoss(reasonCode, why, negotiator.parties()).text();
     }
   }
 }

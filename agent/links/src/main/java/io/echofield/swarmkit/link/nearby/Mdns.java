@@ -39,17 +39,17 @@ public final class Mdns implements AutoCloseable {
 
   // fixed
   private final NodeId node;
-  private final BiPredicate<Claim, Integer> vouched;
+  private final BiPredicate<TxtRecord, Integer> vouched;
 
   // the calling thread
   private final Map<Network, Speaker> speakers = new LinkedHashMap<>();
-  private Optional<Announcement> announced = Optional.empty();
+  private Optional<MdnsAdvertisement> announced = Optional.empty();
 
   /**
    * @param node names this machine on the network
    * @param vouched whether a claim for this port is valid; any thread
    */
-  public Mdns(NodeId node, BiPredicate<Claim, Integer> vouched) {
+  public Mdns(NodeId node, BiPredicate<TxtRecord, Integer> vouched) {
     this.node = node;
     this.vouched = vouched;
   }
@@ -58,7 +58,7 @@ public final class Mdns implements AutoCloseable {
    * Follows changes of the machine's networks and announces the broker on each. Must be called
    * regularly.
    */
-  public void look(Optional<Announcement> own) {
+  public void look(Optional<MdnsAdvertisement> own) {
     List<Network> networks = Network.all();
     List<Network> over = new ArrayList<>(speakers.keySet());
     over.removeIf(network -> networks.contains(network) && !speakers.get(network).isFlooded());
@@ -95,8 +95,8 @@ public final class Mdns implements AutoCloseable {
   }
 
   /** Returns what others announce at the moment, in a stable order. */
-  public List<Sighting> sightings() {
-    List<Sighting> all = new ArrayList<>();
+  public List<DiscoveredBroker> sightings() {
+    List<DiscoveredBroker> all = new ArrayList<>();
     speakers.values().forEach(speaker -> all.addAll(speaker.seen.values()));
     return all;
   }
@@ -112,12 +112,13 @@ public final class Mdns implements AutoCloseable {
   private static final class Speaker implements ServiceListener {
     private final NodeId node;
     private final Network network;
-    private final BiPredicate<Claim, Integer> vouched;
+    private final BiPredicate<TxtRecord, Integer> vouched;
     private final JmDNS library;
-    private final Map<String, Sighting> seen = new ConcurrentSkipListMap<>();
-    private Optional<Announcement> announced = Optional.empty();
+    private final Map<String, DiscoveredBroker> seen = new ConcurrentSkipListMap<>();
+    private Optional<MdnsAdvertisement> announced = Optional.empty();
 
-    Speaker(NodeId node, Network network, BiPredicate<Claim, Integer> vouched) throws IOException {
+    Speaker(NodeId node, Network network, BiPredicate<TxtRecord, Integer> vouched)
+        throws IOException {
       this.node = node;
       this.network = network;
       this.vouched = vouched;
@@ -128,15 +129,15 @@ public final class Mdns implements AutoCloseable {
       library.addServiceListener(TYPE, this);
     }
 
-    void announce(Optional<Announcement> own) {
+    void announce(Optional<MdnsAdvertisement> own) {
       if (own.equals(announced)) {
         return;
       }
       library.unregisterAllServices();
       announced = own;
       if (own.isPresent()) {
-        Announcement broker = own.get();
-        Map<String, String> text = broker.claim().map(Claim::text).orElseGet(TreeMap::new);
+        MdnsAdvertisement broker = own.get();
+        Map<String, String> text = broker.claim().map(TxtRecord::text).orElseGet(TreeMap::new);
         try {
           library.registerService(ServiceInfo.create(TYPE, node.text(), broker.port(), 0, 0, text));
         } catch (IOException e) {
@@ -173,12 +174,13 @@ public final class Mdns implements AutoCloseable {
         seen.remove(event.getName());
         return;
       }
-      Optional<Claim> claim = Claim.read(info::getPropertyString);
+      Optional<TxtRecord> claim = TxtRecord.read(info::getPropertyString);
       boolean isVouched = claim.filter(one -> vouched.test(one, info.getPort())).isPresent();
       if (seen.containsKey(event.getName()) || hasRoom(isVouched)) {
         String host = NodeId.nearest(info.getServer().replaceFirst("[.].*", "")).text();
         seen.put(
-            event.getName(), new Sighting(event.getName(), host, addresses, info.getPort(), claim));
+            event.getName(),
+            new DiscoveredBroker(event.getName(), host, addresses, info.getPort(), claim));
       }
     }
 

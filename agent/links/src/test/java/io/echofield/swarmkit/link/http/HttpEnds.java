@@ -152,7 +152,7 @@ abstract class HttpEnds {
     TestKeys keys = new TestKeys(node, TestKeys.SWARM);
     Bytes challenge = Bytes.copyOf(answer(hub, HttpWire.call(Kind.ASK, out -> {})));
     Opening opening = new Opening(challenge, 1, new NodeId(node), "x", "all", keys.publicKey());
-    Passport.Proof proof = keys.prove(opening.statement());
+    HubCredentials.Proof proof = keys.prove(opening.statement());
     byte[] answer =
         answer(
             hub,

@@ -170,7 +170,7 @@ class HttpLinkIT extends HttpEnds {
     Hub hub = new Hub(0);
     End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
     Bytes id = session(hub, "deaf", Optional.empty());
-    Call call = new Call(id, false, Optional.empty(), 25, 0, Pace.BYTES_MAX, 0, 1);
+    Call call = new Call(id, false, Optional.empty(), 25, 0, CallSizer.BYTES_MAX, 0, 1);
     byte[] body = HttpWire.call(Kind.CALL, call::write);
     Socket socket = new Socket();
     closing.add(() -> closeQuietly(socket));

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The members of a test swarm, whose only secret is a text. */
-record TestKeys(String node, String secret) implements Passport {
+record TestKeys(String node, String secret) implements HubCredentials {
   static final String SWARM = "the secret of the swarm";
 
   private static Bytes hash(Bytes content) {
@@ -29,11 +29,11 @@ record TestKeys(String node, String secret) implements Passport {
   }
 
   /** Admits callers that know the secret. */
-  static final class Door implements Doorkeeper {
+  static final class Door implements HubAuthenticator {
     volatile boolean open = true;
 
     @Override
-    public Optional<Rank> admit(Bytes publicKey, Bytes statement, Passport.Proof proof) {
+    public Optional<Rank> admit(Bytes publicKey, Bytes statement, HubCredentials.Proof proof) {
       return hash(bytes(SWARM).concat(statement)).equals(proof.mac())
           ? Optional.of(Rank.MEMBER)
           : Optional.empty();

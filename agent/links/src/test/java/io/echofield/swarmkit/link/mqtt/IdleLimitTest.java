@@ -64,7 +64,7 @@ class IdleLimitTest {
 
   @Test
   void aPingIsSentWhenTheLineIsIdleAndBeforeTheBrokerExpectsOne() {
-    Line line = new Line(new Traffic(), 0);
+    ConnectionActivity line = new ConnectionActivity(new Traffic(), 0);
     PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
     assertThat(upkeep.pingInMillis(0)).isEqualTo(115_000);
     line.sent(100_000);
@@ -87,13 +87,13 @@ class IdleLimitTest {
 
   @Test
   void theBrokersKeepAliveCounts() {
-    PingSchedule upkeep = new PingSchedule(idleLimit, new Line(new Traffic(), 0), 20);
+    PingSchedule upkeep = new PingSchedule(idleLimit, new ConnectionActivity(new Traffic(), 0), 20);
     assertThat(upkeep.pingInMillis(0)).isEqualTo(18_000);
   }
 
   @Test
   void theWaitForAnAnswerDoesNotCountAsIdleTime() {
-    Line line = new Line(new Traffic(), 0);
+    ConnectionActivity line = new ConnectionActivity(new Traffic(), 0);
     PingSchedule upkeep = new PingSchedule(idleLimit, line, 300);
     line.sent(20_000);
     upkeep.lost(80_000);

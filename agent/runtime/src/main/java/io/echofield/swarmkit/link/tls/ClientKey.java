@@ -80,7 +80,7 @@ final class ClientKey extends X509ExtendedKeyManager {
   private static Optional<PrivateKey> keyOf(PublicKey other, PemFile.Key found) {
     byte[] der = found.der().toArray();
     try {
-      byte[] pkcs8 = found.kind().isEmpty() ? der : Der.pkcs8(der, other.getEncoded());
+      byte[] pkcs8 = found.kind().isEmpty() ? der : Pkcs8Converter.pkcs8(der, other.getEncoded());
       PrivateKey key =
           KeyFactory.getInstance(other.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));

@@ -82,7 +82,7 @@ public final class PemFile {
     }
     try {
       byte[] der = Base64.getMimeDecoder().decode(body);
-      if (Der.isComplete(der)) {
+      if (Pkcs8Converter.isComplete(der)) {
         return new Decoded.Accepted<>(new Key(kind, Bytes.copyOf(der)));
       }
     } catch (IllegalArgumentException e) {

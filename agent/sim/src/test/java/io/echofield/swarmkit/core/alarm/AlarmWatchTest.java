@@ -52,7 +52,7 @@ class AlarmWatchTest {
   private AlarmWatch watch;
   private final List<String> told = new ArrayList<>();
 
-  private final List<Statement> statements = new ArrayList<>();
+  private final List<Alert> statements = new ArrayList<>();
 
   /** When the incident of the last message began. */
   private long sinceMillis;
@@ -83,7 +83,7 @@ class AlarmWatchTest {
   private void run(long minutes) {
     for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
       swarm.run(SLICE_MILLIS);
-      Speech speech =
+      AlertPlan plan =
           watch.look(
               base.core(),
               link ->
@@ -93,8 +93,8 @@ class AlarmWatchTest {
               waitsForBroker,
               OptionalLong.of(0),
               base.clock.now());
-      speech.records().forEach(this::record);
-      for (Statement each : open ? speech.statements() : List.<Statement>of()) {
+      plan.records().forEach(this::record);
+      for (Alert each : open ? plan.statements() : List.<Alert>of()) {
         sinceMillis = each.sinceMillis();
         statements.add(each);
         told.add(
@@ -110,8 +110,8 @@ class AlarmWatchTest {
     }
   }
 
-  private String names(List<Machine> machines) {
-    List<Author> ids = machines.stream().map(Machine::id).toList();
+  private String names(List<AlertedMachine> machines) {
+    List<Author> ids = machines.stream().map(AlertedMachine::id).toList();
     return swarm.nodes().stream()
         .filter(node -> ids.contains(node.author()))
         .map(node -> node.id().text())
@@ -267,7 +267,8 @@ class AlarmWatchTest {
     run(1);
     record(
         "",
-        AlarmTasks.known(distant.get(2).author(), Known.MISSING, HealthState.CRITICAL, until, ""));
+        AlarmTasks.known(
+            distant.get(2).author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(60);
 
     assertThat(told).isEmpty();
@@ -352,7 +353,7 @@ class AlarmWatchTest {
 
   @Test
   void aFaultThatKeepsReturningGetsItsLastAllClear() {
-    for (int i = 0; i < Reported.OFTEN; i++) {
+    for (int i = 0; i < OpenIncidents.OFTEN; i++) {
       reads("pump_up");
       run(15);
       reads();
@@ -360,7 +361,7 @@ class AlarmWatchTest {
     }
     run(60);
 
-    assertThat(subjects()).hasSize(2 * Reported.OFTEN).last().isEqualTo("BACK pump_up");
+    assertThat(subjects()).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK pump_up");
   }
 
   @Test
@@ -461,7 +462,7 @@ class AlarmWatchTest {
       record("", AlarmTasks.presence(base.author(), Announcement.State.STAYS, 0, 1));
     }
 
-    AlarmBook book = new AlarmBook();
+    AlarmIndex book = new AlarmIndex();
     while (!book.follow(base.core())) {
       assertThat(book.speakers()).as("a part of the book").isEmpty();
     }
@@ -501,12 +502,17 @@ class AlarmWatchTest {
     mast.crash();
     run(15);
     long until = base.clock.now().wallMillis() + 30 * 60 * MINUTE;
-    record("", AlarmTasks.known(mast.author(), Known.MISSING, HealthState.CRITICAL, until, ""));
+    record(
+        "",
+        AlarmTasks.known(mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(29 * 60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
     run(2 * 60);
     assertThat(told).hasSize(2).last().isEqualTo("LASTS SILENT  [mast] []");
-    record("", AlarmTasks.known(mast.author(), Known.MISSING, HealthState.CRITICAL, 2 * until, ""));
+    record(
+        "",
+        AlarmTasks.known(
+            mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, 2 * until, ""));
     mast.start();
     run(5);
     assertThat(told).hasSize(3).last().isEqualTo("BACK SILENT  [mast] []");
@@ -535,7 +541,9 @@ class AlarmWatchTest {
     run(2);
     distant
         .get(0)
-        .command(AlarmTasks.known(mast.author(), Known.MISSING, HealthState.CRITICAL, until, ""));
+        .command(
+            AlarmTasks.known(
+                mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(15);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
   }
@@ -548,9 +556,9 @@ class AlarmWatchTest {
       mast.start();
       run(5);
     }
-    assertThat(told).filteredOn(text -> text.startsWith("BEGUN")).hasSize(Reported.OFTEN);
+    assertThat(told).filteredOn(text -> text.startsWith("BEGUN")).hasSize(OpenIncidents.OFTEN);
     run(70);
-    assertThat(told).hasSize(2 * Reported.OFTEN).last().isEqualTo("BACK SILENT  [mast] []");
+    assertThat(told).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK SILENT  [mast] []");
   }
 
   @Test
@@ -750,21 +758,21 @@ class AlarmWatchTest {
     hut.command(AlarmTasks.notices(true));
     run(1);
     LastLinks links = new LastLinks();
-    AlarmBook book = new AlarmBook();
+    AlarmIndex book = new AlarmIndex();
     assertThat(book.follow(base.core())).isTrue();
     assertThat(book.speakers()).containsExactlyInAnyOrder(base.author(), hut.author());
-    SpeakingOrder order = new SpeakingOrder(book, links);
-    Machine silent = new Machine(mast.author(), 1, "mast", Optional.empty());
+    SenderOrder order = new SenderOrder(book, links);
+    AlertedMachine silent = new AlertedMachine(mast.author(), 1, "mast", Optional.empty());
     long now = base.clock.now().wallMillis();
     List<Long> waits =
         List.of(
             order.waitMillis(base.core(), silent, Optional.empty(), now),
             order.waitMillis(hut.core(), silent, Optional.empty(), now));
-    assertThat(waits).containsExactlyInAnyOrder(0L, SpeakingOrder.TURN_MILLIS);
+    assertThat(waits).containsExactlyInAnyOrder(0L, SenderOrder.TURN_MILLIS);
     // Whoever reported an incident also ends it.
     assertThat(order.waitMillis(base.core(), silent, Optional.of(base.author()), now)).isZero();
     assertThat(order.waitMillis(base.core(), silent, Optional.of(hut.author()), now))
-        .isEqualTo(SpeakingOrder.TURN_MILLIS);
+        .isEqualTo(SenderOrder.TURN_MILLIS);
     hut.crash();
     run(3);
     now = base.clock.now().wallMillis();

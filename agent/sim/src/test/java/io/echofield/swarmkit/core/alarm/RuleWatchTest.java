@@ -54,7 +54,7 @@ class RuleWatchTest {
   private final class Sender {
     final VirtualNode node;
     final Set<Cause> causes;
-    AlarmBook book;
+    AlarmIndex book;
     RuleWatch watch;
     OptionalLong openSince;
     int count;
@@ -68,7 +68,7 @@ class RuleWatchTest {
     }
 
     void begin() {
-      book = new AlarmBook();
+      book = new AlarmIndex();
       watch = new RuleWatch(causes, book);
       open();
     }

@@ -120,8 +120,8 @@ class LeaseTest {
   @Test
   @Shows("C-4")
   void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
-    LeaseBook leases = new LeaseBook(MINUTE);
-    TaskKey task = LeaseBook.key(1);
+    LeaseTable leases = new LeaseTable(MINUTE);
+    TaskKey task = LeaseTable.key(1);
     leases.claimed(task, 0, 1, false, false, new Now(0, 0));
     leases.sent(new Now(800, 800));
     leases.sent(new Now(900, 900));
@@ -302,7 +302,7 @@ class LeaseTest {
             1,
             0,
             false,
-            List.of(new Message.Beacon.Lease(LeaseBook.number(task.key()), (int) term)),
+            List.of(new Message.Beacon.Lease(LeaseTable.number(task.key()), (int) term)),
             Optional.empty(),
             sender.id().text(),
             Bytes.EMPTY,
@@ -331,7 +331,7 @@ class LeaseTest {
     assertThat(runs(near, task)).isEqualTo(1);
     far.restart();
     near.crash();
-    swarm.run(LeaseBook.FAR_LEASES * NodeSettings.LEASE_MILLIS - MINUTE);
+    swarm.run(LeaseTable.FAR_LEASES * NodeSettings.LEASE_MILLIS - MINUTE);
     assertThat(runs(far, task)).isZero();
     swarm.run(2 * MINUTE);
     assertThat(runs(far, task)).isEqualTo(1);
@@ -380,7 +380,7 @@ class LeaseTest {
   @Test
   void aTaskKeyIsEncodedAsANumber() {
     TaskKey key = new TaskKey(Bytes.ofHex("80000000000000ff"));
-    assertThat(LeaseBook.number(key)).isEqualTo(0x80000000000000ffL);
-    assertThat(LeaseBook.key(LeaseBook.number(key))).isEqualTo(key);
+    assertThat(LeaseTable.number(key)).isEqualTo(0x80000000000000ffL);
+    assertThat(LeaseTable.key(LeaseTable.number(key))).isEqualTo(key);
   }
 }

@@ -18,7 +18,7 @@ final class SwarmTasks {
 
   /** A lease and both margins: a claim is respected for no longer. */
   static final long LEASE_OVER_MILLIS =
-      NodeSettings.LEASE_MILLIS + NodeSettings.LEASE_MILLIS / LeaseBook.MARGIN_PART;
+      NodeSettings.LEASE_MILLIS + NodeSettings.LEASE_MILLIS / LeaseTable.MARGIN_PART;
 
   private SwarmTasks() {}
 

@@ -26,7 +26,7 @@ final class Compactor {
   /** Held during a merge. */
   private final Lock merging = new ReentrantLock();
 
-  private Optional<CompletableFuture<Optional<Span>>> running = Optional.empty();
+  private Optional<CompletableFuture<Optional<BatchRange>>> running = Optional.empty();
   private volatile boolean cancelled;
 
   /** After a failure: the number of runs then. The next attempt waits until this number changes. */
@@ -45,7 +45,7 @@ final class Compactor {
     }
     int first = Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
     if (first < runs.size()) {
-      List<Span> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
+      List<BatchRange> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
       running =
           Optional.of(
               CompletableFuture.supplyAsync(
@@ -54,11 +54,11 @@ final class Compactor {
   }
 
   /** Returns the run made since the last call, if any. */
-  Optional<Span> finished() {
+  Optional<BatchRange> finished() {
     if (running.isEmpty() || !running.get().isDone()) {
       return Optional.empty();
     }
-    Optional<Span> made = running.get().join();
+    Optional<BatchRange> made = running.get().join();
     running = Optional.empty();
     return made;
   }
@@ -90,7 +90,7 @@ final class Compactor {
    * @param closed whether the store that owns these runs was closed
    * @return the new run's span; empty if {@link #stop} was called or the store was closed meanwhile
    */
-  Optional<Span> mergeAll(List<Span> spans, BooleanSupplier closed, Progress progress)
+  Optional<BatchRange> mergeAll(List<BatchRange> spans, BooleanSupplier closed, Progress progress)
       throws IOException {
     merging.lock();
     try {
@@ -103,7 +103,7 @@ final class Compactor {
     }
   }
 
-  private Optional<Span> mergeOrTell(List<Span> chosen, boolean oldest, int all) {
+  private Optional<BatchRange> mergeOrTell(List<BatchRange> chosen, boolean oldest, int all) {
     merging.lock();
     try {
       failedWithRuns = -1;
@@ -126,18 +126,19 @@ final class Compactor {
    * @param oldest whether there is no older run: removed keys can then be dropped
    * @return the new run's span; empty if cancelled
    */
-  static Optional<Span> merge(
+  static Optional<BatchRange> merge(
       RunFiles files,
-      List<Span> neighbours,
+      List<BatchRange> neighbours,
       boolean oldest,
       BooleanSupplier cancelled,
       Progress progress)
       throws IOException {
-    Span whole = new Span(neighbours.get(0).first(), neighbours.get(neighbours.size() - 1).last());
+    BatchRange whole =
+        new BatchRange(neighbours.get(0).first(), neighbours.get(neighbours.size() - 1).last());
     List<Run> runs = new ArrayList<>();
     try {
       long count = 0;
-      for (Span span : neighbours) {
+      for (BatchRange span : neighbours) {
         Run run = Run.open(files, span);
         runs.add(run);
         count += run.count();

@@ -30,9 +30,9 @@ final class EntriesCheck {
 
   void check(long lastArrival) {
     long ofTasks = checkEntries(lastArrival);
-    checkSize(Keys.ID, "IDs", count);
-    checkSize(Keys.LOG, "logs", count);
-    checkSize(Keys.HISTORY, "histories", ofTasks);
+    checkSize(CellKeys.ID, "IDs", count);
+    checkSize(CellKeys.LOG, "logs", count);
+    checkSize(CellKeys.HISTORY, "histories", ofTasks);
   }
 
   private long checkEntries(long lastArrival) {
@@ -65,11 +65,11 @@ final class EntriesCheck {
           if (tables.arrivalOf(entry.id()) != arrival) {
             faults.add("entry " + entry.id(), "the index of IDs does not have it");
           }
-          if (cells.get(Keys.log(entry.log(), entry.seq(), entry.id(), arrival)) == null) {
+          if (cells.get(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival)) == null) {
             faults.add("entry " + entry.id(), "the index of logs does not have it");
           }
           Optional<TaskKey> task = entry.key();
-          if (task.isPresent() && cells.get(Keys.history(task.get(), arrival)) == null) {
+          if (task.isPresent() && cells.get(CellKeys.history(task.get(), arrival)) == null) {
             faults.add("entry " + entry.id(), "the history of its task does not have it");
           }
           return true;
@@ -88,7 +88,7 @@ final class EntriesCheck {
               Iterator<Cell> cells = tables.cells().table(table);
               while (cells.hasNext()) {
                 Cell cell = cells.next();
-                found += table == Keys.ID ? Tables.arrivals(cell).length : 1;
+                found += table == CellKeys.ID ? Tables.arrivals(cell).length : 1;
               }
               return found;
             });

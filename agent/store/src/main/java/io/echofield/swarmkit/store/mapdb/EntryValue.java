@@ -28,7 +28,7 @@ final class EntryValue {
   static byte[] encode(StoredEntry stored) {
     Bytes canonical = stored.entry().canonical();
     byte[] value = new byte[CANONICAL_AT + canonical.size()];
-    Keys.putNumber(value, ARRIVAL_AT, stored.arrival());
+    CellKeys.putNumber(value, ARRIVAL_AT, stored.arrival());
     ByteBuffer.wrap(value).putShort(LENGTH_AT, (short) canonical.size());
     value[PROVEN_AT] = (byte) (stored.proven() ? 1 : 0);
     canonical.copyTo(value, CANONICAL_AT);
@@ -43,7 +43,7 @@ final class EntryValue {
    */
   static StoredEntry decode(long arrival, byte[] value, EntryCodec codec) throws IOException {
     String what = "the entry with arrival number " + arrival;
-    if (lengthAt(value, 0) != value.length || Keys.number(value, ARRIVAL_AT) != arrival) {
+    if (lengthAt(value, 0) != value.length || CellKeys.number(value, ARRIVAL_AT) != arrival) {
       throw new IOException(what + " is damaged");
     }
     Entry entry =
@@ -66,7 +66,7 @@ final class EntryValue {
         if (size > 0 && at + size <= length) {
           byte[] value = Arrays.copyOfRange(bytes, at, at + size);
           try {
-            found.accept(decode(Keys.number(value, ARRIVAL_AT), value, codec));
+            found.accept(decode(CellKeys.number(value, ARRIVAL_AT), value, codec));
             count++;
           } catch (IOException e) {
             continue; // bytes that only looked like one

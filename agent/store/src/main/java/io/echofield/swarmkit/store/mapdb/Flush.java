@@ -7,16 +7,16 @@ import java.util.concurrent.Executor;
 
 /** Writes a memtable as a run in the background. */
 final class Flush {
-  private final Span span;
+  private final BatchRange span;
   private final CompletableFuture<Void> built;
 
-  private Flush(Span span, CompletableFuture<Void> built) {
+  private Flush(BatchRange span, CompletableFuture<Void> built) {
     this.span = span;
     this.built = built;
   }
 
   /** Starts writing; the memtable must not change from now on. */
-  static Flush begin(RunFiles files, Span span, Memtable memtable, Executor executor) {
+  static Flush begin(RunFiles files, BatchRange span, Memtable memtable, Executor executor) {
     return new Flush(
         span,
         CompletableFuture.runAsync(
@@ -30,7 +30,7 @@ final class Flush {
             executor));
   }
 
-  Span span() {
+  BatchRange span() {
     return span;
   }
 

@@ -22,7 +22,7 @@ public final class JournalRepair {
   private final StoreFolder folder;
   private final EntryCodec entries;
   private final WriteWire batches;
-  private final Notices notices;
+  private final StoreWarnings notices;
   private final Scrubber scrubber;
   private final RunChain chain;
   private final List<Path> damaged = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class JournalRepair {
 
   private long expected;
 
-  private JournalRepair(StoreFolder folder, EntryCodec entries, Notices notices) {
+  private JournalRepair(StoreFolder folder, EntryCodec entries, StoreWarnings notices) {
     this.folder = folder;
     this.entries = entries;
     this.batches = new WriteWire(entries);
@@ -51,7 +51,7 @@ public final class JournalRepair {
   public static List<String> repair(Path root, EntryCodec entries, String holder)
       throws StoreException {
     StoreFolder folder = new StoreFolder(root.toAbsolutePath().normalize(), Disk.real());
-    Notices notices = new Notices();
+    StoreWarnings notices = new StoreWarnings();
     try {
       FolderLock lock = FolderLock.take(folder.root(), holder);
       try {
@@ -129,7 +129,7 @@ public final class JournalRepair {
 
   private void flush() throws IOException {
     if (expected > first) {
-      Span span = new Span(first, expected - 1);
+      BatchRange span = new BatchRange(first, expected - 1);
       RunBuilder.build(new RunFiles(folder), span, tables.cells().memtable());
       chain.add(span);
       begin(expected);

@@ -100,7 +100,7 @@ final class LayeredCells {
       protected Cell computeNext() {
         while (merged.hasNext()) {
           Cell cell = merged.next();
-          if (!Keys.startsWith(cell.key(), prefix)) {
+          if (!CellKeys.startsWith(cell.key(), prefix)) {
             return endOfData();
           }
           if (!cell.removed()) {
@@ -114,7 +114,7 @@ final class LayeredCells {
 
   /** Iterates over a whole table. */
   Iterator<Cell> table(byte table) {
-    byte[] first = Keys.first(table);
+    byte[] first = CellKeys.first(table);
     return from(first, true, first);
   }
 
@@ -124,9 +124,9 @@ final class LayeredCells {
     for (Run run : runs) {
       last = Math.max(last, run.lastArrival());
     }
-    Iterator<Cell> fresh = from(Keys.entry(last), false, Keys.first(Keys.ENTRY));
+    Iterator<Cell> fresh = from(CellKeys.entry(last), false, CellKeys.first(CellKeys.ENTRY));
     while (fresh.hasNext()) {
-      last = Keys.arrival(fresh.next().key());
+      last = CellKeys.arrival(fresh.next().key());
     }
     return last;
   }

@@ -40,11 +40,11 @@ final class LiveCheck {
             tables -> {
               long count = 0;
               IdSum sum = IdSum.ZERO;
-              Iterator<Cell> lists = tables.cells().table(Keys.LIVE);
+              Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
               while (lists.hasNext()) {
                 Cell list = lists.next();
                 tasks++;
-                for (EntryId id : check(tables, Keys.task(list.key()), Tables.live(list))) {
+                for (EntryId id : check(tables, CellKeys.task(list.key()), Tables.live(list))) {
                   sum = sum.plus(id);
                   count++;
                 }

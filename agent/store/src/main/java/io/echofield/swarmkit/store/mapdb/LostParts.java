@@ -143,11 +143,11 @@ final class LostParts {
 
   private List<TaskKey> tasksWithHistory(Optional<TaskKey> after) {
     List<TaskKey> tasks = new ArrayList<>();
-    byte[] table = Keys.first(Keys.HISTORY);
-    byte[] from = after.map(task -> Keys.history(task, Keys.ARRIVAL_MAX)).orElse(table);
+    byte[] table = CellKeys.first(CellKeys.HISTORY);
+    byte[] from = after.map(task -> CellKeys.history(task, CellKeys.ARRIVAL_MAX)).orElse(table);
     Iterator<Cell> keys = tables.cells().from(from, false, table);
     while (keys.hasNext()) {
-      TaskKey task = Keys.task(keys.next().key());
+      TaskKey task = CellKeys.task(keys.next().key());
       if (tasks.isEmpty() || !tasks.get(tasks.size() - 1).equals(task)) {
         if (tasks.size() == PAGE_ENTRIES) {
           break;
@@ -161,9 +161,9 @@ final class LostParts {
   /** Clears the live lists of tasks without entries. */
   private void withoutHistory() throws StoreException {
     List<TaskKey> empty = new ArrayList<>();
-    Iterator<Cell> lists = tables.cells().table(Keys.LIVE);
+    Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
     while (lists.hasNext()) {
-      TaskKey task = Keys.task(lists.next().key());
+      TaskKey task = CellKeys.task(lists.next().key());
       if (tables.history(task, 0, 1).isEmpty()) {
         empty.add(task);
       }

@@ -44,7 +44,7 @@ public final class MapDbStore implements NodeStore {
   private final StoreSettings settings;
   private final EntryCodec entries;
   private final WriteWire batches;
-  private final Notices notices = new Notices();
+  private final StoreWarnings notices = new StoreWarnings();
   private final Executor background;
   private final Compactor compactor;
   private final ToIntFunction<Write> readableFrom;
@@ -155,7 +155,8 @@ public final class MapDbStore implements NodeStore {
   }
 
   /** Makes the recovered ledger consistent before anything else uses it. */
-  private void settle(OpenLedger ledger, List<Span> holes) throws IOException, StoreException {
+  private void settle(OpenLedger ledger, List<BatchRange> holes)
+      throws IOException, StoreException {
     Optional<LaterJournals> later = LaterJournals.in(folder, entries);
     if (!holes.isEmpty() || later.isPresent()) {
       long saved = Salvage.from(folder, ledger.tables(), entries, writes -> write(ledger, writes));
@@ -232,7 +233,7 @@ public final class MapDbStore implements NodeStore {
     boolean interrupted = Thread.interrupted();
     try {
       makeRoom(ledger);
-      Batch batch = read(tables -> Batch.of(writes, tables, Batch.Mistakes.REFUSE));
+      WriteBatch batch = read(tables -> WriteBatch.of(writes, tables, WriteBatch.Mistakes.REFUSE));
       reserve(ledger, batches.encode(batch.writes()).toArray());
     } catch (UncheckedIOException e) {
       throw failure("reading the ledger", e.getCause());
@@ -283,8 +284,8 @@ public final class MapDbStore implements NodeStore {
     try {
       long before = sizeBytes();
       OpenLedger ledger = beginToCompact();
-      List<Span> spans = ledger.runs().stream().map(Run::span).toList();
-      Optional<Span> whole = Optional.empty();
+      List<BatchRange> spans = ledger.runs().stream().map(Run::span).toList();
+      Optional<BatchRange> whole = Optional.empty();
       if (spans.size() > 1) {
         whole = compactor.mergeAll(spans, () -> !isOpen(ledger), progress);
       }
@@ -311,7 +312,7 @@ public final class MapDbStore implements NodeStore {
     return ledger;
   }
 
-  private synchronized void endCompacting(OpenLedger ledger, Optional<Span> whole)
+  private synchronized void endCompacting(OpenLedger ledger, Optional<BatchRange> whole)
       throws StoreException, IOException {
     if (!isOpen(ledger) || (whole.isEmpty() && ledger.runs().size() > 1)) {
       throw new StoreException(
@@ -355,7 +356,7 @@ public final class MapDbStore implements NodeStore {
   /** Writes and applies one batch. */
   private void write(OpenLedger ledger, List<Write> writes) throws StoreException {
     makeRoom(ledger);
-    Batch batch = read(tables -> Batch.of(writes, tables, Batch.Mistakes.REFUSE));
+    WriteBatch batch = read(tables -> WriteBatch.of(writes, tables, WriteBatch.Mistakes.REFUSE));
     byte[] payload = batches.encode(batch.writes()).toArray();
     reserve(ledger, payload);
     try {

@@ -92,7 +92,7 @@ final class OpenLedger {
    */
   void tidy(boolean merge) {
     try {
-      Optional<Span> merged = compactor.finished();
+      Optional<BatchRange> merged = compactor.finished();
       if (merged.isPresent()) {
         replace(merged.get());
       }
@@ -116,11 +116,11 @@ final class OpenLedger {
   }
 
   /** Writes an empty run for each range of lost batches, so that later opens do not report it. */
-  void closeHoles(List<Span> holes) throws IOException {
+  void closeHoles(List<BatchRange> holes) throws IOException {
     // Later batches were applied despite the loss. They must be in a run before the hole is closed:
     // without a known hole, a replay would refuse them.
     flush();
-    for (Span hole : holes) {
+    for (BatchRange hole : holes) {
       RunBuilder.build(files, hole, new Memtable());
       install(hole, List.of());
     }
@@ -135,7 +135,7 @@ final class OpenLedger {
   }
 
   /** Installs the run that a compaction made, if any, and deletes the segments it replaces. */
-  void endCompacting(Optional<Span> whole) throws IOException {
+  void endCompacting(Optional<BatchRange> whole) throws IOException {
     if (whole.isPresent()) {
       replace(whole.get());
     }
@@ -165,7 +165,7 @@ final class OpenLedger {
   private void beginFlush() throws IOException {
     long last = journal.lastBatch();
     if (last > flushed) {
-      Span span = new Span(flushed + 1, last);
+      BatchRange span = new BatchRange(flushed + 1, last);
       journal.rotate(tables.lastArrival());
       Memtable full = tables.cells().beginFlush();
       try {
@@ -199,7 +199,7 @@ final class OpenLedger {
   }
 
   /** Opens a run that was just sealed and reads it from now on, in place of the replaced ones. */
-  private void install(Span span, List<Run> replaced) throws IOException {
+  private void install(BatchRange span, List<Run> replaced) throws IOException {
     List<Run> runs = new ArrayList<>(runs());
     runs.removeAll(replaced);
     runs.add(Run.open(files, span));
@@ -208,7 +208,7 @@ final class OpenLedger {
   }
 
   /** Reads a merged run in place of its parts, and deletes these. */
-  private void replace(Span merged) throws IOException {
+  private void replace(BatchRange merged) throws IOException {
     List<Run> parts =
         runs().stream()
             .filter(run -> merged.covers(run.span()) && !merged.equals(run.span()))

@@ -45,7 +45,8 @@ final class Recovery {
    * @param flushed the last batch that is in a run, or missing
    * @param holes missing batches; their consequences are not settled yet
    */
-  record Recovered(int format, Tables tables, Journal journal, long flushed, List<Span> holes) {}
+  record Recovered(
+      int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {}
 
   Recovered recover() throws IOException, StoreException {
     boolean begun = FormatMark.isSet(folder);

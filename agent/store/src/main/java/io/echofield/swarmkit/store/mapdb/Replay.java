@@ -14,9 +14,9 @@ final class Replay implements SegmentReader.Sink {
   private final Path journal;
   private final WriteWire batches;
   private final Tables tables;
-  private final Batch.Mistakes mistakes;
+  private final WriteBatch.Mistakes mistakes;
 
-  Replay(StoreFolder folder, WriteWire batches, Tables tables, Batch.Mistakes mistakes) {
+  Replay(StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes) {
     this.journal = folder.journal();
     this.batches = batches;
     this.tables = tables;
@@ -26,7 +26,7 @@ final class Replay implements SegmentReader.Sink {
   @Override
   public void batch(long number, byte[] payload) throws StoreException {
     try {
-      Batch.of(decode(payload), tables, mistakes).apply(tables, batches);
+      WriteBatch.of(decode(payload), tables, mistakes).apply(tables, batches);
     } catch (IllegalStateException e) {
       throw new StoreException(
           StoreException.Reason.DAMAGED,

@@ -20,7 +20,7 @@ final class Run implements AutoCloseable {
   static final String BLOOM = "bloom";
   static final String COUNT = "count";
 
-  private final Span span;
+  private final BatchRange span;
   private final long bytes;
   private final DB db;
   private final BTreeMap<byte[], byte[]> cells;
@@ -29,18 +29,20 @@ final class Run implements AutoCloseable {
   private final long firstArrival;
   private final long lastArrival;
 
-  private Run(Span span, long bytes, DB db) {
+  private Run(BatchRange span, long bytes, DB db) {
     this.span = span;
     this.bytes = bytes;
     this.db = db;
     this.cells = db.treeMap(CELLS, Serializer.BYTE_ARRAY_DELTA, Serializer.BYTE_ARRAY).open();
     this.bloom = Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get());
     this.count = db.atomicLong(COUNT).open().get();
-    byte[] first = cells.ceilingKey(Keys.first(Keys.ENTRY));
-    boolean hasEntries = first != null && first[0] == Keys.ENTRY;
-    this.firstArrival = hasEntries ? Keys.arrival(first) : Long.MAX_VALUE;
+    byte[] first = cells.ceilingKey(CellKeys.first(CellKeys.ENTRY));
+    boolean hasEntries = first != null && first[0] == CellKeys.ENTRY;
+    this.firstArrival = hasEntries ? CellKeys.arrival(first) : Long.MAX_VALUE;
     this.lastArrival =
-        hasEntries ? Keys.arrival(cells.lowerKey(Keys.first((byte) (Keys.ENTRY + 1)))) : 0;
+        hasEntries
+            ? CellKeys.arrival(cells.lowerKey(CellKeys.first((byte) (CellKeys.ENTRY + 1))))
+            : 0;
   }
 
   /**
@@ -48,7 +50,7 @@ final class Run implements AutoCloseable {
    *
    * @throws IOException also if MapDB cannot read it
    */
-  static Run open(RunFiles files, Span span) throws IOException {
+  static Run open(RunFiles files, BatchRange span) throws IOException {
     try {
       DB db =
           DBMaker.volumeDB(RunBuilder.volume(files.data(span), true), true)
@@ -61,7 +63,7 @@ final class Run implements AutoCloseable {
     }
   }
 
-  Span span() {
+  BatchRange span() {
     return span;
   }
 
@@ -114,12 +116,12 @@ final class Run implements AutoCloseable {
 
   /** Whether the filter covers this key. It leaves out entries, which are found by their range. */
   static boolean inBloom(byte[] key) {
-    return key[0] == Keys.ID || key[0] == Keys.LIVE || key[0] == Keys.STATE;
+    return key[0] == CellKeys.ID || key[0] == CellKeys.LIVE || key[0] == CellKeys.STATE;
   }
 
   private boolean mayContain(byte[] key, long hash) {
-    if (key[0] == Keys.ENTRY) {
-      long arrival = Keys.arrival(key);
+    if (key[0] == CellKeys.ENTRY) {
+      long arrival = CellKeys.arrival(key);
       return arrival >= firstArrival && arrival <= lastArrival;
     }
     return !inBloom(key) || bloom.mayContain(hash);

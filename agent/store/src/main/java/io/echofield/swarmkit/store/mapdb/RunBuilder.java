@@ -40,11 +40,11 @@ final class RunBuilder {
   private static final int CELL_OVERHEAD_BYTES = 64;
 
   private final RunFiles files;
-  private final Span span;
+  private final BatchRange span;
   private final BooleanSupplier cancelled;
   private long count;
 
-  private RunBuilder(RunFiles files, Span span, BooleanSupplier cancelled) {
+  private RunBuilder(RunFiles files, BatchRange span, BooleanSupplier cancelled) {
     this.files = files;
     this.span = span;
     this.cancelled = cancelled;
@@ -68,13 +68,17 @@ final class RunBuilder {
    * @throws IOException if the disk fails or is full; no valid run has changed
    */
   static boolean build(
-      RunFiles files, Span span, Iterator<Cell> cells, long cellsMax, BooleanSupplier cancelled)
+      RunFiles files,
+      BatchRange span,
+      Iterator<Cell> cells,
+      long cellsMax,
+      BooleanSupplier cancelled)
       throws IOException {
     return new RunBuilder(files, span, cancelled).build(cells, cellsMax);
   }
 
   /** Builds and seals a run with all cells of a memtable, which does not change. */
-  static void build(RunFiles files, Span span, Memtable memtable) throws IOException {
+  static void build(RunFiles files, BatchRange span, Memtable memtable) throws IOException {
     boolean unused =
         build(files, span, memtable.from(new byte[0], true), memtable.size(), () -> false);
   }
@@ -89,7 +93,7 @@ final class RunBuilder {
         whole = fill(file, temporary, cells, cellsMax);
         if (whole) {
           file.force();
-          files.seal(span, Seal.of(file, span));
+          files.seal(span, RunChecksums.of(file, span));
         }
       } finally {
         if (!whole) {

@@ -39,9 +39,9 @@ final class RunChain {
   private final Consumer<String> notices;
 
   private final List<Run> runs = new ArrayList<>();
-  private final List<Span> good = new ArrayList<>();
-  private final List<Span> damaged = new ArrayList<>();
-  private final List<Span> holes = new ArrayList<>();
+  private final List<BatchRange> good = new ArrayList<>();
+  private final List<BatchRange> damaged = new ArrayList<>();
+  private final List<BatchRange> holes = new ArrayList<>();
   private long next = 1;
 
   RunChain(
@@ -61,17 +61,17 @@ final class RunChain {
   /** Finds and opens the runs; deletes or quarantines the others. */
   void build() throws IOException, StoreException {
     files.removeTemporary();
-    List<Span> sealed = files.sealed();
+    List<BatchRange> sealed = files.sealed();
     boolean more = true;
     while (more) {
-      Optional<Span> following = following(sealed);
+      Optional<BatchRange> following = following(sealed);
       if (following.isPresent()) {
         add(following.get());
       } else {
         more = bridge(sealed);
       }
     }
-    for (Span span : sealed) {
+    for (BatchRange span : sealed) {
       if (damaged.contains(span) && holes.stream().anyMatch(span::covers)) {
         files.quarantine(span, ending());
       } else if (!good.contains(span)) {
@@ -86,7 +86,7 @@ final class RunChain {
   }
 
   /** Missing batches, in ascending order. */
-  List<Span> holes() {
+  List<BatchRange> holes() {
     return holes;
   }
 
@@ -97,7 +97,7 @@ final class RunChain {
 
   /** Marks the batches before this one as missing. */
   void missingUntil(long batch) {
-    holes.add(new Span(next, batch - 1));
+    holes.add(new BatchRange(next, batch - 1));
     next = batch;
   }
 
@@ -106,7 +106,7 @@ final class RunChain {
    * run may only have lost its seal.
    */
   void clearUnsealed() throws IOException {
-    for (Span span : files.unsealed()) {
+    for (BatchRange span : files.unsealed()) {
       if (holes.stream().anyMatch(span::overlaps)) {
         files.quarantine(span, ending());
       } else {
@@ -116,12 +116,12 @@ final class RunChain {
   }
 
   /** How to treat writes that refer to missing batches. */
-  Batch.Mistakes mistakes() {
-    return holes.isEmpty() ? Batch.Mistakes.REFUSE : Batch.Mistakes.LEAVE_OUT;
+  WriteBatch.Mistakes mistakes() {
+    return holes.isEmpty() ? WriteBatch.Mistakes.REFUSE : WriteBatch.Mistakes.LEAVE_OUT;
   }
 
   /** Adds a run whose checksums were verified. */
-  void add(Span span) throws IOException {
+  void add(BatchRange span) throws IOException {
     runs.add(Run.open(files, span));
     good.add(span);
     next = span.last() + 1;
@@ -137,8 +137,8 @@ final class RunChain {
   }
 
   /** Returns the longest intact run that starts with the next batch. */
-  private Optional<Span> following(List<Span> sealed) throws IOException {
-    for (Span span : sealed) {
+  private Optional<BatchRange> following(List<BatchRange> sealed) throws IOException {
+    for (BatchRange span : sealed) {
       if (span.first() == next && !damaged.contains(span)) {
         Optional<String> fault = scrubber.inRun(files, span);
         if (fault.isEmpty()) {
@@ -156,14 +156,14 @@ final class RunChain {
    *
    * @return false if there are no later batches
    */
-  private boolean bridge(List<Span> sealed) throws IOException, StoreException {
+  private boolean bridge(List<BatchRange> sealed) throws IOException, StoreException {
     long last = 0;
-    for (Span span : damaged) {
+    for (BatchRange span : damaged) {
       if (span.first() <= next) {
         last = Math.max(last, span.last());
       }
     }
-    for (Span span : sealed) {
+    for (BatchRange span : sealed) {
       if (span.first() > next && (last < next || span.first() <= last)) {
         last = span.first() - 1;
         break;
@@ -172,7 +172,7 @@ final class RunChain {
     if (last < next) {
       return false;
     }
-    Span missing = new Span(next, last);
+    BatchRange missing = new BatchRange(next, last);
     if (isInJournal(missing)) {
       fromJournal(missing);
     } else {
@@ -181,7 +181,7 @@ final class RunChain {
     return true;
   }
 
-  private boolean isInJournal(Span missing) throws IOException, StoreException {
+  private boolean isInJournal(BatchRange missing) throws IOException, StoreException {
     long expected = missing.first();
     for (Path segment : Journal.segments(folder)) {
       long first = Journal.firstBatchOf(segment);
@@ -195,7 +195,7 @@ final class RunChain {
   }
 
   /** Builds a run from each segment that has some of these batches. */
-  private void fromJournal(Span missing) throws IOException, StoreException {
+  private void fromJournal(BatchRange missing) throws IOException, StoreException {
     for (Path segment : Journal.segments(folder)) {
       Tables tables = new Tables(new LayeredCells(new Memtable(), runs), entries);
       Replay replay = new Replay(folder, batches, tables, mistakes());
@@ -212,7 +212,7 @@ final class RunChain {
             }
           });
       if (last[0] > 0) {
-        Span span = new Span(first, last[0]);
+        BatchRange span = new BatchRange(first, last[0]);
         RunBuilder.build(files, span, tables.cells().memtable());
         add(span);
       }

@@ -23,19 +23,19 @@ record RunFiles(StoreFolder folder) {
     return folder.disk();
   }
 
-  Path data(Span span) {
+  Path data(BatchRange span) {
     return folder.runs().resolve(span + DATA);
   }
 
-  Path seal(Span span) {
+  Path seal(BatchRange span) {
     return folder.runs().resolve(span + SEAL);
   }
 
-  Path temporary(Span span) {
+  Path temporary(BatchRange span) {
     return folder.runs().resolve(span + DATA + StoreFolder.TEMPORARY);
   }
 
-  long bytes(Span span) throws IOException {
+  long bytes(BatchRange span) throws IOException {
     return disk().size(data(span));
   }
 
@@ -45,18 +45,18 @@ record RunFiles(StoreFolder folder) {
   }
 
   /** Returns the runs with a seal, sorted by their first batch, longer ones first. */
-  List<Span> sealed() throws IOException {
+  List<BatchRange> sealed() throws IOException {
     return spans(SEAL);
   }
 
   /** Gives a finished run its name, then its seal. */
-  void seal(Span span, Seal seal) throws IOException {
+  void seal(BatchRange span, RunChecksums seal) throws IOException {
     folder.rename(temporary(span), data(span));
     folder.replace(seal(span), seal.text());
   }
 
   /** Deletes a run. A mapping may keep the file alive for a while, so its space is freed first. */
-  void remove(Span span) throws IOException {
+  void remove(BatchRange span) throws IOException {
     disk().delete(seal(span));
     disk().forceFolder(folder.runs());
     if (disk().exists(data(span))) {
@@ -75,9 +75,9 @@ record RunFiles(StoreFolder folder) {
   }
 
   /** Returns the runs without a seal: unfinished, partly deleted, or with a lost seal. */
-  List<Span> unsealed() throws IOException {
-    List<Span> unsealed = new ArrayList<>();
-    for (Span span : spans(DATA)) {
+  List<BatchRange> unsealed() throws IOException {
+    List<BatchRange> unsealed = new ArrayList<>();
+    for (BatchRange span : spans(DATA)) {
       if (!disk().exists(seal(span))) {
         unsealed.add(span);
       }
@@ -86,7 +86,7 @@ record RunFiles(StoreFolder folder) {
   }
 
   /** Quarantines a damaged run, for people and for {@code ledger repair}. */
-  void quarantine(Span span, String ending) throws IOException {
+  void quarantine(BatchRange span, String ending) throws IOException {
     if (disk().exists(seal(span))) {
       disk().rename(seal(span), folder.runs().resolve(span + SEAL + ending));
     }
@@ -107,10 +107,10 @@ record RunFiles(StoreFolder folder) {
     return quarantined;
   }
 
-  private List<Span> spans(String suffix) throws IOException {
-    List<Span> spans = new ArrayList<>();
+  private List<BatchRange> spans(String suffix) throws IOException {
+    List<BatchRange> spans = new ArrayList<>();
     for (Path file : disk().list(folder.runs(), suffix)) {
-      Optional<Span> span = Span.of(file);
+      Optional<BatchRange> span = BatchRange.of(file);
       span.ifPresent(spans::add);
     }
     Collections.sort(spans);

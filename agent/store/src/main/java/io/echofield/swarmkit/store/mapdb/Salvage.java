@@ -93,10 +93,10 @@ final class Salvage {
 
   private void read(Disk disk, Path quarantined, EntryCodec codec)
       throws IOException, StoreException {
-    byte[] piece = new byte[Seal.PIECE_BYTES + OVERLAP_BYTES];
+    byte[] piece = new byte[RunChecksums.PIECE_BYTES + OVERLAP_BYTES];
     try (DiskFile file = disk.openToRead(quarantined)) {
       long bytes = file.length();
-      for (long at = 0; at < bytes; at += Seal.PIECE_BYTES) {
+      for (long at = 0; at < bytes; at += RunChecksums.PIECE_BYTES) {
         int length = (int) Math.min(piece.length, bytes - at);
         readWhatCanBeRead(file, at, piece, length);
         int unused = EntryValue.salvage(piece, length, codec, found::add);

@@ -38,9 +38,10 @@ final class Scrubber {
   }
 
   /** Returns what is wrong with a run, as a phrase for people; empty if it matches its seal. */
-  Optional<String> inRun(RunFiles files, Span span) throws IOException {
-    Optional<Seal> seal =
-        text(files.seal(span), text -> Seal.parse(text).isPresent()).flatMap(Seal::parse);
+  Optional<String> inRun(RunFiles files, BatchRange span) throws IOException {
+    Optional<RunChecksums> seal =
+        text(files.seal(span), text -> RunChecksums.parse(text).isPresent())
+            .flatMap(RunChecksums::parse);
     if (seal.isEmpty() || !seal.get().span().equals(span)) {
       return Optional.of("its seal cannot be read");
     }
@@ -57,11 +58,12 @@ final class Scrubber {
     }
   }
 
-  private Optional<String> inPieces(DiskFile file, Path data, Seal seal) throws IOException {
-    byte[] piece = new byte[Seal.PIECE_BYTES];
+  private Optional<String> inPieces(DiskFile file, Path data, RunChecksums seal)
+      throws IOException {
+    byte[] piece = new byte[RunChecksums.PIECE_BYTES];
     for (int i = 0; i < seal.crcs().size(); i++) {
-      long at = (long) i * Seal.PIECE_BYTES;
-      int length = (int) Math.min(Seal.PIECE_BYTES, seal.bytes() - at);
+      long at = (long) i * RunChecksums.PIECE_BYTES;
+      int length = (int) Math.min(RunChecksums.PIECE_BYTES, seal.bytes() - at);
       try {
         file.read(at, piece, 0, length);
       } catch (IOException e) {

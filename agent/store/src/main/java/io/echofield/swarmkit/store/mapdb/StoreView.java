@@ -184,9 +184,9 @@ public final class StoreView implements AutoCloseable {
     }
 
     private void chain() throws IOException {
-      List<Span> sealed = files.sealed();
+      List<BatchRange> sealed = files.sealed();
       for (int i = 0; i < sealed.size(); i++) {
-        Span span = sealed.get(i);
+        BatchRange span = sealed.get(i);
         progress.at("checking runs", i, sealed.size());
         if (span.first() < next) {
           continue; // merged already
@@ -203,7 +203,7 @@ public final class StoreView implements AutoCloseable {
       }
     }
 
-    private void open(Span span) throws IOException {
+    private void open(BatchRange span) throws IOException {
       try {
         runs.add(Run.open(files, span));
       } catch (IOException e) {
@@ -213,7 +213,7 @@ public final class StoreView implements AutoCloseable {
     }
 
     /** Checks that a run still exists: one that the agent merged and deleted is no fault. */
-    private void stillThere(Span span) throws NoSuchFileException {
+    private void stillThere(BatchRange span) throws NoSuchFileException {
       if (!folder.disk().exists(files.seal(span))) {
         throw new NoSuchFileException(files.seal(span).toString());
       }
@@ -293,7 +293,7 @@ public final class StoreView implements AutoCloseable {
                     return List.of();
                   });
       try {
-        Batch.of(writes, tables, Batch.Mistakes.LEAVE_OUT).apply(tables, batches);
+        WriteBatch.of(writes, tables, WriteBatch.Mistakes.LEAVE_OUT).apply(tables, batches);
       } catch (UncheckedIOException e) {
         faults.add(
             new StoreFault(

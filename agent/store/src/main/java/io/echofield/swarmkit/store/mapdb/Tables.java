@@ -60,18 +60,18 @@ final class Tables {
   void append(StoredEntry stored) {
     Entry entry = stored.entry();
     long arrival = stored.arrival();
-    cells.put(Keys.entry(arrival), EntryValue.encode(stored));
-    byte[] id = Keys.id(entry.id().bytes());
+    cells.put(CellKeys.entry(arrival), EntryValue.encode(stored));
+    byte[] id = CellKeys.id(entry.id().bytes());
     byte[] same = cells.get(id);
     cells.put(id, same == null ? Arrivals.encode(arrival) : Arrivals.append(same, arrival));
-    cells.put(Keys.log(entry.log(), entry.seq(), entry.id(), arrival), THERE);
-    entry.key().ifPresent(key -> cells.put(Keys.history(key, arrival), THERE));
+    cells.put(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival), THERE);
+    entry.key().ifPresent(key -> cells.put(CellKeys.history(key, arrival), THERE));
     lastArrival = Math.max(lastArrival, arrival);
   }
 
   /** Returns an entry's arrival number, 0 if it is not stored. */
   long arrivalOf(EntryId id) {
-    byte[] found = cells.get(Keys.id(id.bytes()));
+    byte[] found = cells.get(CellKeys.id(id.bytes()));
     if (found != null) {
       for (long arrival : arrivals(found, 0)) {
         if (entry(arrival).entry().id().equals(id)) {
@@ -89,7 +89,7 @@ final class Tables {
    * begin alike.
    */
   long arrivalOfStored(EntryId id) {
-    byte[] found = cells.get(Keys.id(id.bytes()));
+    byte[] found = cells.get(CellKeys.id(id.bytes()));
     if (found == null) {
       return 0;
     }
@@ -99,7 +99,7 @@ final class Tables {
 
   /** Returns the entries whose ID starts with a prefix of at least 8 bytes, sorted by ID. */
   List<StoredEntry> byPrefix(Bytes prefix) {
-    byte[] found = cells.get(Keys.id(prefix));
+    byte[] found = cells.get(CellKeys.id(prefix));
     List<StoredEntry> matching = new ArrayList<>();
     if (found != null) {
       for (long arrival : arrivals(found, 0)) {
@@ -118,20 +118,21 @@ final class Tables {
 
   /** Returns the entry for an arrival number from an index. */
   StoredEntry entry(long arrival) {
-    byte[] value = cells.get(Keys.entry(arrival));
+    byte[] value = cells.get(CellKeys.entry(arrival));
     check(value != null, "an index refers to a missing entry", arrival);
     return decode(arrival, value);
   }
 
   List<StoredEntry> arrivals(long after, int max) {
     List<StoredEntry> found = new ArrayList<>();
-    if (after >= Keys.ARRIVAL_MAX) {
+    if (after >= CellKeys.ARRIVAL_MAX) {
       return found;
     }
-    Iterator<Cell> more = cells.from(Keys.entry(Math.max(0, after)), false, Keys.first(Keys.ENTRY));
+    Iterator<Cell> more =
+        cells.from(CellKeys.entry(Math.max(0, after)), false, CellKeys.first(CellKeys.ENTRY));
     while (found.size() < max && more.hasNext()) {
       Cell next = more.next();
-      found.add(decode(Keys.arrival(next.key()), next.value()));
+      found.add(decode(CellKeys.arrival(next.key()), next.value()));
     }
     return found;
   }
@@ -139,26 +140,27 @@ final class Tables {
   /** Returns a log's entries between two sequence numbers, both included. */
   List<StoredEntry> log(LogId log, long fromSeq, long toSeq, int max) {
     List<StoredEntry> found = new ArrayList<>();
-    byte[] last = Keys.logEnd(log, toSeq);
+    byte[] last = CellKeys.logEnd(log, toSeq);
     byte[] before = new byte[0];
     Entries entries = new Entries();
-    Iterator<Cell> keys = cells.from(Keys.logStart(log, fromSeq), true, Keys.first(Keys.LOG));
+    Iterator<Cell> keys =
+        cells.from(CellKeys.logStart(log, fromSeq), true, CellKeys.first(CellKeys.LOG));
     while (keys.hasNext()) {
       byte[] key = keys.next().key();
       // Entries that share a sequence number and the first ID bytes are sorted by arrival here:
       // read them all, then sort.
-      boolean tied = before.length > 0 && Keys.startsWith(key, before);
+      boolean tied = before.length > 0 && CellKeys.startsWith(key, before);
       if (Arrays.compareUnsigned(key, last) > 0 || (found.size() >= max && !tied)) {
         break;
       }
-      StoredEntry stored = entries.at(Keys.arrival(key));
+      StoredEntry stored = entries.at(CellKeys.arrival(key));
       Entry entry = stored.entry();
       check(
-          Arrays.equals(key, Keys.log(entry.log(), entry.seq(), entry.id(), stored.arrival())),
+          Arrays.equals(key, CellKeys.log(entry.log(), entry.seq(), entry.id(), stored.arrival())),
           "the log index leads to",
           stored.arrival());
       found.add(stored);
-      before = Arrays.copyOf(key, Keys.LOG_TIE_BYTES);
+      before = Arrays.copyOf(key, CellKeys.LOG_TIE_BYTES);
     }
     found.sort(BY_SEQ_THEN_ID);
     return found.size() > max ? found.subList(0, max) : found;
@@ -182,11 +184,11 @@ final class Tables {
         return entry(arrival);
       }
       if (!following.hasNext()) {
-        following = cells.from(Keys.entry(arrival), true, Keys.first(Keys.ENTRY));
+        following = cells.from(CellKeys.entry(arrival), true, CellKeys.first(CellKeys.ENTRY));
       }
       for (int steps = 0; steps < STEPS_MAX && following.hasNext(); steps++) {
         Cell cell = following.next();
-        if (Keys.arrival(cell.key()) == arrival) {
+        if (CellKeys.arrival(cell.key()) == arrival) {
           return decode(arrival, cell.value());
         }
       }
@@ -197,14 +199,14 @@ final class Tables {
 
   List<StoredEntry> history(TaskKey task, long after, int max) {
     List<StoredEntry> found = new ArrayList<>();
-    if (after >= Keys.ARRIVAL_MAX || max <= 0) {
+    if (after >= CellKeys.ARRIVAL_MAX || max <= 0) {
       return found;
     }
-    byte[] from = Keys.history(task, Math.max(0, after));
+    byte[] from = CellKeys.history(task, Math.max(0, after));
     byte[] ofTask = Arrays.copyOf(from, 1 + TaskKey.BYTES);
     Iterator<Cell> keys = cells.from(from, false, ofTask);
     while (found.size() < max && keys.hasNext()) {
-      StoredEntry stored = entry(Keys.arrival(keys.next().key()));
+      StoredEntry stored = entry(CellKeys.arrival(keys.next().key()));
       check(
           stored.entry().key().equals(Optional.of(task)), "the history leads to", stored.arrival());
       found.add(stored);
@@ -214,14 +216,14 @@ final class Tables {
 
   /** Returns the arrival numbers of a task's live entries, sorted by ID. */
   long[] live(TaskKey task) {
-    byte[] key = Keys.live(task);
+    byte[] key = CellKeys.live(task);
     byte[] value = cells.get(key);
     return value == null ? new long[0] : live(new Cell(key, value));
   }
 
   /** Decodes a live list. */
   static long[] live(Cell cell) {
-    unsealed(cell, "the list of live entries of task " + Keys.task(cell.key()));
+    unsealed(cell, "the list of live entries of task " + CellKeys.task(cell.key()));
     return arrivals(cell.value(), CRC_BYTES);
   }
 
@@ -231,7 +233,7 @@ final class Tables {
   }
 
   void putLive(TaskKey task, long[] arrivals) {
-    byte[] key = Keys.live(task);
+    byte[] key = CellKeys.live(task);
     if (arrivals.length == 0) {
       cells.remove(key);
     } else {
@@ -242,9 +244,10 @@ final class Tables {
   /** Returns the keys of tasks with live entries, in ascending order, without the roster. */
   List<TaskKey> tasks(Bytes from, boolean inclusive, Bytes to, int max) {
     List<TaskKey> keys = new ArrayList<>();
-    Iterator<Cell> lists = cells.from(Keys.live(from), inclusive, Keys.first(Keys.LIVE));
+    Iterator<Cell> lists =
+        cells.from(CellKeys.live(from), inclusive, CellKeys.first(CellKeys.LIVE));
     while (keys.size() < max && lists.hasNext()) {
-      TaskKey task = Keys.task(lists.next().key());
+      TaskKey task = CellKeys.task(lists.next().key());
       if (task.bytes().compareTo(to) > 0) {
         break;
       }
@@ -256,17 +259,17 @@ final class Tables {
   }
 
   void putState(Bytes about, byte[] content) {
-    byte[] key = Keys.state(about);
+    byte[] key = CellKeys.state(about);
     cells.put(key, sealed(key, content));
   }
 
   void removeState(Bytes about) {
-    cells.remove(Keys.state(about));
+    cells.remove(CellKeys.state(about));
   }
 
   /** Iterates over the content of all state cells, in the order of keys. */
   Iterator<byte[]> states() {
-    Iterator<Cell> all = cells.table(Keys.STATE);
+    Iterator<Cell> all = cells.table(CellKeys.STATE);
     return new Iterator<>() {
       @Override
       public boolean hasNext() {

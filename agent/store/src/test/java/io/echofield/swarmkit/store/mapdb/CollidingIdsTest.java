@@ -81,7 +81,7 @@ final class CollidingIdsTest {
     SplittableRandom random = new SplittableRandom(1);
     for (int length = 0; length < 20; length++) {
       long[] arrivals =
-          Stream.generate(() -> random.nextLong(1, Keys.ARRIVAL_MAX) >> random.nextInt(47))
+          Stream.generate(() -> random.nextLong(1, CellKeys.ARRIVAL_MAX) >> random.nextInt(47))
               .limit(length)
               .mapToLong(Long::longValue)
               .toArray();

@@ -128,8 +128,8 @@ final class MapDbStoreCrashTest {
   void aDamagedMergedRunIsReplacedByItsSourceRuns() throws Exception {
     RandomWrites source = fill(6);
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
-    List<Span> before = files.sealed();
-    Span merged = merge(files);
+    List<BatchRange> before = files.sealed();
+    BatchRange merged = merge(files);
     assertThat(files.sealed()).contains(merged).containsAll(before);
     damage(files.data(merged));
     try (MapDbStore store = assertRecovers(root.resolve("node"), source, new SplittableRandom(6))) {
@@ -142,7 +142,7 @@ final class MapDbStoreCrashTest {
   void aMergedRunReplacesItsSourceRuns() throws Exception {
     RandomWrites source = fill(7);
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("node"), Disk.real()));
-    Span merged = merge(files);
+    BatchRange merged = merge(files);
     assertRecovers(root.resolve("node"), source, new SplittableRandom(7)).close();
     assertThat(files.sealed()).containsExactly(merged);
   }
@@ -319,7 +319,7 @@ final class MapDbStoreCrashTest {
     return root.resolve("node/runs");
   }
 
-  private static Span merge(RunFiles files) throws IOException {
+  private static BatchRange merge(RunFiles files) throws IOException {
     return Compactor.merge(files, files.sealed(), true, () -> false, Progress.NONE).orElseThrow();
   }
 

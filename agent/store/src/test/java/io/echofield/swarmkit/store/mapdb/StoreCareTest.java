@@ -105,10 +105,11 @@ final class StoreCareTest {
     StoredEntry victim = written.get(7);
     Memtable wrong = new Memtable();
     wrong.put(
-        Keys.log(victim.entry().log(), victim.entry().seq(), victim.entry().id(), victim.arrival()),
+        CellKeys.log(
+            victim.entry().log(), victim.entry().seq(), victim.entry().id(), victim.arrival()),
         Cell.REMOVED);
-    wrong.put(Keys.history(victim.entry().key().orElseThrow(), victim.arrival()), Cell.REMOVED);
-    wrong.put(Keys.id(victim.entry().id().bytes()), Cell.REMOVED);
+    wrong.put(CellKeys.history(victim.entry().key().orElseThrow(), victim.arrival()), Cell.REMOVED);
+    wrong.put(CellKeys.id(victim.entry().id().bytes()), Cell.REMOVED);
     overlay(wrong);
     assertThat(check().faults().toString())
         .contains(
@@ -329,9 +330,9 @@ final class StoreCareTest {
   /** Adds a run after all others that hides some of their cells. */
   private void overlay(Memtable wrong) throws Exception {
     RunFiles files = new RunFiles(new StoreFolder(root.resolve("store"), Disk.real()));
-    List<Span> spans = files.sealed();
+    List<BatchRange> spans = files.sealed();
     long next = spans.get(spans.size() - 1).last() + 1;
-    RunBuilder.build(files, new Span(next, next), wrong);
+    RunBuilder.build(files, new BatchRange(next, next), wrong);
   }
 
   private void writeUntilRuns(MapDbStore store, int runs) throws Exception {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.ComingTime;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.PointInTime;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.tools.show.NoticePages;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class AbsenceVerbs {
                         Exit.USAGE,
                         "--until: \"" + text + "\" is not a time",
                         PointInTime.advice(text)));
-    String exact = ComingTime.exact(found, now.getZone());
+    String exact = ReturnTimeFormat.exact(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(
           Exit.USAGE, "--until: " + exact + " has passed", "give a later time; " + ending);
@@ -80,7 +80,10 @@ final class AbsenceVerbs {
           .with("node", node)
           .with("until", time.toString())
           .intent(
-              "declare " + node + " away until " + ComingTime.exact(time, ZoneId.systemDefault()))
+              "declare "
+                  + node
+                  + " away until "
+                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault()))
           .print(NoticePages::away);
     }
   }
@@ -154,7 +157,7 @@ final class AbsenceVerbs {
               : "declare "
                   + what
                   + " known until "
-                  + ComingTime.exact(time, ZoneId.systemDefault());
+                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
       return request("ack")
           .with("node", node)
           .with("until", time.toString())

@@ -62,7 +62,7 @@ final class AgentRequest {
 
   /** Makes the call to an agent that the command has opened, even with {@code --dry-run}. */
   ApiAnswer send(AgentCalls agent) {
-    return judge.apply(Progress.call(globals, agent, name, arguments, doing));
+    return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
   }
 
   /** Like {@link #print(String, Page)}, for an answer that has no list. */

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.BrokerTrial;
+import io.echofield.swarmkit.app.links.BrokerCheck;
 import io.echofield.swarmkit.tools.show.LinkPages;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class BrokerTestVerb extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    return print(BrokerTrial.judged(test()), "findings", LinkPages::broker);
+    return print(BrokerCheck.judged(test()), "findings", LinkPages::broker);
   }
 
   /** A running agent tests the broker itself: its network, proxy and rights may be others. */
@@ -44,7 +44,7 @@ final class BrokerTestVerb extends Subcommand {
     if (running.isPresent()) {
       int millisMax = Math.max(globals.timeoutMillis(), MILLIS_MAX);
       try (AgentCalls agent = AgentChoice.calls(running.get(), millisMax)) {
-        return Progress.call(
+        return ProgressDisplay.call(
             globals,
             agent,
             "broker.test",
@@ -54,7 +54,7 @@ final class BrokerTestVerb extends Subcommand {
     }
     try {
       Settings settings = AgentChoice.chosen(globals).settings();
-      return new ApiAnswer(Exit.OK, BrokerTrial.run(broker, settings));
+      return new ApiAnswer(Exit.OK, BrokerCheck.run(broker, settings));
     } catch (AgentException e) {
       throw new Failure(e);
     }

@@ -53,7 +53,7 @@ final class ClosingCall {
     if (!cutOff.isEmpty()) {
       confirm(cutOff);
     }
-    ApiAnswer made = Progress.call(globals, agent, CALL, arguments, "closing the swarm");
+    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, arguments, "closing the swarm");
     Optional<String> start = AgentChoice.startCommand(agent);
     return Answers.print(
         globals,

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Nearest;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,7 +201,7 @@ public final class CommandLineRun {
   }
 
   private static String suggestion(String typed, Collection<String> known) {
-    return Nearest.of(typed, known).map(word -> ", did you mean \"" + word + "\"?").orElse("");
+    return DidYouMean.of(typed, known).map(word -> ", did you mean \"" + word + "\"?").orElse("");
   }
 
   /** Rewrites a message of picocli without Java's type names and constants. */

@@ -7,15 +7,15 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.tools.doctor.AgentExams;
+import io.echofield.swarmkit.tools.doctor.AgentDiagnoses;
 import io.echofield.swarmkit.tools.doctor.AgentLog;
-import io.echofield.swarmkit.tools.doctor.Causes;
-import io.echofield.swarmkit.tools.doctor.Exam;
-import io.echofield.swarmkit.tools.doctor.ExamArchive;
-import io.echofield.swarmkit.tools.doctor.FolderExams;
-import io.echofield.swarmkit.tools.doctor.ProgramExams;
-import io.echofield.swarmkit.tools.doctor.ProxyExam;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
+import io.echofield.swarmkit.tools.doctor.FolderDiagnoses;
+import io.echofield.swarmkit.tools.doctor.ProgramDiagnoses;
+import io.echofield.swarmkit.tools.doctor.ProxyDiagnosis;
+import io.echofield.swarmkit.tools.doctor.RootCauses;
 import io.echofield.swarmkit.tools.doctor.SecretRemover;
+import io.echofield.swarmkit.tools.doctor.SupportBundle;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.DoctorPage;
 import io.echofield.swarmkit.tools.show.JsonText;
@@ -51,7 +51,7 @@ final class DoctorVerb extends Subcommand {
   private static final List<String> MORE_CALLS =
       List.of("overview", "outbox.list", "why.health", "health.history", "task.list", "log.list");
 
-  private final List<Exam> exams = new ArrayList<>();
+  private final List<Diagnosis> exams = new ArrayList<>();
   private final Map<String, Doc> answers = new LinkedHashMap<>();
 
   @Option(
@@ -64,37 +64,37 @@ final class DoctorVerb extends Subcommand {
 
   @Override
   public Integer call() {
-    if (archive != null && !ExamArchive.isKnown(archive)) {
+    if (archive != null && !SupportBundle.isKnown(archive)) {
       throw new Failure(Exit.USAGE, "--archive must end with .tar.gz or .zip", "");
     }
-    exams.add(ProgramExams.java());
+    exams.add(ProgramDiagnoses.java());
     Optional<RunningAgent> running = running();
     Optional<Doc> agentSettings =
         running.flatMap(agent -> SettingsInForce.ofAgent(globals, agent, true)).map(Doc::new);
     Optional<SettingsResult.Loaded> loaded =
         agentSettings.isPresent() ? Optional.empty() : settings();
-    agentSettings.ifPresent(settings -> exams.add(SettingsExam.ofRunning(settings)));
+    agentSettings.ifPresent(settings -> exams.add(SettingsDiagnosis.ofRunning(settings)));
     Optional<Path> folder =
         running.map(RunningAgent::dataDir).or(() -> loaded.map(l -> l.settings().dataDir()));
-    folder.ifPresent(there -> exams.addAll(FolderExams.of(there)));
+    folder.ifPresent(there -> exams.addAll(FolderDiagnoses.of(there)));
     if (running.isPresent()) {
       ask(running.get());
       agentSettings
           .filter(settings -> answers.containsKey(LINKS))
-          .flatMap(settings -> ProxyExam.of(settings, answers.get(LINKS), System.getenv()))
+          .flatMap(settings -> ProxyDiagnosis.of(settings, answers.get(LINKS), System.getenv()))
           .ifPresent(exams::add);
     } else {
       stopped(loaded, folder);
     }
-    List<Exam> judged =
-        Causes.first(
+    List<Diagnosis> judged =
+        RootCauses.first(
             isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
-    boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Exam.Verdict.FIX);
+    boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
     Map<String, Object> document = Answers.document("doctor");
     document.put("running", running.isPresent());
     document.put("data_dir", folder.map(Path::toString).orElse(""));
     document.put("good", !fix);
-    document.put("exams", judged.stream().map(Exam::document).toList());
+    document.put("exams", judged.stream().map(Diagnosis::document).toList());
     if (archive != null) {
       write(
           document,
@@ -128,7 +128,7 @@ final class DoctorVerb extends Subcommand {
     try {
       SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
       String file = loaded.file().map(Path::toString).orElse("no file, so the defaults apply");
-      exams.add(Exam.ok("settings", file));
+      exams.add(Diagnosis.ok("settings", file));
       return Optional.of(loaded);
     } catch (Failure e) {
       if (e.exit() != Exit.CONFIG) {
@@ -138,7 +138,7 @@ final class DoctorVerb extends Subcommand {
           AgentChoice.meansService(globals)
               ? ServiceNode.checkCommand()
               : "echofield config check" + AgentChoice.nodeOptions(globals);
-      exams.add(Exam.fix("settings", e.what(), "correct it", check));
+      exams.add(Diagnosis.fix("settings", e.what(), "correct it", check));
       return Optional.empty();
     }
   }
@@ -151,7 +151,7 @@ final class DoctorVerb extends Subcommand {
         if (answer.isError() && answers.isEmpty()) {
           String why = new Doc(answer.document()).text("error");
           exams.add(
-              Exam.fix(
+              Diagnosis.fix(
                   "agent",
                   "process " + running.pid() + " does not answer: " + why,
                   "restart it if this continues",
@@ -163,7 +163,7 @@ final class DoctorVerb extends Subcommand {
       long millis = (System.nanoTime() - start) / 1_000_000;
       String where = ServiceNode.owns(running.dataDir()) ? "runs as a service" : "runs";
       exams.add(
-          Exam.ok(
+          Diagnosis.ok(
               "agent",
               Texts.format(
                   "%s %s and answers on port %d within %s",
@@ -173,20 +173,20 @@ final class DoctorVerb extends Subcommand {
             call -> answers.put(call, new Doc(agent.call(call, Map.of()).document())));
       }
     }
-    exams.addAll(AgentExams.of(answers, System.currentTimeMillis()));
+    exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));
   }
 
   private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
-    loaded.ifPresent(known -> exams.addAll(ProgramExams.ports(known.settings())));
-    exams.add(AgentExams.clock(new Doc(Map.of()), System.currentTimeMillis()));
+    loaded.ifPresent(known -> exams.addAll(ProgramDiagnoses.ports(known.settings())));
+    exams.add(AgentDiagnoses.clock(new Doc(Map.of()), System.currentTimeMillis()));
     boolean service = isService(folder);
     Optional<Failure> other =
         service
             ? AgentChoice.closedService()
             : loaded.flatMap(known -> AgentChoice.notHere(globals, known));
-    Exam.Verdict verdict = service ? Exam.Verdict.FIX : Exam.Verdict.NOTE;
+    Diagnosis.Verdict verdict = service ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE;
     if (other.isPresent()) {
-      exams.add(new Exam("agent", verdict, other.get().what(), other.get().next(), ""));
+      exams.add(new Diagnosis("agent", verdict, other.get().what(), other.get().next(), ""));
       return;
     }
     String start =
@@ -199,7 +199,7 @@ final class DoctorVerb extends Subcommand {
                         : StartAdvice.ANY + AgentChoice.nodeOptions(globals));
     boolean isNew = folder.filter(Files::notExists).isPresent();
     exams.add(
-        new Exam(
+        new Diagnosis(
             "agent", verdict, isNew ? "has never run here" : "is not running", "start it", start));
   }
 
@@ -224,7 +224,7 @@ final class DoctorVerb extends Subcommand {
                 System.getProperty("os.name"),
                 System.getProperty("os.version")));
     answers.forEach((call, answer) -> texts.put(call + ".json", JsonText.of(answer.fields())));
-    settings.ifPresent(known -> texts.put("settings.txt", SettingsExam.text(known)));
+    settings.ifPresent(known -> texts.put("settings.txt", SettingsDiagnosis.text(known)));
     running
         .flatMap(agent -> AgentLog.ofProcess(agent.pid()))
         .or(() -> folder.filter(ServiceNode::owns).flatMap(owned -> AgentLog.ofService()))
@@ -232,7 +232,7 @@ final class DoctorVerb extends Subcommand {
     try {
       SecretRemover scrubber = SecretRemover.of(folder.orElse(Path.of("/nonexistent")));
       texts.replaceAll((name, text) -> scrubber.clean(text));
-      ExamArchive.write(archive, texts, System.currentTimeMillis());
+      SupportBundle.write(archive, texts, System.currentTimeMillis());
     } catch (IOException e) {
       throw Failure.cannotWrite(archive, e, "name a new file in a folder of yours");
     }

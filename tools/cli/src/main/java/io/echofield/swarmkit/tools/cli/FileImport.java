@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.BundleTaker;
+import io.echofield.swarmkit.app.carry.BundleImporter;
 import io.echofield.swarmkit.app.carry.CarryException;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.show.ProgressLine;
@@ -50,7 +50,7 @@ final class FileImport {
    * @param document the row of the answer
    */
   private record Row(
-      int exit, Optional<BundleTaker.Checked> checked, Map<String, Object> document) {
+      int exit, Optional<BundleImporter.Checked> checked, Map<String, Object> document) {
     static Row unusable(Path file, int exit, String fault, String next) {
       Map<String, Object> row = new LinkedHashMap<>();
       row.put("file", file.toString());
@@ -162,7 +162,7 @@ final class FileImport {
   }
 
   /** Returns the path of the next volume; empty if the export ends here. */
-  private static Optional<Path> following(BundleTaker.Checked checked) {
+  private static Optional<Path> following(BundleImporter.Checked checked) {
     long number = MissingVolumes.volume(checked);
     String name = checked.file().getFileName().toString();
     String own = number == 1 ? "" : "." + number;
@@ -175,8 +175,8 @@ final class FileImport {
   }
 
   private Row row(Path file) {
-    try (ProgressLine line = Progress.line(globals)) {
-      return row(new BundleTaker(agent, Optional.empty(), line::at), file);
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      return row(new BundleImporter(agent, Optional.empty(), line::at), file);
     } catch (CarryException e) {
       // Any other code is a fault of the node, such as a full disk: it would refuse all files.
       if (inFolder && (e.exit() == Exit.DENIED || e.exit() == Exit.FAILED)) {
@@ -192,8 +192,8 @@ final class FileImport {
     }
   }
 
-  private Row row(BundleTaker taker, Path file) throws IOException {
-    BundleTaker.Checked checked = taker.check(file, imports);
+  private Row row(BundleImporter taker, Path file) throws IOException {
+    BundleImporter.Checked checked = taker.check(file, imports);
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("file", file.toString());
     row.put("maker", checked.maker());
@@ -210,7 +210,7 @@ final class FileImport {
               row.put("good_bytes", checked.extent().goodBytes());
             });
     if (imports) {
-      BundleTaker.Taken taken = taker.take(checked);
+      BundleImporter.Taken taken = taker.take(checked);
       row.put("entries", taken.entries());
       row.put("new", taken.fresh());
     } else {

@@ -91,7 +91,8 @@ final class JoinVerb extends Subcommand {
       if (MembershipText.isOne(text) && globals.isYes()) {
         arguments.put("rename", true);
       }
-      ApiAnswer answer = Progress.call(globals, agent, "join", arguments, new Tried(agent)::text);
+      ApiAnswer answer =
+          ProgressDisplay.call(globals, agent, "join", arguments, new Tried(agent)::text);
       Optional<String> start = AgentChoice.startCommand(agent);
       return print(answer, (doc, paint, now) -> SwarmPages.joined(doc, paint, start));
     }

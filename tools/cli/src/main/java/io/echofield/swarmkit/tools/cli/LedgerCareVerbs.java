@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.ledger.LedgerCare;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.StoreCheck;
 import io.echofield.swarmkit.tools.show.LedgerPages;
@@ -69,7 +69,7 @@ final class LedgerCareVerbs {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "write the ledger to " + file);
       }
-      LedgerCare.Snapshot written =
+      LedgerMaintenance.Snapshot written =
           LedgerPlace.read(globals, (care, line) -> care.snapshot(file, globals.isYes(), line::at));
       Row document =
           Answers.document("ledger.snapshot")
@@ -109,7 +109,7 @@ final class LedgerCareVerbs {
         return DryRun.say(globals, "repair the ledger in " + settings.dataDir());
       }
 
-      LedgerCare.Repaired repaired =
+      LedgerMaintenance.Repaired repaired =
           LedgerPlace.whileStopped(
               globals,
               settings,

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.ledger.LedgerCare;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.tools.show.Doc;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.nio.file.Files;
@@ -20,14 +20,14 @@ final class LedgerPlace {
 
   /** Work on a ledger, which reports its progress to the line. */
   interface Work<T> {
-    T run(LedgerCare care, ProgressLine line) throws AgentException;
+    T run(LedgerMaintenance care, ProgressLine line) throws AgentException;
   }
 
   /** Reads a ledger, also while its agent is running. */
   static <T> T read(Globals globals, Work<T> work) {
-    try (ProgressLine line = Progress.line(globals)) {
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
       Optional<RunningAgent> running = AgentChoice.running(globals);
-      LedgerCare care =
+      LedgerMaintenance care =
           running.isPresent()
               ? besideAgent(globals, running.get())
               : alone(AgentChoice.settingsOfStopped(globals));
@@ -40,15 +40,15 @@ final class LedgerPlace {
   /** Works on the ledger of a stopped node. */
   static <T> T whileStopped(Globals globals, Settings settings, Work<T> work) {
     Logging.setUp("error", globals.isVerbose());
-    try (ProgressLine line = Progress.line(globals)) {
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
       return work.run(alone(settings), line);
     } catch (AgentException e) {
       throw new Failure(e);
     }
   }
 
-  private static LedgerCare alone(Settings settings) throws AgentException {
-    return LedgerCare.of(settings.dataDir(), settings.topicRoot(), HOLDER);
+  private static LedgerMaintenance alone(Settings settings) throws AgentException {
+    return LedgerMaintenance.of(settings.dataDir(), settings.topicRoot(), HOLDER);
   }
 
   /**
@@ -69,7 +69,8 @@ final class LedgerPlace {
   }
 
   /** Asks the agent for the swarm's name, because the entry IDs of an open swarm depend on it. */
-  private static LedgerCare besideAgent(Globals globals, RunningAgent agent) throws AgentException {
+  private static LedgerMaintenance besideAgent(Globals globals, RunningAgent agent)
+      throws AgentException {
     if (!Files.isReadable(agent.dataDir())) {
       throw new Failure(
           Exit.UNAVAILABLE,
@@ -84,7 +85,7 @@ final class LedgerPlace {
         throw new Failure(
             Exit.UNAVAILABLE, agent.node().text() + " does not answer", status.text("error"));
       }
-      return LedgerCare.of(agent.dataDir(), swarm, HOLDER);
+      return LedgerMaintenance.of(agent.dataDir(), swarm, HOLDER);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.BundleTaker;
+import io.echofield.swarmkit.app.carry.BundleImporter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ final class MissingVolumes {
    * Key: path of the first volume, which may itself be missing. The value is empty for an unusable
    * file.
    */
-  private final Map<Path, SortedMap<Integer, Optional<BundleTaker.Checked>>> exports =
+  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> exports =
       new TreeMap<>();
 
   /**
@@ -38,7 +38,7 @@ final class MissingVolumes {
   }
 
   /** Adds a file; {@code checked} is empty if the file is unusable. */
-  void add(Path file, Optional<BundleTaker.Checked> checked) {
+  void add(Path file, Optional<BundleImporter.Checked> checked) {
     // Nodes delete files of their own from a travelling stick one by one, so gaps are normal there.
     if (BundleFiles.isOfInbox(file)) {
       return;
@@ -54,11 +54,11 @@ final class MissingVolumes {
     } // a renamed volume does not tell the names of the others.
   }
 
-  static long volume(BundleTaker.Checked checked) {
+  static long volume(BundleImporter.Checked checked) {
     return Math.max(1, checked.head().manifest().volume());
   }
 
-  private void put(Path export, int volume, Optional<BundleTaker.Checked> checked) {
+  private void put(Path export, int volume, Optional<BundleImporter.Checked> checked) {
     exports.computeIfAbsent(export, any -> new TreeMap<>()).put(volume, checked);
   }
 
@@ -69,13 +69,13 @@ final class MissingVolumes {
   }
 
   private static List<Gap> gaps(
-      Path export, SortedMap<Integer, Optional<BundleTaker.Checked>> volumes) {
+      Path export, SortedMap<Integer, Optional<BundleImporter.Checked>> volumes) {
     List<Gap> gaps = new ArrayList<>();
     int last = 0;
     boolean ended = false;
-    for (Map.Entry<Integer, Optional<BundleTaker.Checked>> each : volumes.entrySet()) {
+    for (Map.Entry<Integer, Optional<BundleImporter.Checked>> each : volumes.entrySet()) {
       int volume = each.getKey();
-      Optional<BundleTaker.Checked> checked = each.getValue();
+      Optional<BundleImporter.Checked> checked = each.getValue();
       // Volumes after the end of an export are left over from an older, longer one that it
       // replaces.
       if (checked.isPresent() && volume > last + 1 && !ended) {
@@ -84,7 +84,7 @@ final class MissingVolumes {
       last = volume;
       ended = checked.filter(file -> file.extent().whole() && !file.extent().more()).isPresent();
     }
-    Optional<BundleTaker.Checked> end = volumes.get(last);
+    Optional<BundleImporter.Checked> end = volumes.get(last);
     if (end.filter(file -> file.extent().more()).isPresent()) {
       gaps.add(new Gap(export, last + 1, last + 1, end.get().maker()));
     }

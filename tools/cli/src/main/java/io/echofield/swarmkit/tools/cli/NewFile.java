@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.security.UnixRights;
+import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +67,7 @@ final class NewFile implements AutoCloseable {
           FileChannel.open(
               path,
               Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              UnixRights.forNew(path, "rw-------")));
+              UnixPermissions.forNew(path, "rw-------")));
     } catch (FileAlreadyExistsException e) {
       throw new Failure(
           Exit.CANNOT_CREATE, path + " exists and was not changed", "choose another name", e);

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.ComingTime;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.time.Duration;
@@ -50,7 +50,9 @@ final class PauseVerbs {
         return "";
       }
       Instant end = Instant.parse(answer.text("until"));
-      return length() + ", until " + ComingTime.text(end, Instant.now(), ZoneId.systemDefault());
+      return length()
+          + ", until "
+          + ReturnTimeFormat.text(end, Instant.now(), ZoneId.systemDefault());
     }
   }
 

@@ -76,7 +76,8 @@ final class RecoveryVerbs {
       try (AgentCalls agent = globals.agent(Effort.RESTART)) {
         String text = SecretText.file(globals, file, "recovery file");
         ApiAnswer answer =
-            Progress.call(globals, agent, "swarm.recover", Map.of("text", text), "recovering");
+            ProgressDisplay.call(
+                globals, agent, "swarm.recover", Map.of("text", text), "recovering");
         return print(answer, (doc, paint, now) -> SwarmPages.recovered(doc));
       }
     }

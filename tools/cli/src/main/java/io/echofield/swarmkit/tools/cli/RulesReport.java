@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.app.SettingsResult;
-import io.echofield.swarmkit.app.settings.explain.CleaningRehearsal;
+import io.echofield.swarmkit.app.settings.explain.CleaningDryRun;
 import io.echofield.swarmkit.app.settings.explain.RuleNow;
 import io.echofield.swarmkit.app.settings.explain.RuleSentences;
 import io.echofield.swarmkit.core.heal.Rule;
@@ -17,7 +17,7 @@ final class RulesReport {
   private final SettingsResult.Loaded loaded;
   private final LatestReadings latest;
   private final RuleSentences sentences;
-  private final CleaningRehearsal cleaning;
+  private final CleaningDryRun cleaning;
 
   private final List<Object> rows = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class RulesReport {
     this.loaded = loaded;
     this.latest = latest;
     this.sentences = new RuleSentences(loaded.settings());
-    this.cleaning = new CleaningRehearsal(loaded.settings());
+    this.cleaning = new CleaningDryRun(loaded.settings());
     List<RuleSentences.Told> told = sentences.rules();
     for (int i = 0; i < told.size(); i++) {
       add(loaded.settings().remediation().rules().get(i), told.get(i), known);
@@ -60,9 +60,9 @@ final class RulesReport {
     holds.ifPresent(is -> row.put("holds", is));
     told.warnings().forEach(why -> warnings.add(at + why));
     for (ActionName step : rule.steps().stream().distinct().toList()) {
-      Optional<CleaningRehearsal.Told> would = cleaning.of(step);
+      Optional<CleaningDryRun.Told> would = cleaning.of(step);
       would.ifPresent(answer -> row.put("cleaning", answer.text()));
-      if (would.filter(CleaningRehearsal.Told::isRefused).isEmpty()) {
+      if (would.filter(CleaningDryRun.Told::isRefused).isEmpty()) {
         would.ifPresent(answer -> lines.addAll(Paragraph.below(answer.text())));
       } else if (known.stream().noneMatch(line -> line.contains(would.get().text()))) {
         warnings.add(at + would.get().text());

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.Reasons;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.show.Doc;
@@ -83,7 +83,7 @@ final class ShareVerbs {
         throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
       } catch (IOException e) {
         throw new Failure(
-            Exit.USAGE, "cannot read " + file + ": " + Reasons.of(e), "check the path", e);
+            Exit.USAGE, "cannot read " + file + ": " + FileErrors.of(e), "check the path", e);
       }
     }
 

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.text.ShellWord;
-import io.echofield.swarmkit.tools.doctor.Exam;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,14 +35,14 @@ final class StartAdvice {
   }
 
   /** Returns an exam with a command that works for the service: it has a file, and no options. */
-  static Exam forService(Exam exam) {
+  static Diagnosis forService(Diagnosis exam) {
     String command = exam.command();
     if (command.startsWith(ANY + " --")) {
       command = "sudoedit " + ShellWord.of(ServiceNode.file());
     } else if (command.startsWith("echofield agent stop") && ServiceNode.hasSystemd()) {
       command = "sudo systemctl restart echofield";
     }
-    return new Exam(exam.what(), exam.verdict(), exam.found(), exam.next(), command);
+    return new Diagnosis(exam.what(), exam.verdict(), exam.found(), exam.next(), command);
   }
 
   /** Returns the answer with {@code start} in place of each general command to start an agent. */

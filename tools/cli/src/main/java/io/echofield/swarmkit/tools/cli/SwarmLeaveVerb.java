@@ -31,7 +31,7 @@ final class SwarmLeaveVerb extends Subcommand {
       if (!globals.isYes()) {
         confirm(new Doc(plan.document()));
       }
-      ApiAnswer answer = Progress.call(globals, agent, CALL, Map.of(), "leaving the swarm");
+      ApiAnswer answer = ProgressDisplay.call(globals, agent, CALL, Map.of(), "leaving the swarm");
       return print(answer, (doc, paint, now) -> SwarmPages.left(doc));
     }
   }

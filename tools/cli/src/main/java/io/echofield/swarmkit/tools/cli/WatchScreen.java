@@ -58,7 +58,7 @@ final class WatchScreen {
       throw AgentChoice.notRunning(globals);
     }
     look();
-    Keys keys = Keys.open(globals.terminal().in(), globals.terminal().inIsTerminal());
+    KeyReader keys = KeyReader.open(globals.terminal().in(), globals.terminal().inIsTerminal());
     StopHook hook = StopHook.of(() -> close(keys));
     try {
       out.print(ENTER);
@@ -71,7 +71,7 @@ final class WatchScreen {
     return Exit.OK;
   }
 
-  private void watch(Keys keys) throws IOException, InterruptedException {
+  private void watch(KeyReader keys) throws IOException, InterruptedException {
     long askedNanos = System.nanoTime();
     while (true) {
       draw();
@@ -91,7 +91,7 @@ final class WatchScreen {
   /**
    * Synchronized with {@link #draw}: after a signal, no frame may overwrite the restored screen.
    */
-  private synchronized void close(Keys keys) {
+  private synchronized void close(KeyReader keys) {
     if (!closed) {
       closed = true;
       keys.close();

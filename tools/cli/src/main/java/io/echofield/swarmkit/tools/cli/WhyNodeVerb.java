@@ -39,8 +39,9 @@ class WhyNodeVerb extends Subcommand {
       // Fails if no node or several nodes have this name.
       Doc health =
           Answers.check(
-              Progress.call(globals, agent, "health.show", Map.of("node", node), "asking"));
-      Doc overview = Answers.check(Progress.call(globals, agent, "overview", Map.of(), "asking"));
+              ProgressDisplay.call(globals, agent, "health.show", Map.of("node", node), "asking"));
+      Doc overview =
+          Answers.check(ProgressDisplay.call(globals, agent, "overview", Map.of(), "asking"));
       Map<String, Object> document = document(node, health, overview);
       if (Lists.isGone(new Doc(document))) {
         boolean closed = overview.fields().containsKey("title");

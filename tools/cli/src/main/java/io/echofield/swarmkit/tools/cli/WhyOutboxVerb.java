@@ -72,6 +72,6 @@ final class WhyOutboxVerb extends Subcommand {
   }
 
   private Doc ask(AgentCalls agent, String verb, Map<String, Object> arguments) {
-    return Answers.check(Progress.call(globals, agent, verb, arguments, "asking"));
+    return Answers.check(ProgressDisplay.call(globals, agent, verb, arguments, "asking"));
   }
 }

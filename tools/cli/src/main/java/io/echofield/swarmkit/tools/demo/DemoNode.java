@@ -86,7 +86,7 @@ final class DemoNode {
    *
    * @throws DemoException if its process has ended
    */
-  Photo photo() throws DemoException {
+  DemoSnapshot photo() throws DemoException {
     if (process != null && !process.isAlive()) {
       throw new DemoException(
           name + " ended with code " + process.exitValue() + ": " + lastWords(), false);
@@ -94,20 +94,20 @@ final class DemoNode {
     Doc status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
       // Each further call to a node that hangs would wait for its timeout too.
-      return new Photo(name, status, "", List.of());
+      return new DemoSnapshot(name, status, "", List.of());
     }
     hasAnswered = true;
     Doc hash = ask("ledger.hash", Map.of());
     Doc tasks = ask("task.list", Map.of());
-    return new Photo(name, status, hash.text("ledger"), tasks.docs("tasks"));
+    return new DemoSnapshot(name, status, hash.text("ledger"), tasks.docs("tasks"));
   }
 
   /**
    * Returns the seconds of CPU time that the node has used while it starts, and then those of its
-   * broker while that starts, as facts for {@link Progress}. A starting JVM shows no other
+   * broker while that starts, as facts for {@link StepTimeout}. A starting JVM shows no other
    * progress.
    */
-  List<String> startFacts(Photo photo) {
+  List<String> startFacts(DemoSnapshot photo) {
     if (process == null) {
       return List.of();
     }

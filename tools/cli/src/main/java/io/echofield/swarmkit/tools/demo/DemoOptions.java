@@ -6,7 +6,7 @@ package io.echofield.swarmkit.tools.demo;
  * @param nodes 2 to {@value #NODES_MAX}; each is a process
  * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
  * @param cutMillis length of the partition
- * @param stallMillisMax longest time without {@link Progress}; 0 for no limit
+ * @param stallMillisMax longest time without {@link StepTimeout}; 0 for no limit
  * @param endsByItself whether the demo ends after convergence; otherwise it continues until it is
  *     interrupted
  */

@@ -16,7 +16,7 @@ final class DemoReport {
   long convergeMillis;
   boolean ledgersDiffered;
 
-  private List<Photo> photos = List.of();
+  private List<DemoSnapshot> photos = List.of();
   private boolean converged;
   private long totalMillis;
 
@@ -28,14 +28,14 @@ final class DemoReport {
    */
   record Sentence(long millis, String text, List<String> below) {}
 
-  void end(List<Photo> last, boolean inStep, long millis) {
+  void end(List<DemoSnapshot> last, boolean inStep, long millis) {
     photos = List.copyOf(last);
     converged = inStep;
     totalMillis = millis;
   }
 
   /** Returns the latest state of each node. */
-  List<Photo> photos() {
+  List<DemoSnapshot> photos() {
     return photos;
   }
 
@@ -71,7 +71,7 @@ final class DemoReport {
     return document;
   }
 
-  private static Map<String, Object> node(Photo photo) {
+  private static Map<String, Object> node(DemoSnapshot photo) {
     Map<String, Object> node = new LinkedHashMap<>();
     node.put("node", photo.node());
     node.put("ledger", photo.ledger());

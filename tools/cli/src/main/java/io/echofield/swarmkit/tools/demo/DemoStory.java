@@ -70,7 +70,7 @@ final class DemoStory {
     say(
         "The demo continues until Ctrl-C, which removes everything. Try: echofield status -n demo-a");
     while (true) {
-      List<Photo> photos = swarm.photos();
+      List<DemoSnapshot> photos = swarm.photos();
       report.end(photos, converged(photos), millis());
       changed.run();
       screen.refresh(DemoTable.of(photos, paint));
@@ -84,10 +84,10 @@ final class DemoStory {
     say("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
     swarm.makeKeys();
     swarm.startFirst();
-    List<Photo> first = await("the broker starts", photos -> port(photos) > 0);
+    List<DemoSnapshot> first = await("the broker starts", photos -> port(photos) > 0);
     report.brokerPort = port(first);
     swarm.startOthers(report.brokerPort);
-    List<Photo> all = await("all nodes are connected", DemoStory::allConnected);
+    List<DemoSnapshot> all = await("all nodes are connected", DemoStory::allConnected);
     report.startMillis = millis();
     say("All " + count + " nodes are connected.");
     say("Watch along with standard tools, in another terminal:");
@@ -106,7 +106,7 @@ final class DemoStory {
       add(nodes.get(i), on, "together", "hello from " + nodes.get(i).name());
     }
     say("Each node added a task for the next one.");
-    List<Photo> done = await("the tasks are done", this::converged);
+    List<DemoSnapshot> done = await("the tasks are done", this::converged);
     say("All are done, and all ledgers have the hash " + brief(done.get(0)) + ".");
     keep(done);
   }
@@ -123,15 +123,16 @@ final class DemoStory {
     }
     say("Killed the small shop that " + keeper + " keeps open. Its orders pile up.");
     // On a slow machine the whole outage may pass between two looks.
-    Predicate<List<Photo>> critical = photos -> photos.get(0).stateOf(keeper).equals("critical");
-    Predicate<List<Photo>> repaired = photos -> rescue(photos.get(0)).isPresent();
+    Predicate<List<DemoSnapshot>> critical =
+        photos -> photos.get(0).stateOf(keeper).equals("critical");
+    Predicate<List<DemoSnapshot>> repaired = photos -> rescue(photos.get(0)).isPresent();
     if (critical.test(await("the trouble is seen", critical.or(repaired)))) {
       say(
           Texts.format(
               "%s sees %s as critical. %d orders wait.",
               witness.name(), keeper, swarm.shop().waiting()));
     }
-    List<Photo> cured = await("the shop is open again", repaired);
+    List<DemoSnapshot> cured = await("the shop is open again", repaired);
     String id = rescue(cured.get(0)).orElseThrow().text("id");
     report.repairMillis = millis() - killed;
     report.tasks.add(new DemoTask(id, START_SHOP, keeper, keeper, "repair"));
@@ -145,7 +146,7 @@ final class DemoStory {
   }
 
   /** Returns the task that restarted the service, once it is done. */
-  private static Optional<Doc> rescue(Photo photo) {
+  private static Optional<Doc> rescue(DemoSnapshot photo) {
     return photo.tasks().stream()
         .filter(task -> task.text("action").equals(START_SHOP))
         .filter(task -> task.text("status").equals("done"))
@@ -168,10 +169,10 @@ final class DemoStory {
         "the sides differ",
         photos -> allAnswered(photos) && !linkUp(photos, name) && hashes(photos) > 1);
     report.ledgersDiffered = true;
-    List<Photo> split = await("the cut ends", photos -> millis() >= endMillis);
+    List<DemoSnapshot> split = await("the cut ends", photos -> millis() >= endMillis);
     report.ledgersDiffered = hashes(split) > 1;
-    Photo near = split.get(0);
-    Photo far = split.get(split.size() - 1);
+    DemoSnapshot near = split.get(0);
+    DemoSnapshot far = split.get(split.size() - 1);
     say(
         "The ledgers differ: %s here, %s on %s; %s sees %s as %s."
             .formatted(brief(near), brief(far), name, near.node(), name, near.stateOf(name)));
@@ -183,7 +184,7 @@ final class DemoStory {
     report.cutMillis = options.cutMillis();
     long healed = millis();
     say("Healed the cable.");
-    List<Photo> same = await("the ledgers are equal", this::converged);
+    List<DemoSnapshot> same = await("the ledgers are equal", this::converged);
     report.convergeMillis = millis() - healed;
     report.end(same, true, millis());
     say(
@@ -198,7 +199,7 @@ final class DemoStory {
 
   private void add(DemoNode from, DemoNode on, String side, String text)
       throws DemoException, InterruptedException {
-    Progress progress = new Progress(millis());
+    StepTimeout progress = new StepTimeout(millis());
     Optional<String> id = from.addNotify(on.name(), text);
     while (id.isEmpty()) {
       pause(progress, look(), from.name() + " takes a task");
@@ -211,46 +212,46 @@ final class DemoStory {
    * Returns whether all nodes have the same hash, know that of their peers, and show each task as
    * done.
    */
-  private boolean converged(List<Photo> photos) {
+  private boolean converged(List<DemoSnapshot> photos) {
     return allAnswered(photos)
         && hashes(photos) == 1
-        && photos.stream().allMatch(Photo::knowsEqualPeers)
+        && photos.stream().allMatch(DemoSnapshot::knowsEqualPeers)
         && photos.stream()
             .allMatch(photo -> report.tasks.stream().allMatch(task -> photo.isDone(task.id())));
   }
 
-  private static boolean allAnswered(List<Photo> photos) {
-    return photos.stream().allMatch(Photo::answered);
+  private static boolean allAnswered(List<DemoSnapshot> photos) {
+    return photos.stream().allMatch(DemoSnapshot::answered);
   }
 
-  private static long hashes(List<Photo> photos) {
-    return photos.stream().map(Photo::ledger).distinct().count();
+  private static long hashes(List<DemoSnapshot> photos) {
+    return photos.stream().map(DemoSnapshot::ledger).distinct().count();
   }
 
-  private static boolean allConnected(List<Photo> photos) {
+  private static boolean allConnected(List<DemoSnapshot> photos) {
     return photos.stream()
         .allMatch(
             photo ->
                 photos.stream()
-                    .map(Photo::node)
+                    .map(DemoSnapshot::node)
                     .allMatch(other -> other.equals(photo.node()) || photo.reaches(other)));
   }
 
-  private static boolean linkUp(List<Photo> photos, String name) {
+  private static boolean linkUp(List<DemoSnapshot> photos, String name) {
     return photos.stream().anyMatch(photo -> photo.node().equals(name) && photo.linkUp());
   }
 
   /** Returns the port of the first node's broker; 0 if it has not started. */
-  private static int port(List<Photo> photos) {
+  private static int port(List<DemoSnapshot> photos) {
     Matcher matcher = BROKER.matcher(photos.get(0).status().text("broker"));
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
   }
 
-  private List<Photo> await(String what, Predicate<List<Photo>> condition)
+  private List<DemoSnapshot> await(String what, Predicate<List<DemoSnapshot>> condition)
       throws DemoException, InterruptedException {
-    Progress progress = new Progress(millis());
+    StepTimeout progress = new StepTimeout(millis());
     while (true) {
-      List<Photo> photos = look();
+      List<DemoSnapshot> photos = look();
       if (condition.test(photos)) {
         return photos;
       }
@@ -258,8 +259,8 @@ final class DemoStory {
     }
   }
 
-  private List<Photo> look() throws DemoException {
-    List<Photo> photos = swarm.photos();
+  private List<DemoSnapshot> look() throws DemoException {
+    List<DemoSnapshot> photos = swarm.photos();
     report.end(photos, false, millis());
     changed.run();
     screen.refresh(DemoTable.of(photos, paint));
@@ -271,7 +272,7 @@ final class DemoStory {
    *
    * @throws DemoException if nothing progressed within the limit
    */
-  private void pause(Progress progress, List<Photo> photos, String waitingFor)
+  private void pause(StepTimeout progress, List<DemoSnapshot> photos, String waitingFor)
       throws DemoException, InterruptedException {
     long limitMillis = options.stallMillisMax();
     if (limitMillis > 0 && progress.stalledMillis(swarm.facts(photos), millis()) > limitMillis) {
@@ -302,7 +303,7 @@ final class DemoStory {
    * Shows the table. The first time that a node is degraded, also explains why: all nodes share one
    * machine.
    */
-  private void keep(List<Photo> photos) {
+  private void keep(List<DemoSnapshot> photos) {
     screen.keep(DemoTable.of(photos, paint));
     List<String> why = photos.stream().flatMap(photo -> photo.weaknesses().stream()).toList();
     if (!why.isEmpty() && !explained) {
@@ -315,7 +316,7 @@ final class DemoStory {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
-  private static String brief(Photo photo) {
+  private static String brief(DemoSnapshot photo) {
     return photo.ledger().substring(0, Math.min(8, photo.ledger().length()));
   }
 }

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -129,8 +129,8 @@ final class DemoSwarm implements AutoCloseable {
                 List.of(),
                 0));
       }
-      KeyCeremony ceremony =
-          new KeyCeremony(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
+      SwarmGenesis ceremony =
+          new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
       NewSwarm swarm = ceremony.make(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       for (DemoNode node : nodes) {
         swarm.install(keys(node));
@@ -219,16 +219,16 @@ final class DemoSwarm implements AutoCloseable {
     }
   }
 
-  List<Photo> photos() throws DemoException {
-    List<Photo> photos = new ArrayList<>();
+  List<DemoSnapshot> photos() throws DemoException {
+    List<DemoSnapshot> photos = new ArrayList<>();
     for (DemoNode node : nodes) {
       photos.add(node.photo());
     }
     return photos;
   }
 
-  /** Returns the facts for {@link Progress}, given the result of {@link #photos}. */
-  List<String> facts(List<Photo> photos) {
+  /** Returns the facts for {@link StepTimeout}, given the result of {@link #photos}. */
+  List<String> facts(List<DemoSnapshot> photos) {
     List<String> facts = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       facts.addAll(photos.get(i).facts());

@@ -15,7 +15,7 @@ final class DemoTable {
 
   private DemoTable() {}
 
-  static Fitted of(List<Photo> photos, Paint paint) {
+  static Fitted of(List<DemoSnapshot> photos, Paint paint) {
     FrameTable table =
         new FrameTable()
             .column("NODE")
@@ -26,8 +26,8 @@ final class DemoTable {
             .column("LINK", false, 4)
             .column("PEERS", false, 2)
             .column("LEDGER", false, 1);
-    List<String> all = Photo.tasksOf(photos).stream().map(task -> task.text("id")).toList();
-    for (Photo photo : photos) {
+    List<String> all = DemoSnapshot.tasksOf(photos).stream().map(task -> task.text("id")).toList();
+    for (DemoSnapshot photo : photos) {
       Doc status = photo.status();
       long reached = photos.stream().filter(other -> reaches(photo, other)).count();
       table.row(
@@ -43,7 +43,7 @@ final class DemoTable {
     return columns -> table.lines(paint, columns);
   }
 
-  private static boolean reaches(Photo photo, Photo other) {
+  private static boolean reaches(DemoSnapshot photo, DemoSnapshot other) {
     return !photo.node().equals(other.node()) && photo.reaches(other.node());
   }
 

@@ -61,7 +61,7 @@ final class StoryPage {
   }
 
   String html(DemoReport report, String cutNode) {
-    List<Photo> photos = report.photos();
+    List<DemoSnapshot> photos = report.photos();
     String headline = headline(report, photos, cutNode);
     StringBuilder page = new StringBuilder();
     page.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n");
@@ -74,7 +74,7 @@ final class StoryPage {
     page.append("</small></p></header>\n<main><section><div><h1>").append(text(headline));
     page.append("</h1>\n<p>Real nodes on this machine, each a process of its own.</p></div>\n");
     page.append("<div><ul class=\"swarm\">\n");
-    List<Doc> tasks = Photo.tasksOf(photos);
+    List<Doc> tasks = DemoSnapshot.tasksOf(photos);
     photos.forEach(photo -> node(page, photo, photos, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
     page.append("Open: only some have it yet.</p></div>\n<div><h2>What happened</h2>\n");
@@ -85,7 +85,7 @@ final class StoryPage {
     return page.toString();
   }
 
-  private static String headline(DemoReport report, List<Photo> photos, String cutNode) {
+  private static String headline(DemoReport report, List<DemoSnapshot> photos, String cutNode) {
     if (report.converged() && report.convergeMillis > 0) {
       return Texts.format("All %d nodes have the same tasks again.", photos.size());
     } else if (photos.isEmpty() || report.startMillis == 0) {
@@ -100,7 +100,8 @@ final class StoryPage {
         .orElse(Texts.format("%d nodes share their tasks.", photos.size()));
   }
 
-  private void node(StringBuilder page, Photo photo, List<Photo> all, List<Doc> tasks) {
+  private void node(
+      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<Doc> tasks) {
     String name = text(photo.node());
     String state = photo.answered() ? photo.status().text("state") : "starting";
     String shown = photo.answered() && !photo.linkUp() ? "offline" : state;

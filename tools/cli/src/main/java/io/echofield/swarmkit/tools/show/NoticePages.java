@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.api.ComingTime;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +97,7 @@ public final class NoticePages {
         until
             .map(
                 end ->
-                    ComingTime.exact(end, ZoneId.systemDefault())
+                    ReturnTimeFormat.exact(end, ZoneId.systemDefault())
                         + " (in "
                         + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
                         + ")")
@@ -112,7 +112,7 @@ public final class NoticePages {
   /** Says which problems are known now, or are not any more. */
   public static List<String> known(Doc answer, Paint paint) {
     Optional<String> until =
-        time(answer, "until").map(end -> ComingTime.exact(end, ZoneId.systemDefault()));
+        time(answer, "until").map(end -> ReturnTimeFormat.exact(end, ZoneId.systemDefault()));
     String title =
         until
             .map(end -> "Known until " + end + ", or until it gets worse:")
@@ -143,11 +143,11 @@ public final class NoticePages {
   static String presence(Doc node, Instant now) {
     ZoneId zone = ZoneId.systemDefault();
     return time(node, "away_until")
-        .map(until -> "away until " + ComingTime.text(until, now, zone))
+        .map(until -> "away until " + ReturnTimeFormat.text(until, now, zone))
         .or(
             () ->
                 time(node, "late_since")
-                    .map(since -> "was expected back " + ComingTime.text(since, now, zone)))
+                    .map(since -> "was expected back " + ReturnTimeFormat.text(since, now, zone)))
         .orElse(node.flag("comes_and_goes") ? "comes and goes" : "");
   }
 

@@ -32,7 +32,7 @@ public final class NodeTraining {
   /** The arguments are a configuration file without links, and a new data folder. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path data = Path.of(arguments[1]).toAbsolutePath();
-    NoddingBroker broker = NoddingBroker.start();
+    AckOnlyBroker broker = AckOnlyBroker.start();
     Daemons.start("training", () -> useAndHalt(broker, data));
     EchoField.main(
         new String[] {
@@ -48,7 +48,7 @@ public final class NodeTraining {
   }
 
   /** Halts the process: the classes of an orderly stop would stay in memory for months unused. */
-  private static void useAndHalt(NoddingBroker broker, Path data) {
+  private static void useAndHalt(AckOnlyBroker broker, Path data) {
     int exit = Exit.FAILED;
     try {
       await(broker::hasMessages);

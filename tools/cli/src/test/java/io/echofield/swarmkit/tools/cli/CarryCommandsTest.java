@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.carry.BundleAuthor;
 import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.Maker;
-import io.echofield.swarmkit.app.carry.Stock;
+import io.echofield.swarmkit.app.carry.LedgerSource;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.LogState;
@@ -176,8 +176,8 @@ class CarryCommandsTest {
   }
 
   private static void write(Path file, String swarm) throws IOException {
-    Stock empty =
-        new Stock() {
+    LedgerSource empty =
+        new LedgerSource() {
           @Override
           public List<LogState> logs() {
             return List.of();
@@ -188,8 +188,8 @@ class CarryCommandsTest {
             return List.of();
           }
         };
-    Maker maker =
-        new Maker(
+    BundleAuthor maker =
+        new BundleAuthor(
             Ed25519Signer.ofSeed(Bytes.ofHex("01".repeat(32))),
             new SwarmId(Bytes.ofHex(swarm.repeat(16))));
     new BundleFiles(maker, empty, BundleFiles.FAT_BYTES_MAX, (doing, done, total) -> {})

@@ -16,7 +16,7 @@ class DemoTableTest {
 
   @Test
   void showsDifferentTaskLists() {
-    List<Photo> cut =
+    List<DemoSnapshot> cut =
         List.of(
             photo("demo-a", "6a4ace3b9", 0, "up", List.of("demo-b"), 1, 2, 3, 4, 5),
             photo("demo-b", "6a4ace3b9", 0, "up", List.of("demo-a"), 1, 2, 3, 4, 5),
@@ -43,7 +43,7 @@ class DemoTableTest {
     assertThat(DemoTable.drawn(List.of(), List.of())).isEqualTo("-");
   }
 
-  private static Photo photo(
+  private static DemoSnapshot photo(
       String node, String ledger, int owed, String link, List<String> hears, int... tasks) {
     List<Doc> known = new ArrayList<>();
     for (int task : tasks) {
@@ -53,7 +53,7 @@ class DemoTableTest {
         hears.stream().map(peer -> doc("node", peer, "state", "ok").fields()).toList();
     Map<String, Object> own = Map.of("name", "mast", "state", link);
     Doc status = doc("state", "ok", "outbox", owed, "peers", peers, "links", List.of(own));
-    return new Photo(node, status, ledger, known);
+    return new DemoSnapshot(node, status, ledger, known);
   }
 
   private static Doc doc(Object... fields) {

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 
 /** The demo's page is one complete file, and escapes text from nodes. */
 class StoryPageTest {
-  private static Photo photo(String node, String link, String... tasks) {
+  private static DemoSnapshot photo(String node, String link, String... tasks) {
     Doc status =
         new Doc(Map.of("state", "ok", "links", List.of(Map.of("name", "hub", "state", link))));
     List<Doc> known =
         List.of(tasks).stream()
             .map(id -> new Doc(Map.of("id", id, "created", id, "action", "notify")))
             .toList();
-    return new Photo(node, status, "5b9f7d02", known);
+    return new DemoSnapshot(node, status, "5b9f7d02", known);
   }
 
   private static String page(DemoReport report) {

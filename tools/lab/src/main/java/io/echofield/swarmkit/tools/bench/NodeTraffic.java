@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.tools.field.FieldBroker;
-import io.echofield.swarmkit.tools.field.OwnNetwork;
+import io.echofield.swarmkit.tools.field.NetworkNamespace;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.Benchmark;
 import io.echofield.swarmkit.tools.measure.Measurement;
@@ -74,7 +74,7 @@ final class NodeTraffic implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    OwnNetwork.check();
+    NetworkNamespace.check();
     int agents = values.getInt(AGENTS);
     List<Trial> trials = new ArrayList<>();
     for (int size : agents == 0 ? SIZES : List.of(agents)) {
@@ -109,7 +109,7 @@ final class NodeTraffic implements Benchmark {
     private List<Measurement> ordinary() throws IOException, InterruptedException {
       try (MeasuredJvm child =
           MeasuredJvm.runBy(
-              OwnNetwork.COMMAND,
+              NetworkNamespace.COMMAND,
               TrafficChild.class,
               Integer.toString(agents),
               Long.toString(values.get(SECONDS)),

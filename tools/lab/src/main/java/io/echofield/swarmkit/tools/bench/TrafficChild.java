@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.field.ClientLine;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
-import io.echofield.swarmkit.tools.field.Line;
-import io.echofield.swarmkit.tools.field.OwnNetwork;
+import io.echofield.swarmkit.tools.field.NetworkNamespace;
 import io.echofield.swarmkit.tools.field.Wait;
 import io.echofield.swarmkit.tools.field.WiredBroker;
 import io.echofield.swarmkit.tools.measure.Samples;
@@ -85,7 +85,7 @@ final class TrafficChild {
       endWithInput();
       TrafficChild child =
           new TrafficChild(
-              OwnNetwork.enter(),
+              NetworkNamespace.enter(),
               Integer.parseInt(arguments[0]),
               Integer.parseInt(arguments[1]),
               Boolean.parseBoolean(arguments[3]));
@@ -181,7 +181,7 @@ final class TrafficChild {
   }
 
   /** The counters of all lines at one moment. */
-  private record Reading(long nanos, Map<String, Line.Traffic> lines) {
+  private record Reading(long nanos, Map<String, ClientLine.Traffic> lines) {
     double minutesTo(Reading later) {
       return (later.nanos - nanos) / NANOS_A_MINUTE;
     }
@@ -196,7 +196,7 @@ final class TrafficChild {
   }
 
   private Reading read() throws IOException {
-    Map<String, Line.Traffic> lines = new LinkedHashMap<>();
+    Map<String, ClientLine.Traffic> lines = new LinkedHashMap<>();
     for (String name : clients()) {
       lines.put(name, broker.line(name).traffic());
     }

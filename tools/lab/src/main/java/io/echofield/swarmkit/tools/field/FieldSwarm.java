@@ -4,9 +4,9 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -75,8 +75,8 @@ public final class FieldSwarm {
                 List.of(),
                 0));
       }
-      KeyCeremony ceremony =
-          new KeyCeremony(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
+      SwarmGenesis ceremony =
+          new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
       NewSwarm made = ceremony.make(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       all.add(BROKER);
       for (String name : all) {

@@ -26,8 +26,8 @@ import java.util.TreeSet;
  * all packets.
  *
  * <p>The broker has its own network namespace. The clients share that of this process, which must
- * be an {@link OwnNetwork}. Both ends of a line know each other's hardware address and have no
- * IPv6, so it carries only the client's own packets, and none larger than on a real line. One
+ * be an {@link NetworkNamespace}. Both ends of a line know each other's hardware address and have
+ * no IPv6, so it carries only the client's own packets, and none larger than on a real line. One
  * thread.
  */
 public final class WiredBroker {
@@ -39,7 +39,7 @@ public final class WiredBroker {
 
   private final FieldProcess process;
   private final Path folder;
-  private final Map<String, Line> lines = new LinkedHashMap<>();
+  private final Map<String, ClientLine> lines = new LinkedHashMap<>();
 
   private WiredBroker(FieldProcess process, Path folder) {
     this.process = process;
@@ -89,7 +89,7 @@ public final class WiredBroker {
     for (String name : names) {
       broker.connect(name, broker.lines.size());
     }
-    Line first = broker.line(names.get(0));
+    ClientLine first = broker.line(names.get(0));
     Wait.until("the broker listens", LISTEN_MILLIS_MAX, () -> broker.listens(first));
     return broker;
   }
@@ -136,7 +136,7 @@ public final class WiredBroker {
         .equals(Files.readSymbolicLink(Path.of("/proc/self/ns/net")));
   }
 
-  private boolean listens(Line line) throws IOException {
+  private boolean listens(ClientLine line) throws IOException {
     process.check();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(line.broker(), PORT), CONNECT_MILLIS_MAX);
@@ -158,7 +158,7 @@ public final class WiredBroker {
     end(List.of(), name, pair, client, broker, brokerHardware);
     List<String> there = List.of("nsenter", "--net=" + network());
     end(there, name, "", broker, client, clientHardware);
-    lines.put(name, new Line(name, broker));
+    lines.put(name, new ClientLine(name, broker));
   }
 
   /** Configures one end of a line. */
@@ -168,7 +168,7 @@ public final class WiredBroker {
     List<String> ip = new ArrayList<>(where);
     ip.addAll(List.of("ip", "-batch", "-"));
     // One segment at a time: the kernel would otherwise count many packets as a large one.
-    OwnNetwork.run(
+    NetworkNamespace.run(
         ip,
         before
             + Texts.format(
@@ -182,7 +182,7 @@ public final class WiredBroker {
                 name, name, own, other, name, name, other, hardware, name));
   }
 
-  public Line line(String client) {
+  public ClientLine line(String client) {
     return lines.get(client);
   }
 

@@ -14,9 +14,9 @@ import io.echofield.swarmkit.tools.cli.VersionVerb;
 import io.echofield.swarmkit.tools.measure.BenchDocument;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.Benchmark;
-import io.echofield.swarmkit.tools.measure.Machine;
 import io.echofield.swarmkit.tools.measure.MeasureException;
 import io.echofield.swarmkit.tools.measure.Measured;
+import io.echofield.swarmkit.tools.measure.MeasuredMachine;
 import io.echofield.swarmkit.tools.measure.ResultsFile;
 import io.echofield.swarmkit.tools.measure.Rounds;
 import io.echofield.swarmkit.tools.measure.Values;
@@ -159,7 +159,8 @@ final class BenchVerb implements Callable<Integer> {
     for (int i = 0; i < chosen.size(); i++) {
       measured.add(runner.run(chosen.get(i), values.get(i), rounds));
     }
-    return BenchDocument.of(date, VersionVerb.version(), Machine.document(scratch), measured);
+    return BenchDocument.of(
+        date, VersionVerb.version(), MeasuredMachine.document(scratch), measured);
   }
 
   private List<Benchmark> chosen() {

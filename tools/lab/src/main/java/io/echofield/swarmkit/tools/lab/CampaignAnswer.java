@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.show.Counted;
-import io.echofield.swarmkit.tools.sim.Campaign;
+import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,11 +17,11 @@ final class CampaignAnswer {
   /** Limit of violations shown per failure. */
   private static final int VIOLATIONS_MAX = 3;
 
-  private final Campaign.Summary summary;
+  private final SeedRunner.Summary summary;
   private final LongFunction<String> again;
 
   /** {@code again}: returns the command that repeats a seed. */
-  CampaignAnswer(Campaign.Summary summary, LongFunction<String> again) {
+  CampaignAnswer(SeedRunner.Summary summary, LongFunction<String> again) {
     this.summary = summary;
     this.again = again;
   }
@@ -40,7 +40,7 @@ final class CampaignAnswer {
     return new ApiAnswer(summary.failures().isEmpty() ? Exit.OK : Exit.FAILED, document);
   }
 
-  private Map<String, Object> failure(Campaign.Failure failure) {
+  private Map<String, Object> failure(SeedRunner.Failure failure) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("seed", failure.seed());
     document.put("violations", failure.violations().stream().map(Violation::line).toList());
@@ -52,7 +52,7 @@ final class CampaignAnswer {
   /** Returns each failure with the command that repeats it, and the totals in the last line. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    for (Campaign.Failure failure : summary.failures()) {
+    for (SeedRunner.Failure failure : summary.failures()) {
       failure.violations().stream().map(Violation::line).limit(VIOLATIONS_MAX).forEach(lines::add);
       lines.add("  repeat: " + again.apply(failure.seed()));
       failure

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.lab;
 
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.sim.Campaign;
+import io.echofield.swarmkit.tools.sim.SeedRunner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Reports each failure immediately, because the others may take hours, and the state if the user
  * ends the process. Shows nothing for a single schedule. Any thread.
  */
-final class CampaignProgress implements Campaign.Listener, AutoCloseable {
+final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
   /** Interval of lines if stderr is not a terminal. */
   private static final long LINE_EVERY_SECONDS = 30;
 

@@ -8,13 +8,13 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.ReportFile;
 import io.echofield.swarmkit.tools.sim.AlarmSchedule;
-import io.echofield.swarmkit.tools.sim.Campaign;
 import io.echofield.swarmkit.tools.sim.CellsRun;
 import io.echofield.swarmkit.tools.sim.ClaimSchedule;
 import io.echofield.swarmkit.tools.sim.HealingSchedule;
 import io.echofield.swarmkit.tools.sim.Picture;
 import io.echofield.swarmkit.tools.sim.Scenario;
 import io.echofield.swarmkit.tools.sim.ScenarioException;
+import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.SimRun;
 import io.echofield.swarmkit.tools.sim.StoryCampaign;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
@@ -174,7 +174,7 @@ final class SimRunVerb implements Callable<Integer> {
         seed -> scenario.map(one -> one.withSeed(seed)).orElseGet(() -> sizes.schedule(seed));
     SimRun runner = SimRun.earnest(Checkers::all);
     try {
-      Campaign.Summary summary = run(new Campaign(runner, scenarios), span);
+      SeedRunner.Summary summary = run(new SeedRunner(runner, scenarios), span);
       CampaignAnswer answer = new CampaignAnswer(summary, this::again);
       int exit =
           Answers.print(
@@ -191,7 +191,8 @@ final class SimRunVerb implements Callable<Integer> {
     }
   }
 
-  private Campaign.Summary run(Campaign campaign, NumberRange span) throws InterruptedException {
+  private SeedRunner.Summary run(SeedRunner campaign, NumberRange span)
+      throws InterruptedException {
     try (CampaignProgress progress = CampaignProgress.begin(globals, span.count())) {
       return campaign.run(span.first(), span.last(), atATime(), progress);
     }

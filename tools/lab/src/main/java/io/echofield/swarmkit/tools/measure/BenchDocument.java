@@ -15,7 +15,7 @@ public final class BenchDocument {
   /**
    * Returns the JSON document.
    *
-   * @param machine from {@link Machine#document}
+   * @param machine from {@link MeasuredMachine#document}
    * @param version of this program
    */
   public static Map<String, Object> of(

@@ -31,7 +31,7 @@ public final class DiskWrites {
    */
   public static OptionalLong ofProcess() {
     try {
-      return Machine.firstValue(Files.readAllLines(PROCESS), HANDED_OVER, ":").stream()
+      return MeasuredMachine.firstValue(Files.readAllLines(PROCESS), HANDED_OVER, ":").stream()
           .mapToLong(Long::parseLong)
           .findFirst();
     } catch (IOException e) {

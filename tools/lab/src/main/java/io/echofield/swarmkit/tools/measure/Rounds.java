@@ -42,7 +42,7 @@ public final class Rounds {
   public Measured run(Benchmark benchmark, Values values, int rounds)
       throws MeasureException, InterruptedException {
     Path folder = root.resolve(benchmark.name());
-    double loadBefore = Machine.load();
+    double loadBefore = MeasuredMachine.load();
     List<AutoCloseable> helpers = new ArrayList<>();
     try {
       Path ready = Files.createDirectories(folder.resolve("ready"));
@@ -66,7 +66,12 @@ public final class Rounds {
       Map<Series, Samples> samples = new LinkedHashMap<>();
       numbers.forEach((series, all) -> samples.put(series, new Samples(all)));
       return new Measured(
-          benchmark, values, rounds, plan, samples, new Measured.Load(loadBefore, Machine.load()));
+          benchmark,
+          values,
+          rounds,
+          plan,
+          samples,
+          new Measured.Load(loadBefore, MeasuredMachine.load()));
     } catch (MeasureException | InterruptedException e) {
       throw e;
     } catch (Exception e) {

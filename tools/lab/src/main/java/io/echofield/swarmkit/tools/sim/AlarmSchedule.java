@@ -2,12 +2,12 @@ package io.echofield.swarmkit.tools.sim;
 
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
+import io.echofield.swarmkit.core.alarm.Alert;
+import io.echofield.swarmkit.core.alarm.AlertPlan;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Incident;
 import io.echofield.swarmkit.core.alarm.Kind;
-import io.echofield.swarmkit.core.alarm.Machine;
-import io.echofield.swarmkit.core.alarm.Speech;
-import io.echofield.swarmkit.core.alarm.Statement;
-import io.echofield.swarmkit.core.alarm.Waiting;
+import io.echofield.swarmkit.core.alarm.PendingIncident;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Now;
@@ -158,7 +158,7 @@ public final class AlarmSchedule {
     /** Null while the node is stopped. */
     AlarmWatch watch;
 
-    List<Waiting> kept = List.of();
+    List<PendingIncident> kept = List.of();
 
     Station(VirtualNode node, VirtualCell cell, boolean speaks) {
       this.node = node;
@@ -231,7 +231,7 @@ public final class AlarmSchedule {
           openMillis < 0
               ? OptionalLong.empty()
               : OptionalLong.of(now.monoMillis() - (swarm.nowMillis() - openMillis));
-      Speech speech =
+      AlertPlan plan =
           watch.look(
               node.core(),
               link ->
@@ -242,9 +242,9 @@ public final class AlarmSchedule {
               open,
               now);
       kept = watch.waiting();
-      speech.records().forEach(this::record);
+      plan.records().forEach(this::record);
       if (openMillis >= 0) {
-        speech.statements().stream().takeWhile(each -> node.running()).forEach(this::send);
+        plan.statements().stream().takeWhile(each -> node.running()).forEach(this::send);
       }
     }
 
@@ -255,7 +255,7 @@ public final class AlarmSchedule {
       }
     }
 
-    void send(Statement statement) {
+    void send(Alert statement) {
       messages++;
       judge(this, statement);
       Command record = watch.sent(statement, "text");
@@ -267,8 +267,8 @@ public final class AlarmSchedule {
     }
   }
 
-  private void judge(Station sender, Statement statement) {
-    for (Machine machine : statement.machines()) {
+  private void judge(Station sender, Alert statement) {
+    for (AlertedMachine machine : statement.machines()) {
       Station about = byKey.get(machine.id());
       if (statement.kind() == Kind.CRITICAL) {
         Incident.readings(statement.subject())
@@ -288,7 +288,7 @@ public final class AlarmSchedule {
     }
   }
 
-  private void judge(Station sender, Check check, Statement statement) {
+  private void judge(Station sender, Check check, Alert statement) {
     long now = swarm.nowMillis();
     Station about = check.station();
     String name = check.reading() + " of " + about.node.id();
@@ -296,7 +296,7 @@ public final class AlarmSchedule {
     // Otherwise the sender may have only an old report.
     boolean informed =
         laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
-    if (statement.stage() == Statement.Stage.BACK) {
+    if (statement.stage() == Alert.Stage.BACK) {
       if (informed
           && fault
               .filter(
@@ -309,7 +309,7 @@ public final class AlarmSchedule {
       return;
     }
     long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
-    if (statement.stage() == Statement.Stage.LASTS) {
+    if (statement.stage() == Alert.Stage.LASTS) {
       violate(sender, "repeated a message within a day");
     } else if (fault.isEmpty()
         && laterMillis(sender, about) == 0
@@ -340,7 +340,7 @@ public final class AlarmSchedule {
     return reaches >= 0 && Math.max(reaches, one.stalledUntilMillis) <= sinceMillis;
   }
 
-  private void begun(Station sender, Station about, Statement statement) {
+  private void begun(Station sender, Station about, Alert statement) {
     long now = swarm.nowMillis();
     long missing = sender.misses.get(about);
     long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
@@ -376,8 +376,8 @@ public final class AlarmSchedule {
     sender.reported.put(about, now);
   }
 
-  private static long waitedMillis(Station sender, Statement statement) {
-    Waiting incident =
+  private static long waitedMillis(Station sender, Alert statement) {
+    PendingIncident incident =
         sender.kept.stream()
             .filter(each -> each.number().equals(statement.number()))
             .findFirst()

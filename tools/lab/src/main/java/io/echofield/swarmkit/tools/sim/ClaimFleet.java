@@ -5,8 +5,8 @@ import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.meshtastic.AirtimeThrottle;
 import io.echofield.swarmkit.link.meshtastic.Modem;
-import io.echofield.swarmkit.link.meshtastic.Pace;
 import io.echofield.swarmkit.tools.sim.air.Mesh;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,8 @@ final class ClaimFleet {
       parts.add("radio of " + share + " B/s");
       return cell;
     }
-    Pace pace = Pace.of(new Modem(250_000, 11, 5, false), 10.0, OptionalInt.empty());
+    AirtimeThrottle pace =
+        AirtimeThrottle.of(new Modem(250_000, 11, 5, false), 10.0, OptionalInt.empty());
     VirtualCell cell = swarm.cell("radio", LinkLimits.radio(200, pace.share()));
     cell.air = Optional.of(new Mesh(swarm, cell, pace));
     parts.add("Meshtastic");

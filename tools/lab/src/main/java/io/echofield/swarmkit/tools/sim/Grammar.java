@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim;
 
-import io.echofield.swarmkit.api.Nearest;
+import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -150,7 +150,7 @@ final class Grammar {
             .filter(words -> words[0].equals("NODE") == (place == 1))
             .flatMap(words -> Arrays.stream(words[place].split("\\|")))
             .collect(Collectors.toCollection(TreeSet::new));
-    return typed.length() < VERB_LETTERS_MIN ? Optional.empty() : Nearest.of(typed, verbs);
+    return typed.length() < VERB_LETTERS_MIN ? Optional.empty() : DidYouMean.of(typed, verbs);
   }
 
   /**

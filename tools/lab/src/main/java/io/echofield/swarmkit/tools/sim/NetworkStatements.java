@@ -6,8 +6,8 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.link.meshtastic.AirtimeThrottle;
 import io.echofield.swarmkit.link.meshtastic.Modem;
-import io.echofield.swarmkit.link.meshtastic.Pace;
 import io.echofield.swarmkit.tools.sim.air.Mesh;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +72,8 @@ final class NetworkStatements {
       throw new ScenarioException("a packet has room for " + Modem.FRAME_BYTES_MAX + " bytes");
     }
     int spreadFactor = SPREAD_FACTORS.get(s.after("preset").orElse("LongFast"));
-    Pace pace =
-        Pace.of(
+    AirtimeThrottle pace =
+        AirtimeThrottle.of(
             new Modem(PRESET_HZ, spreadFactor, PRESET_CODING_RATE, s.has("signed")),
             DUTY_PERCENT.get(s.after("region").orElse("EU_868")),
             s.after("airtime").stream().mapToInt(Numbers::positive).findAny());

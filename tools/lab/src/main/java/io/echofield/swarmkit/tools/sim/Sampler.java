@@ -19,7 +19,7 @@ public final class Sampler {
 
   private final VirtualSwarm swarm;
   private final SortedMap<LinkName, Long> bytesBefore;
-  private final Distance distance = new Distance();
+  private final Divergence distance = new Divergence();
   private final List<Sample> samples = new ArrayList<>();
   private long everyMillis;
   private boolean ended;
@@ -76,7 +76,7 @@ public final class Sampler {
 
   private Sample sample() {
     List<VirtualNode> running = swarm.nodes().stream().filter(VirtualNode::running).toList();
-    Distance.Found apart = distance.between(running);
+    Divergence.Found apart = distance.between(running);
     long bytes = carried().values().stream().mapToLong(Long::longValue).sum();
     return new Sample(swarm.nowMillis(), running.size(), apart.ledgers(), apart.missing(), bytes);
   }

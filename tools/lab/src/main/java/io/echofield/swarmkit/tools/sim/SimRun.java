@@ -91,7 +91,7 @@ public record SimRun(
   Result run(Scenario scenario, Onlooker onlooker) {
     Simulation simulation = new Simulation(settings.apply(scenario.seed()), checkers.get(), tamper);
     onlooker.begins(simulation);
-    Interpreter interpreter = new Interpreter(simulation, onlooker::does);
+    ScenarioInterpreter interpreter = new ScenarioInterpreter(simulation, onlooker::does);
     List<Statement> statements = scenario.all();
     int done = 0;
     while (done < statements.size() && simulation.violations().isEmpty()) {

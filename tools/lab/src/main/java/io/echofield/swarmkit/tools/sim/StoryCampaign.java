@@ -48,7 +48,7 @@ public final class StoryCampaign {
    * @param atATime threads, 1 or more
    */
   public static Summary run(
-      LongFunction<Result> story, long first, long last, int atATime, Campaign.Listener listener)
+      LongFunction<Result> story, long first, long last, int atATime, SeedRunner.Listener listener)
       throws InterruptedException {
     AtomicLong next = new AtomicLong(first);
     Callable<Summary> worker =

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.tools.it;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.membership.keys.KeyCeremony;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -99,7 +99,7 @@ class ClaimIT {
               0));
     }
     NewSwarm swarm =
-        new KeyCeremony(random, swarmId -> new EntryWire(new SwarmHash(swarmId)))
+        new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)))
             .make("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
     for (String name : NAMES) {
       swarm.install(lab.data(name).resolve("keys"));

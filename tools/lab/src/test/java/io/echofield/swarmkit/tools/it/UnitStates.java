@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
 import io.echofield.swarmkit.check.host.LocalService;
-import io.echofield.swarmkit.check.host.Proof;
+import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
@@ -115,7 +115,7 @@ final class UnitStates {
                   throw new IllegalArgumentException(reason);
                 });
     Findings found =
-        new LocalService(name, new Proof.Answer(target), 0).check(name).look(deadline());
+        new LocalService(name, new ServiceProbe.Answer(target), 0).check(name).look(deadline());
     System.out.println(
         "check: "
             + found.and(Findings.of(found.details())).readings().stream()

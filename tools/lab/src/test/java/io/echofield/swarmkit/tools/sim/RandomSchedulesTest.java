@@ -15,13 +15,13 @@ class RandomSchedulesTest {
 
   @Test
   void everyInvariantHolds() throws InterruptedException {
-    Campaign campaign =
-        new Campaign(
+    SeedRunner campaign =
+        new SeedRunner(
             SimRun.earnest(Checkers::all),
             seed -> Schedule.of(seed, Schedule.Nodes.USUAL, Schedule.OPERATIONS),
             0);
     int cores = Runtime.getRuntime().availableProcessors();
-    Campaign.Summary summary =
+    SeedRunner.Summary summary =
         campaign.run(FIRST, FIRST + SCHEDULES - 1, cores, (seed, passed) -> {});
     List<String> failures =
         summary.failures().stream()

@@ -36,12 +36,12 @@ class SimRunTest {
   @Test
   void anExceptionFailsOnlyItsOwnSeed() throws InterruptedException {
     Map<Long, Boolean> told = new TreeMap<>();
-    Campaign campaign =
-        new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
-    Campaign.Summary summary = campaign.run(1, 3, 1, told::put);
+    SeedRunner campaign =
+        new SeedRunner(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
+    SeedRunner.Summary summary = campaign.run(1, 3, 1, told::put);
     assertThat(told).isEqualTo(Map.of(1L, true, 2L, false, 3L, true));
     assertThat(summary.failures()).hasSize(1);
-    Campaign.Failure failure = summary.failures().get(0);
+    SeedRunner.Failure failure = summary.failures().get(0);
     assertThat(failure.seed()).isEqualTo(2);
     assertThat(failure.violations())
         .singleElement()
@@ -57,9 +57,9 @@ class SimRunTest {
 
   @Test
   void theLastSeedIsShownIfNoneFails() throws InterruptedException {
-    Campaign campaign =
-        new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
-    Campaign.Summary summary = campaign.run(3, 4, 1, (seed, passed) -> {});
+    SeedRunner campaign =
+        new SeedRunner(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));
+    SeedRunner.Summary summary = campaign.run(3, 4, 1, (seed, passed) -> {});
     assertThat(summary.telling(4)).isEqualTo(4);
     assertThat(summary.which()).isEqualTo("The last of 2 seeds, none of which failed");
   }
@@ -67,9 +67,9 @@ class SimRunTest {
   @Test
   void theHighestPossibleSeedsAreRunToo() throws InterruptedException {
     Map<Long, Boolean> told = new ConcurrentSkipListMap<>();
-    Campaign campaign =
-        new Campaign(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(2), 1));
-    Campaign.Summary summary = campaign.run(Long.MAX_VALUE - 2, Long.MAX_VALUE, 2, told::put);
+    SeedRunner campaign =
+        new SeedRunner(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(2), 1));
+    SeedRunner.Summary summary = campaign.run(Long.MAX_VALUE - 2, Long.MAX_VALUE, 2, told::put);
     assertThat(summary.schedules()).isEqualTo(3);
     assertThat(told)
         .containsOnlyKeys(Long.MAX_VALUE - 2, Long.MAX_VALUE - 1, Long.MAX_VALUE)

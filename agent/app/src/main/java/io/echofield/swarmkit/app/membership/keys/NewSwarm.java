@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A swarm that {@link KeyCeremony} has created, ready to be written to the nodes' keys folders. */
+/**
+ * A swarm that {@link SwarmGenesis} has created, ready to be written to the nodes' keys folders.
+ */
 public final class NewSwarm {
   /** The authority's key in a keys folder. Its holder decides who is a member. */
   public static final String AUTHORITY_FILE = "authority.key";

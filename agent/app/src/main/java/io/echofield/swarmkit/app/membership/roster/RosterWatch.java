@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RosterBook;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.Companion;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
 
@@ -15,16 +15,16 @@ import java.util.List;
  * retain of removed members, and lets the courier help members that missed a change. The node's
  * thread.
  */
-public final class RosterWatch implements Companion {
+public final class RosterWatch implements AfterCommitHook {
   // fixed
   private final SwarmKeys keys;
-  private final KeyCourier courier;
+  private final RosterResender courier;
 
   // at the last call
   private long arrivals = -1;
   private List<Member> members = List.of();
 
-  public RosterWatch(SwarmKeys keys, KeyCourier courier) {
+  public RosterWatch(SwarmKeys keys, RosterResender courier) {
     this.keys = keys;
     this.courier = courier;
   }

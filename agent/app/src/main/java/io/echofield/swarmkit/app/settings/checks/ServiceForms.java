@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
-import io.echofield.swarmkit.check.host.Proof;
+import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class ServiceForms {
   /** The long form. */
   Optional<NamedCheck.Subject> full(String key, Section keys) {
     String name = keys.given("name", ServiceForms::name).orElse(key);
-    Optional<SourcedValue<Proof>> url = keys.value("url", ServiceForms::answer);
+    Optional<SourcedValue<ServiceProbe>> url = keys.value("url", ServiceForms::answer);
     Optional<SourcedValue<Path>> log = keys.value("log", this::file);
     Optional<SourcedValue<Long>> within =
         keys.duration("within", SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX);
@@ -59,9 +59,9 @@ final class ServiceForms {
       keys.fault(keys.at(), keys.name() + ": give url, or log and within, or none of them");
       return Optional.empty();
     }
-    Proof proof = url.map(SourcedValue::value).orElseGet(Proof.Running::new);
+    ServiceProbe proof = url.map(SourcedValue::value).orElseGet(ServiceProbe.Running::new);
     if (log.isPresent() && within.isPresent()) {
-      proof = new Proof.WrittenFile(log.get().value(), within.get().value());
+      proof = new ServiceProbe.WrittenFile(log.get().value(), within.get().value());
     }
     return Optional.of(new LocalService(name, proof, start));
   }
@@ -75,9 +75,9 @@ final class ServiceForms {
                 + "; write it without a path");
   }
 
-  private Decoded<Proof> proof(String text) {
+  private Decoded<ServiceProbe> proof(String text) {
     if (text.equals("running")) {
-      return new Decoded.Accepted<>(new Proof.Running());
+      return new Decoded.Accepted<>(new ServiceProbe.Running());
     }
     Matcher within = WITHIN.matcher(text.strip());
     if (!within.matches()) {
@@ -87,10 +87,10 @@ final class ServiceForms {
         .fold(span -> written(within.group(1), span), Decoded.Rejected::new);
   }
 
-  private Decoded<Proof> written(String file, long withinMillis) {
+  private Decoded<ServiceProbe> written(String file, long withinMillis) {
     return file(file)
         .fold(
-            path -> new Decoded.Accepted<>(new Proof.WrittenFile(path, withinMillis)),
+            path -> new Decoded.Accepted<>(new ServiceProbe.WrittenFile(path, withinMillis)),
             Decoded.Rejected::new);
   }
 
@@ -103,10 +103,10 @@ final class ServiceForms {
             reason -> new Decoded.Rejected<>(reason.replace(ANY, "*")));
   }
 
-  private static Decoded<Proof> answer(String text) {
+  private static Decoded<ServiceProbe> answer(String text) {
     if (Target.parse(text) instanceof Decoded.Accepted<Target> target
         && target.value().port() > 0) {
-      return new Decoded.Accepted<>(new Proof.Answer(target.value()));
+      return new Decoded.Accepted<>(new ServiceProbe.Answer(target.value()));
     }
     return new Decoded.Rejected<>(
         "must be a proof of life, not "

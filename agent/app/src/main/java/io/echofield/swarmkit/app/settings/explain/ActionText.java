@@ -5,8 +5,8 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.TimeSpan;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ final class ActionText {
     SortedMap<String, String> given = given(action);
     return switch (action.handler()) {
       case RestartHandler.NAME -> "restart " + given.get("service");
-      case CommandHandler.NAME -> "run " + given.get("command");
+      case ProgramHandler.NAME -> "run " + given.get("command");
       case PowerHandler.REBOOT -> "reboot";
       case PowerHandler.POWEROFF -> "power off";
       case ActionCatalog.CLEAN_DIRECTORY ->

@@ -22,7 +22,7 @@ public final class ClientKeyFaults {
   private ClientKeyFaults() {}
 
   /**
-   * Returns one fault for each such link. Files that this user cannot read are {@link Obstacles}:
+   * Returns one fault for each such link. Files that this user cannot read are {@link Preflight}:
    * they may be meant for another machine.
    */
   public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> chosen) {

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.jobs.OrderBook;
+import io.echofield.swarmkit.app.jobs.OrderRegistry;
 import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ public final class OrderSentences {
 
   /** Returns one sentence; none if there are no orders. */
   public static List<String> of(Settings settings) {
-    List<Action> orders = OrderBook.read(settings).actions();
+    List<Action> orders = OrderRegistry.read(settings).actions();
     String all = orders.stream().map(OrderSentences::text).collect(Collectors.joining("; "));
     return orders.isEmpty() ? List.of() : List.of("Operators may order: " + all + ".");
   }
@@ -26,12 +26,12 @@ public final class OrderSentences {
         + order.variable().stream()
             .map(one -> " " + one.kind().allowed())
             .collect(Collectors.joining())
-        + (CommandHandler.isAsRoot(order.fixed()) ? ", as root" : "");
+        + (ProgramHandler.isAsRoot(order.fixed()) ? ", as root" : "");
   }
 
   /** Returns a line for each script that is not run, and each order that lacks root's rights. */
   static List<String> obstacles(Settings settings) {
-    Orders orders = OrderBook.read(settings);
+    Orders orders = OrderRegistry.read(settings);
     List<String> lines = new ArrayList<>();
     orders.faults().values().forEach(fault -> lines.add("a script is not run: " + fault));
     for (Action order : orders.actions()) {

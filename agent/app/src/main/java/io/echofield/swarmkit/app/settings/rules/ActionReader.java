@@ -11,7 +11,7 @@ import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RiskClass;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.wire.CardWire;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class ActionReader {
     ActionReader reader = new ActionReader(section);
     boolean good = true;
     for (String parameter : form.parameters().keySet()) {
-      if (parameter.equals(CommandHandler.AS) && reader.isPlace(parameter, handler)) {
+      if (parameter.equals(ProgramHandler.AS) && reader.isPlace(parameter, handler)) {
         continue;
       }
       boolean isShort =
@@ -57,7 +57,7 @@ final class ActionReader {
       String key = isShort ? handler : parameter;
       good &= reader.parameter(parameter, key, form.parameters().get(parameter));
     }
-    if (handler.equals(CommandHandler.NAME)) {
+    if (handler.equals(ProgramHandler.NAME)) {
       good &= reader.places();
     }
     for (String needed : form.required()) {

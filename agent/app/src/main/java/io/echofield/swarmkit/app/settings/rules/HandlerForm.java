@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.rules;
 
 import io.echofield.swarmkit.app.settings.PathText;
-import io.echofield.swarmkit.app.settings.SettingsChoice;
+import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.Services;
@@ -12,8 +12,8 @@ import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ record HandlerForm(
   private static final Form PROGRAM =
       new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
 
-  /** An MQTT topic outside the swarm's own; {@link SettingsChoice} knows those. */
+  /** An MQTT topic outside the swarm's own; {@link SettingsResolver} knows those. */
   private static final Form TOPIC = new Listed(value -> NoticeTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
@@ -61,7 +61,7 @@ record HandlerForm(
               new Ranged(new Parameter.Span(0, SPAN_MILLIS_MAX)),
               "recursive",
               TRUTH,
-              CommandHandler.AS,
+              ProgramHandler.AS,
               USER,
               CleanableFolder.SURE,
               new Fixed(new Parameter.Truth()),
@@ -97,7 +97,7 @@ record HandlerForm(
       of(
           RiskClass.R2,
           "command",
-          Map.of("command", PROGRAM, "daemon", TRUTH, "disruptive", TRUTH, CommandHandler.AS, USER),
+          Map.of("command", PROGRAM, "daemon", TRUTH, "disruptive", TRUTH, ProgramHandler.AS, USER),
           "command");
   private static final HandlerForm POWER = of(RiskClass.R2, "program", Map.of("program", PROGRAM));
 
@@ -109,7 +109,7 @@ record HandlerForm(
               ActionCatalog.NOTIFY, NOTIFY,
               ActionCatalog.COLLECT_DIAGNOSTICS, COLLECT_DIAGNOSTICS,
               RestartHandler.NAME, RESTART,
-              CommandHandler.NAME, COMMAND,
+              ProgramHandler.NAME, COMMAND,
               PowerHandler.REBOOT, POWER,
               PowerHandler.POWEROFF, POWER));
 
@@ -216,15 +216,15 @@ record HandlerForm(
   record User() implements Form {
     @Override
     public Optional<String> fault(String value) {
-      return value.equals(CommandHandler.ROOT)
+      return value.equals(ProgramHandler.ROOT)
           ? Optional.empty()
           : Optional.of(
-              "must be " + CommandHandler.ROOT + "; without it, the node's own user runs it");
+              "must be " + ProgramHandler.ROOT + "; without it, the node's own user runs it");
     }
 
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      return new Decoded.Rejected<>("must be fixed; write as: " + CommandHandler.ROOT);
+      return new Decoded.Rejected<>("must be fixed; write as: " + ProgramHandler.ROOT);
     }
   }
 

@@ -6,8 +6,8 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
@@ -120,7 +120,7 @@ final class InlineAction {
             .orElse("");
     String last =
         switch (action.handler()) {
-          case CommandHandler.NAME ->
+          case ProgramHandler.NAME ->
               main.split("\\s", 2)[0].replaceFirst(".*/", "") + " " + main.replaceFirst("\\S+", "");
           case CleanDirectoryHandler.NAME -> "clean " + main.replaceFirst(".*/(?=.)", "");
           case PowerHandler.REBOOT, PowerHandler.POWEROFF -> action.handler();

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.app.settings.Bounds;
 import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.Layer;
 import io.echofield.swarmkit.app.settings.SettingKey;
-import io.echofield.swarmkit.app.settings.SettingsChoice;
+import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.app.settings.SourcedValue;
 import io.echofield.swarmkit.app.settings.explain.RuleSentences;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
@@ -31,9 +31,9 @@ import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -202,11 +202,11 @@ public final class SharedLayers {
     ignored = value(SettingKey.CHECK_SENSORS_IGNORED, ignored, names -> String.join(", ", names));
     thresholds =
         new HostThresholds(
-            value(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsChoice::text),
-            value(SettingKey.CHECK_MEMORY, thresholds.memoryPct(), SettingsChoice::text),
-            value(SettingKey.CHECK_LOAD, thresholds.loadPerCore(), SettingsChoice::text),
-            value(SettingKey.CHECK_TEMPERATURE, thresholds.temperatureC(), SettingsChoice::text),
-            value(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsChoice::text));
+            value(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsResolver::text),
+            value(SettingKey.CHECK_MEMORY, thresholds.memoryPct(), SettingsResolver::text),
+            value(SettingKey.CHECK_LOAD, thresholds.loadPerCore(), SettingsResolver::text),
+            value(SettingKey.CHECK_TEMPERATURE, thresholds.temperatureC(), SettingsResolver::text),
+            value(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsResolver::text));
   }
 
   /** The machine would look silent between two reports. */
@@ -310,7 +310,7 @@ public final class SharedLayers {
     Map<String, String> fixed = action.fixed();
     if (!action.ownRulesOnly()) {
       return Optional.empty(); // the owner offers it to the operators' tasks
-    } else if (fixed.containsKey(CommandHandler.AS)
+    } else if (fixed.containsKey(ProgramHandler.AS)
         || fixed.containsKey(CleanableFolder.SURE)
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
@@ -410,7 +410,7 @@ public final class SharedLayers {
       if (action.ownRulesOnly()) {
         known.put(step, action);
         chosen.putIfAbsent(
-            ACTIONS + step, new EffectiveSetting(SettingsChoice.text(action), given.origin()));
+            ACTIONS + step, new EffectiveSetting(SettingsResolver.text(action), given.origin()));
       }
     }
     RemedyMode machine = own.remediation().mode();
@@ -457,7 +457,7 @@ public final class SharedLayers {
     SortedMap<String, List<Allowance>> left = new TreeMap<>(own.remediation().repairs().limits());
     left.keySet().removeIf(name -> chosen.containsKey(key + "." + name));
     chosen.computeIfPresent(
-        key, (name, before) -> new EffectiveSetting(SettingsChoice.text(left), before.origin()));
+        key, (name, before) -> new EffectiveSetting(SettingsResolver.text(left), before.origin()));
   }
 
   private void note(String key, String value, Origin origin) {

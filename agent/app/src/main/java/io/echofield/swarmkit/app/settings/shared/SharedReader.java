@@ -16,7 +16,7 @@ import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
-import io.echofield.swarmkit.remedy.host.CommandHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class SharedReader {
       ": is not shared; write it into each machine's own file, and share only checks, limits and rules";
 
   private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
-  private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, CommandHandler.AS);
+  private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, ProgramHandler.AS);
 
   /** Keys of a configuration file that the table of single values does not have. */
   private static final Set<String> LISTS =

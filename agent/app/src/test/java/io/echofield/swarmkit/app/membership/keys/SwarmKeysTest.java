@@ -46,7 +46,7 @@ class SwarmKeysTest {
 
   @BeforeEach
   void makeSwarm() throws Exception {
-    KeyCeremony ceremony = new KeyCeremony(new Random(4), id -> new EntryWire(new SwarmHash(id)));
+    SwarmGenesis ceremony = new SwarmGenesis(new Random(4), id -> new EntryWire(new SwarmHash(id)));
     swarm = ceremony.make("swarm", List.of(member("base", base), member("van", van)), NOW);
     SwarmHash hash = new SwarmHash(swarm.credentials().swarmId());
     codec = new EntryWire(hash);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
 import io.echofield.swarmkit.core.heal.ActionHistory;
-import io.echofield.swarmkit.core.heal.Deed;
+import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.heal.Precautions;
@@ -146,9 +146,9 @@ class RuleSentencesTest {
   private Optional<Reason> held(String rules, int own, int others) {
     Settings settings = new SettingsFixture(folder).settings(CHECKS.formatted(rules));
     String first = settings.remediation().rules().get(0).name();
-    List<Deed> deeds = new ArrayList<>();
-    deeds.addAll(Collections.nCopies(own, new Deed(first, new ActionName("a"), 1, true)));
-    deeds.addAll(Collections.nCopies(others, new Deed("other", new ActionName("b"), 1, true)));
+    List<ActionRun> deeds = new ArrayList<>();
+    deeds.addAll(Collections.nCopies(own, new ActionRun(first, new ActionName("a"), 1, true)));
+    deeds.addAll(Collections.nCopies(others, new ActionRun("other", new ActionName("b"), 1, true)));
     Healer healer =
         new Healer(
             settings.remediation().rules(),

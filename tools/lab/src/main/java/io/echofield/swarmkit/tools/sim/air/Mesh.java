@@ -7,7 +7,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualAir;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.link.meshtastic.Pace;
+import io.echofield.swarmkit.link.meshtastic.AirtimeThrottle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class Mesh implements VirtualAir {
   // fixed
   private final VirtualSwarm swarm;
   private final VirtualCell cell;
-  private final Pace pace;
+  private final AirtimeThrottle pace;
 
   // state
   private final SortedMap<VirtualNode, Radio> radios = new TreeMap<>();
@@ -48,7 +48,7 @@ public final class Mesh implements VirtualAir {
   private long overDutyCycle;
 
   /** {@code pace}: with which each link comes up. */
-  public Mesh(VirtualSwarm swarm, VirtualCell cell, Pace pace) {
+  public Mesh(VirtualSwarm swarm, VirtualCell cell, AirtimeThrottle pace) {
     this.swarm = swarm;
     this.cell = cell;
     this.pace = pace;

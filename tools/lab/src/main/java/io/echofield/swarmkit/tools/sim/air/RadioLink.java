@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.sim.air;
 
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.link.meshtastic.Pace;
+import io.echofield.swarmkit.link.meshtastic.AirtimeThrottle;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -14,11 +14,11 @@ final class RadioLink {
   private final Mesh mesh;
   private final Radio radio;
   private final Deque<Packet.Frame> frames = new ArrayDeque<>();
-  private Pace pace;
+  private AirtimeThrottle pace;
   private boolean pausing;
   private boolean overDutyCycle;
 
-  RadioLink(Mesh mesh, Radio radio, Pace pace) {
+  RadioLink(Mesh mesh, Radio radio, AirtimeThrottle pace) {
     this.mesh = mesh;
     this.radio = radio;
     this.pace = pace;
@@ -54,7 +54,7 @@ final class RadioLink {
 
   /** Takes the report that the radio gives each minute. */
   void reported(double busyPercent, double sentPercent) {
-    Pace before = pace;
+    AirtimeThrottle before = pace;
     pace = pace.after(busyPercent, sentPercent);
     if (!pace.equals(before)) {
       mesh.cell().paced(radio.node());

@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.api;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/**
+ * Formats the times at which machines should be back. {@link #exact} is for the answer to a command
+ * with a time, {@link #text} for sentences and tables.
+ */
+public final class ReturnTimeFormat {
+  private static final int WEEK_DAYS = 6;
+  private static final int YEAR_DAYS = 300;
+
+  private static final DateTimeFormatter TODAY = format("HH:mm");
+  private static final DateTimeFormatter THIS_WEEK = format("EEE HH:mm");
+  private static final DateTimeFormatter THIS_YEAR = format("d MMM HH:mm");
+  private static final DateTimeFormatter LATER = format("d MMM yyyy");
+  private static final DateTimeFormatter EXACT = format("EEE d MMM yyyy, HH:mm");
+
+  private ReturnTimeFormat() {}
+
+  private static DateTimeFormatter format(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
+  }
+
+  /** Returns {@code 18:00}, {@code Mon 18:00}, {@code 24 Dec 18:00} or {@code 24 Dec 2028}. */
+  public static String text(Instant time, Instant now, ZoneId zone) {
+    ZonedDateTime then = time.atZone(zone);
+    long days = ChronoUnit.DAYS.between(now.atZone(zone).toLocalDate(), then.toLocalDate());
+    DateTimeFormatter format =
+        days == 0
+            ? TODAY
+            : Math.abs(days) <= WEEK_DAYS
+                ? THIS_WEEK
+                : Math.abs(days) <= YEAR_DAYS ? THIS_YEAR : LATER;
+    return then.format(format);
+  }
+
+  /** Returns {@code Thu 24 Dec 2026, 18:00}. */
+  public static String exact(Instant time, ZoneId zone) {
+    return time.atZone(zone).format(EXACT);
+  }
+}

@@ -1,0 +1,199 @@
+package io.echofield.swarmkit.app.ledger;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.Agent;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.FileErrors;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.carry.BundleFiles;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.JournalRepair;
+import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.store.mapdb.Progress;
+import io.echofield.swarmkit.store.mapdb.StoreCheck;
+import io.echofield.swarmkit.store.mapdb.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.StoreView;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Maintains a ledger from outside the node: checks, copies, repairs and compacts it. Checking and
+ * copying work beside a running agent; repairing and compacting need exclusive use of the folder.
+ */
+public final class LedgerMaintenance {
+  private final Path folder;
+  private final String holder;
+  private final Identity identity;
+  private final EntryWire codec;
+  private final LedgerFiles files;
+
+  private LedgerMaintenance(Path folder, String holder, Identity identity) {
+    this.folder = folder;
+    this.holder = holder;
+    this.identity = identity;
+    this.codec = new EntryWire(identity.hash());
+    this.files = new LedgerFiles(folder, codec);
+  }
+
+  /**
+   * Opens the ledger in a data folder.
+   *
+   * @param swarm the name of the swarm; the IDs of an open swarm depend on it
+   * @param holder names the caller in the message that other programs get meanwhile
+   * @throws AgentException if there is no ledger, or its keys cannot be read
+   */
+  public static LedgerMaintenance of(Path dataDir, String swarm, String holder)
+      throws AgentException {
+    NodeFolders folders = new NodeFolders(dataDir);
+    if (!Files.isDirectory(folders.store())) {
+      throw new AgentException(
+          Exit.UNAVAILABLE,
+          "there is no ledger in " + dataDir,
+          "choose the node with -n or --data-dir");
+    }
+    return new LedgerMaintenance(folders.store(), holder, Identity.load(folders.keys(), swarm));
+  }
+
+  /**
+   * Checks all files of the ledger against each other; changes nothing.
+   *
+   * @throws AgentException if the ledger cannot be read
+   */
+  public StoreCheck.Report verify(Progress progress) throws AgentException {
+    return files.read(
+        progress,
+        view -> {
+          StoreCheck.Report report =
+              StoreCheck.check(view, identity.hash(), new Ed25519Verifier(), progress);
+          return report.good() || !view.stale() ? Optional.of(report) : Optional.empty();
+        });
+  }
+
+  /** A snapshot that was written. */
+  public record Snapshot(Path file, long entries, long bytes) {}
+
+  /**
+   * Writes the whole ledger to a file, which appears only once it is complete and replaces an older
+   * one.
+   *
+   * @param overOthers whether to replace a file that is not a snapshot
+   * @throws AgentException also if the ledger has faults
+   */
+  public Snapshot snapshot(Path file, boolean overOthers, Progress progress) throws AgentException {
+    return new LedgerCopies(files, folder, identity, progress).snapshot(file, overOthers);
+  }
+
+  /**
+   * Writes entries to one or more files that are carried to other nodes.
+   *
+   * @param file the first file; the names of the others derive from it
+   * @param overOthers whether to replace a file that is not a bundle
+   * @param volumeBytesMax the size limit of each file
+   * @param arrivals which entries; empty: all
+   * @throws AgentException if a file cannot be written, or the ledger has faults
+   */
+  public BundleFiles.Written export(
+      Path file,
+      boolean overOthers,
+      long volumeBytesMax,
+      Optional<SeqRanges> arrivals,
+      Progress progress)
+      throws AgentException {
+    return new LedgerCopies(files, folder, identity, progress)
+        .export(file, overOthers, volumeBytesMax, arrivals);
+  }
+
+  /**
+   * What a repair did.
+   *
+   * @param done sentences; empty if there was nothing to do
+   * @param entriesBefore entries that were readable before; -1 if they could not be counted
+   * @param snapshotWhole false if the given snapshot is damaged or from another swarm
+   * @param after the check after the repair
+   */
+  public record Repaired(
+      List<String> done, long entriesBefore, boolean snapshotWhole, StoreCheck.Report after) {}
+
+  /**
+   * Repairs the ledger from the files in its folder and, if given, from a snapshot. Damaged files
+   * are quarantined, not deleted; peers then supply what is still missing.
+   *
+   * @param settings of the node whose ledger it is
+   * @throws AgentException if an agent uses the folder, or the disk fails
+   */
+  public Repaired repair(Settings settings, Optional<Path> snapshot, Progress progress)
+      throws AgentException {
+    long before = entries(progress);
+    List<String> done = new ArrayList<>();
+    try {
+      done.addAll(JournalRepair.repair(folder, codec, holder));
+    } catch (StoreException e) {
+      throw AgentNode.refusal(e);
+    }
+    boolean whole = true;
+    try (Agent node = Agent.offline(settings)) {
+      done.addAll(node.storeNotices());
+      if (snapshot.isPresent()) {
+        whole = from(snapshot.get(), node, done, progress);
+      }
+    }
+    return new Repaired(done, before, whole, verify(progress));
+  }
+
+  /** Returns whether the snapshot was intact to its end, and adds the result to {@code done}. */
+  private boolean from(Path snapshot, Agent node, List<String> done, Progress progress)
+      throws AgentException {
+    List<String> notes = new ArrayList<>();
+    long[] taken = {0};
+    try {
+      notes.addAll(
+          new SnapshotFile(snapshot, identity, progress)
+              .read((entries, proofs) -> taken[0] += node.take(entries, proofs)));
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.UNAVAILABLE,
+          "cannot read the snapshot " + snapshot + ": " + FileErrors.of(e),
+          "name another file",
+          e);
+    }
+    done.addAll(notes);
+    done.add(Texts.format("%d entries were restored from %s", taken[0], snapshot));
+    return notes.isEmpty();
+  }
+
+  private long entries(Progress progress) {
+    try (StoreView view = StoreView.open(folder, codec, progress)) {
+      return view.restored().logs().stream().mapToLong(LogState::count).sum();
+    } catch (UncheckedIOException | StoreException e) {
+      return -1; // the next step reports the fault
+    }
+  }
+
+  /**
+   * Compacts the ledger of a stopped node.
+   *
+   * @throws AgentException if an agent uses the folder, or the disk is full
+   */
+  public NodeStore.Compacted compact(Progress progress) throws AgentException {
+    try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of(holder))) {
+      store.open();
+      return store.compact(progress);
+    } catch (StoreException e) {
+      throw AgentNode.refusal(e);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.app.membership.keys.Secrets;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.http.HubCredentials;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/** Proves to a hub that this node knows the swarm's key or an invitation, and owns its own key. */
+public final class HubLogin implements HubCredentials {
+  private static final String PURPOSE = "echofield http link v1";
+
+  private final Ed25519Signer self;
+  private final Bytes swarmId;
+  private final Supplier<Bytes> secret;
+
+  private HubLogin(Ed25519Signer self, Bytes swarmId, Supplier<Bytes> secret) {
+    this.self = self;
+    this.swarmId = swarmId;
+    this.secret = secret;
+  }
+
+  public static HubLogin member(Identity identity) {
+    return new HubLogin(
+        identity.signer(), identity.swarm().swarmId().bytes(), identity.keys()::currentSwarmKey);
+  }
+
+  /** Returns the passport of a machine that does not know yet which swarm it will join. */
+  public static HubLogin guest(Ed25519Signer self, Bytes accountKey) {
+    return new HubLogin(self, Bytes.EMPTY, () -> accountKey);
+  }
+
+  @Override
+  public Bytes publicKey() {
+    return self.publicKey();
+  }
+
+  @Override
+  public Proof prove(Bytes statement) {
+    Bytes covered = covered(swarmId, statement);
+    return new Proof(mac(secret.get(), covered), self.sign(covered));
+  }
+
+  /** {@code swarmId}: empty for a guest. */
+  public static Bytes covered(Bytes swarmId, Bytes statement) {
+    byte[] purpose = (PURPOSE + "\0").getBytes(StandardCharsets.US_ASCII);
+    return Bytes.copyOf(purpose).concat(swarmId).concat(statement);
+  }
+
+  public static Bytes mac(Bytes secret, Bytes covered) {
+    return Secrets.hmac(secret, covered.toArray());
+  }
+}

@@ -1,0 +1,336 @@
+package io.echofield.swarmkit.app.membership.roster;
+
+import io.echofield.swarmkit.app.membership.keys.KeyRequests;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.Reply;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.time.TokenBucket;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the roster to members that missed a change of the swarm's key.
+ *
+ * <p>Such a member can read no frames, and no other member can read its own. It sends a signed
+ * request. After a random wait, one of the members with a newer roster sends the entries, which are
+ * signed by the authority. Anyone can send such messages, so the number of waiting messages,
+ * checked signatures and answers for each link is limited.
+ *
+ * <p>{@link #received}, {@link #awaitsAnswer} and {@link #removed}: any thread; the rest: the
+ * node's.
+ */
+public final class RosterResender {
+  /** Most messages that wait for the node's thread; further ones are dropped and sent again. */
+  static final int MESSAGES_MAX = 32;
+
+  /** Pause after the first unreadable frame, because the roster may already be on its way. */
+  static final long FIRST_PAUSE_MILLIS = 1_000;
+
+  /** Pause between two requests, doubled after each. */
+  static final long PAUSE_MILLIS = 10_000;
+
+  static final long PAUSE_MILLIS_MAX = 600_000;
+
+  /** Longest wait before an answer, so that mostly one member sends it. */
+  static final long ANSWER_WAIT_MILLIS = 1_000;
+
+  /** Pause between two answers on one link, shorter than that between two requests of a member. */
+  static final long ANSWER_PAUSE_MILLIS = 8_000;
+
+  /** How long this node listens for an answer; it covers the pause between two answers. */
+  private static final long AWAIT_MILLIS = 30_000;
+
+  /** Most requests remembered, so that a repeated copy gets no answer. */
+  static final int NONCES_MAX = 1_024;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RosterResender.class);
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** Tag, length and version of a key answer, and the bytes before the message. */
+  private static final int ANSWER_BYTES = 24;
+
+  /** Tag and length of an entry. */
+  private static final int FIELD_BYTES = 3;
+
+  /** The order in which roster entries are applied. */
+  private static final Comparator<Entry> BY_VERSION =
+      Comparator.comparingInt(RosterResender::version)
+          .thenComparing(Entry::log)
+          .thenComparingLong(Entry::seq);
+
+  // fixed
+  private final KeyRequests requests;
+  private final Author authority;
+  private final EntryCodec codec;
+  private final RandomGenerator random;
+  private final ArrayBlockingQueue<Received> inbox = new ArrayBlockingQueue<>(MESSAGES_MAX);
+
+  // requests of this node
+  private long unreadable;
+
+  /** Whether unreadable frames have arrived since this node has its present key. */
+  private boolean others;
+
+  private boolean late;
+  private long askMono = NEVER;
+  private long askedMono = -PAUSE_MILLIS_MAX;
+  private long pauseMillis = PAUSE_MILLIS;
+  private volatile boolean removed;
+  private volatile long awaitMono = NEVER;
+
+  // answers of this node
+  private final SortedMap<LinkName, Answer> answers = new TreeMap<>();
+  private final SortedMap<LinkName, Long> answeredMono = new TreeMap<>();
+  private final SortedSet<LinkName> yielded = new TreeSet<>();
+  private final Map<Bytes, Boolean> nonces =
+      new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Bytes, Boolean> eldest) {
+          return size() > NONCES_MAX;
+        }
+      };
+  private final TokenBucket checks = new TokenBucket(64, 8);
+
+  private record Received(LinkName link, EnrolMessage message) {}
+
+  /** A waiting answer with the entries from this version on. */
+  private record Answer(long atMono, int fromVersion) {}
+
+  /** {@code authority}: the author of the roster's entries. */
+  public RosterResender(
+      KeyRequests requests, Author authority, EntryCodec codec, RandomGenerator random) {
+    this.requests = requests;
+    this.authority = authority;
+    this.codec = codec;
+    this.random = random;
+  }
+
+  /** Queues a request or an answer; a full inbox drops it. Any thread. */
+  public void received(LinkName link, EnrolMessage message) {
+    boolean unused = inbox.offer(new Received(link, message));
+  }
+
+  /** Whether this node has asked for the roster just now. */
+  public boolean awaitsAnswer() {
+    return awaitMono != NEVER;
+  }
+
+  /** Whether the current roster removed this node from the swarm. */
+  public boolean removed() {
+    return removed;
+  }
+
+  /** Whether this node received the roster by a request, so that the others use its key already. */
+  boolean isLate() {
+    return late;
+  }
+
+  /** Call when the swarm's key changed here. Unreadable frames may now come from late members. */
+  void keyChanged(long nowMono) {
+    others = false;
+    late = false;
+    pauseMillis = PAUSE_MILLIS;
+    askMono = NEVER;
+    askedMono = nowMono;
+  }
+
+  /** Handles a message and sends what is due; returns when to call again. */
+  long attend(NodeDriver driver, SwarmNode node, Now now) {
+    long mono = now.monoMillis();
+    boolean gone = node.roster().revoked().containsKey(node.self());
+    if (gone && !removed) {
+      LOG.warn("roster={} member=removed next=\"echofield join CODE\"", node.roster().version());
+    }
+    removed = gone;
+    Received received = inbox.poll();
+    if (received != null && checks.take(1, mono)) {
+      take(received, driver, node, mono);
+    }
+    ask(driver, node, mono);
+    answer(driver, node, mono);
+    return inbox.isEmpty() ? dueMono() : mono;
+  }
+
+  private long dueMono() {
+    long due = Math.min(askMono, awaitMono);
+    for (Answer answer : answers.values()) {
+      due = Math.min(due, answer.atMono());
+    }
+    return due;
+  }
+
+  private void take(Received received, NodeDriver driver, SwarmNode node, long mono) {
+    if (received.message() instanceof EnrolMessage.KeyRequest request) {
+      takeRequest(received.link(), request, node, mono);
+    } else if (received.message() instanceof EnrolMessage.KeyAnswer answer) {
+      takeAnswer(received.link(), answer, driver, node, mono);
+    }
+  }
+
+  private void takeRequest(
+      LinkName link, EnrolMessage.KeyRequest request, SwarmNode node, long mono) {
+    RosterBook roster = node.roster();
+    boolean hasAsMany =
+        request.rosterVersion() >= roster.version() && request.rosterItems() >= roster(node).size();
+    // After two changes during a partition, both sides have equal versions but different keys.
+    boolean apart = others && request.rosterVersion() == roster.version();
+    if ((hasAsMany && !apart)
+        || request.author().equals(node.self())
+        || nonces.containsKey(request.nonce())
+        || !roster.vouchesFor(request.author())
+        || !requests.isValid(request, roster.publicKey(request.author()).orElseThrow())) {
+      return;
+    }
+    nonces.put(request.nonce(), true);
+    long earliest = answeredMono.getOrDefault(link, -ANSWER_PAUSE_MILLIS) + ANSWER_PAUSE_MILLIS;
+    long atMono = Math.max(earliest, mono + random.nextLong(ANSWER_WAIT_MILLIS));
+    answers.merge(
+        link,
+        new Answer(atMono, request.rosterVersion()),
+        (a, b) -> new Answer(a.atMono(), Math.min(a.fromVersion(), b.fromVersion())));
+  }
+
+  /** Takes new roster entries, and drops the whole message if one of them is invalid. */
+  private void takeAnswer(
+      LinkName link, EnrolMessage.KeyAnswer answer, NodeDriver driver, SwarmNode node, long mono) {
+    List<Entry> fresh = new ArrayList<>();
+    for (Bytes canonical : answer.entries()) {
+      if (!(codec.decode(canonical) instanceof Decoded.Accepted<Entry> decoded)
+          || !(decoded.value().body() instanceof Body.RosterItem)
+          || !decoded.value().author().equals(authority)) {
+        return;
+      }
+      if (!node.ledger().reader().contains(decoded.value().id())) {
+        if (!node.roster().valid(decoded.value())) {
+          boolean unused = checks.take(8, mono);
+          return;
+        }
+        fresh.add(decoded.value());
+      }
+    }
+    if (fresh.isEmpty() && answer.rosterVersion() >= node.roster().version()) {
+      yieldTo(link);
+    } else if (!fresh.isEmpty()) {
+      LOG.info("link={} roster_entries={} roster={}", link, fresh.size(), answer.rosterVersion());
+      late = true;
+      CompletableFuture<Reply.Result> unused = driver.command(new Command.ImportEntries(fresh));
+    }
+  }
+
+  /** Leaves the answer to another member. After a further request this node answers, too. */
+  private void yieldTo(LinkName link) {
+    if (answers.containsKey(link) && yielded.add(link)) {
+      answers.remove(link);
+    }
+  }
+
+  private void ask(NodeDriver driver, SwarmNode node, long mono) {
+    long count = node.rejections().counts().getOrDefault(FrameCodec.WRONG_MAC, 0L);
+    if (count != unreadable) {
+      unreadable = count;
+      others = true;
+      if (askMono == NEVER) {
+        boolean quiet = mono - askedMono > 2 * pauseMillis;
+        pauseMillis = quiet ? PAUSE_MILLIS : pauseMillis;
+        askMono = Math.max(mono + FIRST_PAUSE_MILLIS, askedMono + pauseMillis);
+      }
+    }
+    if (removed) {
+      askMono = NEVER;
+    }
+    if (mono >= awaitMono) {
+      awaitMono = NEVER;
+    }
+    if (mono >= askMono) {
+      awaitMono = mono + AWAIT_MILLIS;
+      askMono = NEVER;
+      askedMono = mono;
+      pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+      int version = (int) node.roster().version();
+      LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
+      driver.postAll(EnrolWire.encode(requests.make(version, roster(node).size(), random)));
+    }
+  }
+
+  private void answer(NodeDriver driver, SwarmNode node, long mono) {
+    for (LinkName link : List.copyOf(answers.keySet())) {
+      Answer answer = answers.get(link);
+      if (mono >= answer.atMono()) {
+        answers.remove(link);
+        yielded.remove(link);
+        answeredMono.put(link, mono);
+        List<Entry> entries =
+            roster(node).stream().filter(e -> version(e) >= answer.fromVersion()).toList();
+        driver.links().stream()
+            .filter(candidate -> candidate.name().equals(link))
+            .findFirst()
+            .ifPresent(to -> send(driver, to, (int) node.roster().version(), entries));
+      }
+    }
+  }
+
+  private static void send(NodeDriver driver, Link link, int version, List<Entry> entries) {
+    int bytesMax = link.limits().frameBytesMax() - ANSWER_BYTES;
+    List<Bytes> message = new ArrayList<>();
+    int bytes = 0;
+    for (Entry entry : entries) {
+      int more = entry.canonical().size() + FIELD_BYTES;
+      if (bytes + more > bytesMax && !message.isEmpty()) {
+        driver.post(link.name(), EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
+        message.clear();
+        bytes = 0;
+      }
+      message.add(entry.canonical());
+      bytes += more;
+    }
+    if (!message.isEmpty()) {
+      driver.post(link.name(), EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
+    }
+    LOG.info(
+        "link={} action=send-roster entries={} roster={}", link.name(), entries.size(), version);
+  }
+
+  /** Returns the authority's verified roster entries, in the order of versions. */
+  private List<Entry> roster(SwarmNode node) {
+    return node.ledger().reader().live(TaskKey.ROSTER).stream()
+        .filter(StoredEntry::proven)
+        .map(StoredEntry::entry)
+        .filter(entry -> entry.author().equals(authority))
+        .sorted(BY_VERSION)
+        .toList();
+  }
+
+  private static int version(Entry entry) {
+    return entry.body() instanceof Body.RosterItem item ? item.version() : 0;
+  }
+}

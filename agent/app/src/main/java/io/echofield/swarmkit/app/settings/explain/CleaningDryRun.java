@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
+import io.echofield.swarmkit.remedy.host.CleanableFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Lets the handler that cleans folders say what it would delete at this moment. Deletes nothing,
+ * and uses only the rights of this user.
+ */
+public final class CleaningDryRun {
+  /** For all folders together; a disk may be slow, or hang. */
+  private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
+
+  /** How much later the handler may end than it was asked to. */
+  private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private static final String UNTIL = "until";
+
+  private final Settings settings;
+  private final long deadlineNanos = System.nanoTime() + NANOS_MAX;
+  private final Map<ActionName, Optional<Told>> told = new TreeMap<>();
+
+  /** Looks at nothing yet; the time limit begins now. */
+  public CleaningDryRun(Settings settings) {
+    this.settings = settings;
+  }
+
+  /**
+   * What an action would do.
+   *
+   * @param isRefused whether the handler refuses to clean, or fails
+   * @param text a whole sentence, or the reason without a full stop
+   */
+  public record Told(boolean isRefused, String text) {}
+
+  /** Returns the answer for an action; empty if it cleans nothing, or its folder is not there. */
+  public Optional<Told> of(ActionName name) {
+    return told.computeIfAbsent(
+        name,
+        asked ->
+            settings.remediation().actions().stream()
+                .filter(action -> action.name().equals(asked))
+                .filter(action -> action.handler().equals(CleanDirectoryHandler.NAME))
+                .findFirst()
+                .flatMap(this::rehearsed));
+  }
+
+  private Optional<Told> rehearsed(Action action) {
+    SortedMap<String, String> parameters =
+        new ActionCatalog(List.of(action))
+            .check(action.name(), Map.of())
+            .fold(TreeMap::new, reason -> new TreeMap<>(ActionText.given(action)));
+    // Otherwise a disk that has enough space now would hide what goes when it has not.
+    boolean isPart = parameters.remove(UNTIL) != null;
+    Path folder = Path.of(parameters.getOrDefault("path", "/"));
+    if (ThisUser.isBlindTo(folder) || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
+      return Optional.of(unknown(ThisUser.name() + " may not look into " + folder));
+    }
+    if (!Files.isDirectory(folder)) {
+      return Optional.empty();
+    }
+    Told told = run(folder, parameters, isPart);
+    return Optional.of(
+        CleanableFolder.rehearsal(parameters, settings.dataDir())
+            .filter(why -> !told.isRefused())
+            .map(why -> new Told(false, told.text() + " It only says so: " + why + "."))
+            .orElse(told));
+  }
+
+  /**
+   * Asks on a thread of its own, since a call to a lost network disk may never return.
+   *
+   * @param isPart whether the action may stop before it deleted all
+   */
+  private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
+    CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+    Daemons.start("rehearsal", () -> clean(parameters, result));
+    long left = deadlineNanos - System.nanoTime() + GRACE_NANOS;
+    try {
+      return new Told(
+          false,
+          result
+              .get(Math.max(0, left), TimeUnit.NANOSECONDS)
+              .map(files -> "It would delete " + (isPart ? "at most " : "") + files + ".")
+              .orElse("It would delete nothing in " + folder + " now."));
+    } catch (ExecutionException e) {
+      return new Told(true, String.valueOf(e.getCause().getMessage()));
+    } catch (TimeoutException e) {
+      return unknown(folder + " takes too long to read");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return unknown("the command was interrupted");
+    }
+  }
+
+  private static Told unknown(String why) {
+    return new Told(false, "What it would delete is not known: " + why + ".");
+  }
+
+  private void clean(
+      SortedMap<String, String> parameters, CompletableFuture<Optional<String>> result) {
+    try {
+      result.complete(
+          new CleanDirectoryHandler(
+                  settings.dataDir(),
+                  Path.of(System.getProperty("user.home")),
+                  InstantSource.system(),
+                  new Mounts())
+              .rehearse(parameters, deadlineNanos));
+    } catch (RemedyException | RuntimeException e) {
+      result.completeExceptionally(e);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.DropLinkSetting;
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.HttpLinkSetting;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.PasswordFile;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.SettingKey;
+import io.echofield.swarmkit.check.host.TemperatureCheck;
+import io.echofield.swarmkit.machine.Interfaces;
+import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
+import io.echofield.swarmkit.remedy.host.CleanableFolder;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import io.echofield.swarmkit.security.UnixPermissions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what would stop an agent, a link, a check or a repair on this machine although the settings
+ * are correct: the configuration may have been written for another machine.
+ */
+public final class Preflight {
+  /** A board may have dozens of sensors. */
+  private static final int NAMES_MAX = 12;
+
+  private final Predicate<Path> isUnprotected;
+  private final ServicePreflight services;
+  private final Path sys;
+
+  /**
+   * Looks at nothing yet.
+   *
+   * @param isUnprotected whether a folder lies where no file can be private
+   * @param sys {@code /sys}
+   */
+  Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
+    this.isUnprotected = isUnprotected;
+    this.services = services;
+    this.sys = sys;
+  }
+
+  /** Those of this machine; to try what a disk can, a file may be made and removed again. */
+  public static Preflight ofThisMachine() {
+    return new Preflight(
+        folder -> {
+          try {
+            return UnixPermissions.areMissing(folder);
+          } catch (IOException e) {
+            return false; // opening the folder reports the reason
+          }
+        },
+        new ServicePreflight(new Services(), new Interfaces()),
+        Path.of("/sys"));
+  }
+
+  /** Lines for the user, in the order of the configuration. */
+  public List<String> lines(
+      Settings settings, Map<String, EffectiveSetting> chosen, Optional<Path> file) {
+    List<String> lines = new ArrayList<>();
+    BiConsumer<String, String> add =
+        (key, line) -> lines.add(chosen.get(key).origin().text() + ": " + line);
+    dataFolder(settings).forEach(line -> add.accept(SettingKey.DATA_DIR.name(), line));
+    for (LinkSetting link : settings.links()) {
+      link(link)
+          .map(why -> why + "; the link " + link.name() + " stays down without that")
+          .ifPresent(line -> add.accept("links." + link.name(), line));
+    }
+    settings
+        .proxy()
+        .passwordFile()
+        .flatMap(Preflight::unreadable)
+        .map(why -> why + "; nothing goes through the proxy without that")
+        .ifPresent(line -> add.accept(SettingKey.PROXY_PASSWORD.name(), line));
+    sensors(settings).ifPresent(line -> add.accept(SettingKey.CHECK_SENSORS_IGNORED.name(), line));
+    services.lines(settings).forEach(add);
+    ProgramPreflight.lines(settings).forEach(add);
+    for (Action action : settings.remediation().actions()) {
+      String key = "remediation.actions." + action.name();
+      if (!chosen.get(key).origin().equals(Origin.DEFAULT)) {
+        cleaning(action, settings.dataDir()).ifPresent(why -> add.accept(key, action.name() + why));
+      }
+    }
+    lines.addAll(OrderSentences.obstacles(settings));
+    NoticePreflight.ofDestinations(settings.notices(), file)
+        .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
+    NoticePreflight.ofAlive(settings.notices())
+        .forEach(line -> add.accept(SettingKey.ALIVE.name(), line));
+    return lines;
+  }
+
+  private List<String> dataFolder(Settings settings) {
+    List<String> lines = new ArrayList<>();
+    Path folder = settings.dataDir();
+    Path nearest = NodeFolders.nearest(folder);
+    if (!settings.unprotectedData() && isUnprotected.test(nearest)) {
+      lines.add(
+          "agent run refuses "
+              + folder
+              + " on this machine, because its file system has no Unix rights; choose another "
+              + "folder, or see unprotected_data");
+    }
+    if (!Files.isWritable(nearest)) {
+      lines.add(
+          "agent run will fail: %s may not write in %s, for the data folder %s"
+              .formatted(ThisUser.name(), nearest, folder));
+    }
+    return lines;
+  }
+
+  /** Sensors to ignore that this machine does not have. */
+  private Optional<String> sensors(Settings settings) {
+    Collection<String> known = TemperatureCheck.sensorNames(sys);
+    List<String> missing =
+        settings.checks().ignoredSensors().stream().filter(name -> !known.contains(name)).toList();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        known.isEmpty()
+            ? "it has none"
+            : "its names are " + known.stream().limit(NAMES_MAX).collect(Collectors.joining(", "));
+    return Optional.of(
+        "there is no sensor " + String.join(" or ", missing) + " on this machine; " + names);
+  }
+
+  /**
+   * Why the folder of a cleaning is missing here or leads elsewhere, to follow the action's name.
+   */
+  private static Optional<String> cleaning(Action action, Path data) {
+    // What only root sees is there for an action as root.
+    if (!action.handler().equals(CleanDirectoryHandler.NAME)
+        || ProgramHandler.isAsRoot(action.fixed())) {
+      return Optional.empty();
+    }
+    String path = action.fixed().get("path");
+    String mayNot = " will fail: " + ThisUser.name() + " may not ";
+    if (ThisUser.isBlindTo(Path.of(path))) {
+      return Optional.of(mayNot + "look into " + Path.of(path) + "; write as: root");
+    }
+    try {
+      Path folder = CleanableFolder.check(path, data, Path.of(System.getProperty("user.home")));
+      return Files.isWritable(folder)
+          ? Optional.empty()
+          : Optional.of(mayNot + "delete in " + folder + "; write as: root");
+    } catch (RemedyException e) {
+      return Optional.of(" will fail on this machine: " + e.getMessage());
+    }
+  }
+
+  /** Why a link cannot work for this user, with what to do. */
+  private static Optional<String> link(LinkSetting link) {
+    Optional<String> secret =
+        password(link).flatMap(Preflight::unreadable).or(() -> clientFile(link));
+    if (secret.isPresent()) {
+      return secret;
+    }
+    return link instanceof DropLinkSetting drop
+            && Files.isDirectory(drop.folder())
+            && !Files.isWritable(drop.folder())
+        ? Optional.of(ThisUser.name() + " cannot write into " + drop.folder())
+        : Optional.empty();
+  }
+
+  private static Optional<String> unreadable(Path passwordFile) {
+    return Files.isReadable(passwordFile)
+        ? noPassword(passwordFile)
+        : Optional.of(
+            Files.exists(passwordFile)
+                ? ThisUser.name() + " cannot read the password file " + passwordFile
+                : "there is no password file " + passwordFile + " on this machine");
+  }
+
+  /** Leaves a pipe alone: reading it would wait, and take the password from the agent. */
+  private static Optional<String> noPassword(Path file) {
+    try {
+      if (Files.isRegularFile(file) || Files.isDirectory(file)) {
+        String unused = PasswordFile.read(file);
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  /** Why a link cannot present its certificate. */
+  private static Optional<String> clientFile(LinkSetting link) {
+    Client client = ClientKeyFaults.client(link);
+    return Stream.concat(client.certificate().stream(), client.key().stream())
+        .filter(file -> !Files.isReadable(file))
+        .findFirst()
+        .map(
+            file ->
+                Files.exists(file)
+                    ? ThisUser.name() + " cannot read " + file
+                    : "there is no file " + file + " on this machine");
+  }
+
+  private static Optional<Path> password(LinkSetting link) {
+    return link.fold(
+        MqttLinkSetting::passwordFile,
+        drop -> Optional.empty(),
+        HttpLinkSetting::passwordFile,
+        radio -> Optional.empty());
+  }
+}

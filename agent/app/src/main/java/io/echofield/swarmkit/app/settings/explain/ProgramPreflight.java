@@ -1,0 +1,143 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.root.RootActions;
+import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.Plugin;
+import io.echofield.swarmkit.check.host.ServiceProbe;
+import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.RootFiles;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds programs that this user cannot run, and actions for which it lacks the rights. */
+final class ProgramPreflight {
+  /** Parameters of actions that name a program. */
+  private static final List<String> PROGRAMS = List.of("command", "program", "mail");
+
+  /** Programs of mailers that work only with the rights of their own file. */
+  private static final Path POSTDROP = Path.of("/usr/sbin/postdrop");
+
+  private static final List<String> MANAGERS = List.of("systemctl", "service", "invoke-rc.d");
+
+  private static final int SET_USER_OR_GROUP = 06000;
+  private static final Path STATUS = Path.of("/proc/self/status");
+
+  private ProgramPreflight() {}
+
+  /** Returns lines for the user, by the keys of the settings. */
+  static Map<String, String> lines(Settings settings) {
+    Map<String, String> lines = new LinkedHashMap<>();
+    for (NamedCheck check : settings.checks().named()) {
+      if (check.subject() instanceof LocalService service
+          && service.proof() instanceof ServiceProbe.WrittenFile written
+          && ThisUser.isBlindTo(written.file())) {
+        lines.put(
+            "health.checks.service." + check.name(),
+            "the check "
+                + check.name()
+                + " cannot look: "
+                + ThisUser.name()
+                + " may not see "
+                + written.file());
+      }
+      if (check.subject() instanceof Plugin plugin) {
+        fault(plugin.command().get(0))
+            .ifPresent(
+                why ->
+                    lines.put(
+                        "health.checks.plugin." + check.name(),
+                        "the check " + check.name() + " cannot look: " + why));
+      }
+    }
+    for (Action action : settings.remediation().actions()) {
+      RootActions.obstacle(action)
+          .or(() -> program(action))
+          .ifPresent(
+              why ->
+                  lines.put(
+                      "remediation.actions." + action.name(),
+                      action.name() + " will fail: " + why));
+    }
+    return lines;
+  }
+
+  private static Optional<String> program(Action action) {
+    if (ProgramHandler.isAsRoot(action.fixed())) {
+      return CommandLine.read(action.fixed().getOrDefault("command", ""))
+          .fold(ProgramPreflight::notRoots, reason -> Optional.empty());
+    }
+    return PROGRAMS.stream()
+        .flatMap(name -> Stream.ofNullable(action.fixed().get(name)))
+        .flatMap(
+            text -> CommandLine.read(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
+        .flatMap(line -> fault(line.words().get(0)).or(() -> rights(action, line)).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> notRoots(CommandLine line) {
+    try {
+      RootFiles.checkCommand(line.words());
+      return Optional.empty();
+    } catch (AccessDeniedException e) {
+      return Optional.empty(); // only root sees it
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  static Optional<String> fault(String program) {
+    try {
+      Program.check(program);
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  /** Names an action that works only as root. */
+  private static Optional<String> rights(Action action, CommandLine line) {
+    Path program = Path.of(line.words().get(0));
+    boolean isMail = action.fixed().containsKey("mail");
+    if (gainsNoRights() && (givesRights(program) || (isMail && givesRights(POSTDROP)))) {
+      return Optional.of(
+          program
+              + " needs rights that a service does not get; "
+              + (isMail ? "use a webhook or a topic" : "write as: root"));
+    }
+    boolean manages =
+        program.startsWith("/etc/init.d")
+            || MANAGERS.contains(String.valueOf(program.getFileName()));
+    return manages && !ThisUser.isRoot()
+        ? Optional.of("only root may do that; write {restart: NAME}, or as: root")
+        : Optional.empty();
+  }
+
+  private static boolean givesRights(Path program) {
+    try {
+      return ((Integer) Files.getAttribute(program, "unix:mode") & SET_USER_OR_GROUP) != 0;
+    } catch (IOException e) {
+      return false; // it is not installed
+    }
+  }
+
+  private static boolean gainsNoRights() {
+    try {
+      return Files.readAllLines(STATUS).stream().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
+    } catch (IOException e) {
+      return false; // not Linux
+    }
+  }
+}

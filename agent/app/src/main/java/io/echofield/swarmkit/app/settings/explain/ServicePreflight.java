@@ -1,0 +1,172 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.check.host.ServiceProbe;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.Interfaces;
+import io.echofield.swarmkit.machine.Service;
+import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds services that a configuration names and this machine does not have, because of a typing
+ * mistake or because the file is for another machine, and services that a rule would start again
+ * after an operator stopped them.
+ */
+final class ServicePreflight {
+  /** For all services together; later ones are left out. */
+  private static final long LOOK_SECONDS_MAX = 10;
+
+  private static final String CHECKS = "health.checks.service.";
+
+  private final Services services;
+  private final Interfaces interfaces;
+
+  /**
+   * Where a service is named first, and what does not work without it.
+   *
+   * @param key of the setting
+   */
+  private record Use(String key, List<String> lacks) {}
+
+  ServicePreflight(Services services, Interfaces interfaces) {
+    // People expect that only the configuration is checked.
+    this.services = services.withoutAskingScripts();
+    this.interfaces = interfaces;
+  }
+
+  /** Returns lines for the user, by the keys of the settings that name the services. */
+  Map<String, String> lines(Settings settings) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
+    Map<String, Use> absent = new LinkedHashMap<>();
+    Map<String, Use> unseen = new LinkedHashMap<>();
+    for (Map.Entry<String, Use> use : uses(settings).entrySet()) {
+      Optional<Optional<Service>> seen =
+          System.nanoTime() - deadline < 0
+              ? answer(() -> services.look(use.getKey(), deadline))
+              : Optional.empty();
+      if (seen.isPresent() && seen.get().isEmpty()) {
+        absent.put(use.getKey(), use.getValue());
+      } else if (seen.isPresent() && seen.get().get().life() == Service.Life.UNSEEN) {
+        unseen.put(use.getKey(), use.getValue());
+      }
+    }
+    Collection<String> known = new ArrayList<>();
+    if (!absent.isEmpty()) {
+      answer(() -> services.names(deadline)).ifPresent(known::addAll);
+    }
+    Map<String, String> lines = new LinkedHashMap<>();
+    absent.forEach(
+        (name, use) ->
+            lines.put(
+                use.key(),
+                "there is no service "
+                    + name
+                    + " on this machine, so "
+                    + String.join(" and ", use.lacks())
+                    + nearest(name, known)));
+    unseen.forEach(
+        (name, use) -> {
+          if (use.key().startsWith(CHECKS)) {
+            lines.put(
+                use.key(),
+                "/etc/init.d/"
+                    + name
+                    + " has neither a status nor a pid file, so this node cannot tell a stop from a"
+                    + " crash and starts "
+                    + name
+                    + " after neither; let its start write the process number to /run/"
+                    + name
+                    + ".pid, and its stop remove that file");
+          }
+        });
+    for (Action action : restartedByRules(settings)) {
+      String name = action.fixed().get("service");
+      if (!absent.containsKey(name) && hidesStops(name, deadline)) {
+        lines.putIfAbsent(
+            "remediation.actions." + action.name(),
+            "if you stop "
+                + name
+                + ", this node starts it again, because its script leaves the pid file as a crash"
+                + " does; let its stop remove it (--remove-pidfile, or rm), or type first: echofield"
+                + " agent pause");
+      }
+    }
+    return lines;
+  }
+
+  private static List<Action> restartedByRules(Settings settings) {
+    List<ActionName> steps =
+        settings.remediation().rules().stream().flatMap(rule -> rule.steps().stream()).toList();
+    return settings.remediation().actions().stream()
+        .filter(action -> action.handler().equals(RestartHandler.NAME))
+        .filter(action -> action.fixed().containsKey("service") && steps.contains(action.name()))
+        .toList();
+  }
+
+  private Map<String, Use> uses(Settings settings) {
+    Map<String, Use> uses = new LinkedHashMap<>();
+    for (NamedCheck check : settings.checks().named()) {
+      if (check.subject() instanceof LocalService local) {
+        String lack =
+            local.proof() instanceof ServiceProbe.Running
+                ? "the check " + check.name() + " cannot look"
+                : "the check " + check.name() + " sees only its proof of life";
+        add(uses, local.service(), CHECKS + check.name(), lack);
+      }
+    }
+    for (Action action : settings.remediation().actions()) {
+      for (String name : OwnServices.names(List.of(), List.of(action))) {
+        if (!interfaces.has(name)) {
+          add(uses, name, "remediation.actions." + action.name(), action.name() + " will fail");
+        }
+      }
+    }
+    return uses;
+  }
+
+  private static void add(Map<String, Use> uses, String name, String key, String lack) {
+    uses.computeIfAbsent(name, first -> new Use(key, new ArrayList<>())).lacks().add(lack);
+  }
+
+  private interface Question<T> {
+    T ask() throws IOException, InterruptedException;
+  }
+
+  /** Returns empty if the manager of the services gives no answer, so that nobody knows. */
+  private static <T> Optional<T> answer(Question<T> question) {
+    try {
+      return Optional.of(question.ask());
+    } catch (IOException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private boolean hidesStops(String name, long deadlineNanos) {
+    return System.nanoTime() - deadlineNanos < 0
+        && answer(() -> services.hidesStops(name, deadlineNanos)).orElse(false);
+  }
+
+  private static String nearest(String name, Collection<String> known) {
+    return Wording.misspelt(name, known)
+        .or(() -> known.stream().filter(other -> other.startsWith(name)).findFirst())
+        .map(near -> "; the nearest is " + near)
+        .orElse("");
+  }
+}

@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.app.shared;
+
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The shared settings that a ledger announces. Equal ledgers give equal books.
+ *
+ * @param shares those of operators, the newest first. What a removed operator shared before its
+ *     removal stays, like its other work
+ * @param ignored the newest one of each member that is no operator
+ */
+record SharedVersions(List<Share> shares, List<Share> ignored) {
+  /** Tasks that are read in one step of the node's thread. */
+  private static final int PAGE_TASKS = 100;
+
+  private static final TaskFilter HEADS =
+      new TaskFilter(Optional.empty(), Optional.of(SettingsTasks.HEAD), Optional.empty());
+
+  /** Reads the ledger in small steps. Any thread but the node's own. */
+  static SharedVersions read(NodeDriver driver) {
+    while (!ask(driver, node -> node.ledger().listNext())) {
+      // continue until all tasks are computed
+    }
+    SortedSet<Share> shares = new TreeSet<>(Share.NEWEST_FIRST);
+    Map<Author, Share> ignored = new TreeMap<>();
+    List<TaskPlace> page = List.of();
+    do {
+      Optional<TaskPlace> after = page.stream().reduce((one, next) -> next);
+      page = ask(driver, node -> page(node, after, shares, ignored));
+    } while (page.size() == PAGE_TASKS);
+    return new SharedVersions(List.copyOf(shares), List.copyOf(ignored.values()));
+  }
+
+  private static List<TaskPlace> page(
+      SwarmNode node, Optional<TaskPlace> after, Set<Share> shares, Map<Author, Share> ignored) {
+    List<TaskPlace> page = node.ledger().page(HEADS, after, PAGE_TASKS);
+    for (TaskPlace place : page) {
+      Optional<Share> share =
+          node.ledger()
+              .task(place.task())
+              .filter(task -> HEADS.fits(task) && task.counts())
+              .flatMap(Share::of)
+              // A stolen key must leave a higher number to the operators that remain.
+              .filter(
+                  one -> one.number() < Share.NUMBER_MAX || node.ledger().mayWrite(one.author()));
+      if (share.isPresent() && node.ledger().operator(share.get().author())) {
+        shares.add(share.get());
+      } else if (share.isPresent() && node.roster().member(share.get().author()).isPresent()) {
+        ignored.putIfAbsent(share.get().author(), share.get());
+      }
+    }
+    return page;
+  }
+
+  static <T> T ask(NodeDriver driver, Function<SwarmNode, T> question) {
+    return NodeAnswers.await(driver.query(question));
+  }
+
+  /** Returns for each label all that was shared for it, the newest first. */
+  SortedMap<String, List<Share>> byLabel() {
+    return shares.stream()
+        .collect(Collectors.groupingBy(Share::label, TreeMap::new, Collectors.toList()));
+  }
+
+  long nextNumber() {
+    return shares.isEmpty() ? 1 : Math.min(Share.NUMBER_MAX, shares.get(0).number() + 1);
+  }
+}

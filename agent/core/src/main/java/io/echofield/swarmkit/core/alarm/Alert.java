@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.core.alarm;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that people should be told now.
+ *
+ * @param alarm the incident's record; empty if people were told nothing of it yet
+ * @param number the same in all messages about one incident
+ * @param subject the broken link that caused an absence, the critical readings, or the stalled
+ *     task; may be empty
+ * @param machines those that the message is about
+ * @param others if only some machines are back: when it began those that are, later those that are
+ *     still missing
+ * @param over where the machine was last reachable: a link or another machine; may be empty
+ * @param sinceMillis when it began
+ * @param untilMillis when it ended; 0 if it lasts
+ * @param times how often this happened to the machine within a day, with this time
+ */
+public record Alert(
+    Stage stage,
+    Optional<TaskKey> alarm,
+    String number,
+    Kind kind,
+    String subject,
+    List<AlertedMachine> machines,
+    List<AlertedMachine> others,
+    String over,
+    long sinceMillis,
+    long untilMillis,
+    int times) {
+  /** What the message is for. */
+  public enum Stage {
+    /** People do not know of the incident, which may be over already. */
+    BEGUN,
+    /** They know, and nothing changed for a day. */
+    LASTS,
+    /** Machines are back. */
+    BACK
+  }
+
+  public Alert {
+    machines = List.copyOf(machines);
+    others = List.copyOf(others);
+  }
+
+  /** Returns what tells this statement from others. */
+  public String key() {
+    return number + " " + stage;
+  }
+}

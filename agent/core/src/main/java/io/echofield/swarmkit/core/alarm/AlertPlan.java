@@ -1,0 +1,24 @@
+package io.echofield.swarmkit.core.alarm;
+
+import io.echofield.swarmkit.core.node.Command;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What this node has to do about messages to people.
+ *
+ * @param statements to tell people now; report each success with {@link AlarmWatch#sent}
+ * @param records to write into the ledger; report each success with {@link AlarmWatch#recorded}
+ * @param waits whether something may have to be told soon, so that the caller should find out
+ *     whether a message could leave
+ */
+public record AlertPlan(List<Alert> statements, SortedMap<String, Command> records, boolean waits) {
+  static final AlertPlan NOTHING = new AlertPlan(List.of(), new TreeMap<>(), false);
+
+  public AlertPlan {
+    statements = List.copyOf(statements);
+    records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
+  }
+}

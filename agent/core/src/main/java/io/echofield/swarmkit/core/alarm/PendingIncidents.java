@@ -1,0 +1,339 @@
+package io.echofield.swarmkit.core.alarm;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.Command;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The incidents that nobody has reported to people yet, as far as this node knows. */
+final class PendingIncidents {
+  /** With more incidents than this, new ones wait until others are reported. */
+  static final int WAITING_MAX = 1_000;
+
+  private static final int NUMBER_CHARACTERS = 4;
+
+  /** Readings in one incident; further ones make another. */
+  private static final int READINGS_MAX = 6;
+
+  /** Without those that look alike. */
+  private static final String DIGITS = "abcdefghjkmnpqrstuvwxyz23456789";
+
+  private final AlarmIndex book;
+  private final LastLinks links;
+  private final SendDelay patience;
+
+  /** By number. */
+  private final SortedMap<String, PendingIncident> waiting = new TreeMap<>();
+
+  PendingIncidents(
+      AlarmIndex book, LastLinks links, SendDelay patience, Collection<PendingIncident> restored) {
+    this.book = book;
+    this.links = links;
+    this.patience = patience;
+    restored.forEach(each -> waiting.put(each.number(), each));
+  }
+
+  List<PendingIncident> waiting() {
+    return List.copyOf(waiting.values());
+  }
+
+  /** Call when a message about an incident was accepted. */
+  void sent(String number) {
+    waiting.computeIfPresent(number, (same, each) -> each.asSent());
+  }
+
+  void look(
+      FleetSnapshot fleet,
+      Absences absences,
+      List<Alert> statements,
+      SortedMap<String, Command> records) {
+    for (PendingIncident each : waiting()) {
+      // What people were told does not change any more.
+      Optional<PendingIncident> now =
+          isTold(each) ? Optional.empty() : each.sent() ? Optional.of(each) : followed(each, fleet);
+      now.ifPresentOrElse(after -> waiting.put(each.number(), after), () -> drop(each.number()));
+    }
+    discover(fleet, absences, records);
+    for (PendingIncident each : waiting.values()) {
+      Alert statement = statement(each, fleet);
+      if (each.sent()) {
+        // An earlier process sent it, and ended before it could write that down.
+        records.putIfAbsent(statement.key(), record(each));
+      } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
+          && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), book)
+          && each.missing().stream()
+              .noneMatch(machine -> fleet.seemsBack(machine, each.kind(), each.subject()))
+          && patience.may(
+              fleet,
+              statement.key(),
+              fleet.machine(book.first(each.machines().keySet())),
+              Optional.empty())) {
+        statements.add(statement);
+      }
+    }
+  }
+
+  private void drop(String number) {
+    waiting.remove(number);
+    patience.drop(number + " " + Alert.Stage.BEGUN);
+  }
+
+  private static Command record(PendingIncident each) {
+    List<Author> missing = each.missing();
+    List<Author> machines = missing.isEmpty() ? List.copyOf(each.machines().keySet()) : missing;
+    return AlarmTasks.alarm(
+        each.number(),
+        each.kind(),
+        each.subject(),
+        "",
+        each.sinceMillis(),
+        machines.subList(0, Math.min(AlarmTasks.MACHINES_MAX, machines.size())),
+        missing.isEmpty(),
+        "");
+  }
+
+  /** Whether people know of an incident, from whichever node. */
+  private boolean isTold(PendingIncident each) {
+    return book.incidents().stream()
+        .filter(incident -> incident.kind().isLike(each.kind()))
+        .filter(incident -> isAbout(incident, each))
+        .anyMatch(
+            incident ->
+                each.machines().keySet().stream()
+                    .anyMatch(machine -> incident.tells(machine, each.noticedMillis())));
+  }
+
+  private static boolean isAbout(Incident incident, PendingIncident each) {
+    return switch (each.kind()) {
+      case STUCK -> incident.subject().equals(each.subject());
+      case CRITICAL ->
+          incident.subject().isEmpty()
+              ? incident.reportedMillis() >= each.sinceMillis()
+              : each.subject().isEmpty()
+                  || !Collections.disjoint(
+                      Incident.readings(incident.subject()), Incident.readings(each.subject()));
+      case SILENT, OFF, SHUTDOWN, LATE -> true;
+    };
+  }
+
+  /** Returns the incident as it is now; empty if nobody needs to know of it any more. */
+  private static Optional<PendingIncident> followed(PendingIncident each, FleetSnapshot fleet) {
+    SortedMap<Author, Long> machines = new TreeMap<>();
+    each.machines()
+        .forEach(
+            (machine, back) -> {
+              if (fleet.lasts(machine, each.kind(), each.subject())) {
+                machines.put(machine, 0L);
+              } else if (fleet.paused().contains(machine)) {
+                machines.put(machine, back);
+              } else if (each.kind() == Kind.STUCK) {
+                // Somebody took care of it before anybody was told.
+                return;
+              } else if (back > 0) {
+                machines.put(machine, back);
+              } else {
+                fleet
+                    .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+                    .or(
+                        () ->
+                            fleet.seemsBack(machine, each.kind(), each.subject())
+                                ? Optional.of(0L)
+                                : Optional.empty())
+                    .ifPresent(time -> machines.put(machine, time));
+              }
+              // Otherwise it was announced that the machine is away, or it was forgotten.
+            });
+    return machines.isEmpty() ? Optional.empty() : Optional.of(each.with(machines));
+  }
+
+  // ------------------------------------------------------------- new incidents
+
+  private void discover(
+      FleetSnapshot fleet, Absences absences, SortedMap<String, Command> records) {
+    long now = fleet.now().wallMillis();
+    List<Trouble> silent = new ArrayList<>();
+    List<Trouble> shutDown = new ArrayList<>();
+    SortedMap<String, List<Trouble>> critical = new TreeMap<>();
+    for (List<Trouble> ofMachine : fleet.troubles().values()) {
+      List<Trouble> readings = new ArrayList<>();
+      for (Trouble trouble : ofMachine) {
+        if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), book, now)) {
+          continue;
+        } else if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
+          (trouble.kind() == Kind.SILENT ? silent : shutDown).add(trouble);
+        } else if (trouble.kind() == Kind.CRITICAL && !isKnown(trouble)) {
+          readings.add(trouble);
+        } else if (trouble.lasts() && !isKnown(trouble)) {
+          add(trouble.kind(), trouble.subject(), List.of(trouble), now);
+        }
+      }
+      // Readings that fail together are one alert, also for all machines on which they do.
+      if (readings.stream().anyMatch(Trouble::lasts)) {
+        List<Trouble> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
+        String names = String.join(" ", first.stream().map(Trouble::subject).toList());
+        critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
+      }
+    }
+    critical.forEach((names, same) -> add(Kind.CRITICAL, names, same, now));
+    discoverAbsences(silent, absences, records, now);
+    discoverAbsences(shutDown, new Absences(links, link -> false), records, now);
+  }
+
+  /** Adds one incident for each cause. The troubles are of one kind. */
+  private void discoverAbsences(
+      List<Trouble> troubles, Absences absences, SortedMap<String, Command> records, long now) {
+    SortedMap<Author, Trouble> byMachine = new TreeMap<>();
+    troubles.forEach(each -> byMachine.put(each.machine(), each));
+    for (Absences.Group group : absences.byCause(troubles.stream().map(Trouble::view).toList())) {
+      List<Trouble> machines =
+          group.machines().stream().map(view -> byMachine.get(AlertedMachine.idOf(view))).toList();
+      List<Trouble> unknown = machines.stream().filter(each -> !isKnown(each)).toList();
+      if (unknown.stream().anyMatch(Trouble::lasts)) {
+        String link = group.link().map(LinkName::text).orElse("");
+        List<Trouble> known = machines.stream().filter(this::isKnown).toList();
+        List<Trouble> late =
+            unknown.stream().filter(each -> joins(each, link, known, absences, records)).toList();
+        List<Trouble> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
+        if (fresh.stream().anyMatch(Trouble::lasts)) {
+          add(fresh.get(0).kind(), link, fresh, now);
+        }
+      }
+    }
+  }
+
+  /** Whether people know of a trouble, or will. */
+  private boolean isKnown(Trouble trouble) {
+    return reported(trouble).isPresent()
+        || waiting.values().stream()
+            .filter(each -> each.machines().containsKey(trouble.machine()))
+            .anyMatch(each -> trouble.belongsTo(each.kind(), each.subject()));
+  }
+
+  private Optional<Incident> reported(Trouble trouble) {
+    return book.incidents().stream()
+        .filter(incident -> incident.machines().containsKey(trouble.machine()))
+        .filter(incident -> incident.covers(trouble))
+        .filter(
+            incident ->
+                incident.isMissing(trouble.machine())
+                    // A task that has not changed since its alert is no news.
+                    || (trouble.kind() == Kind.STUCK
+                        && incident.reportedMillis() >= trouble.sinceMillis()))
+        .findFirst();
+  }
+
+  /** Adds a machine to the incident that has the same cause, if there is one. */
+  private boolean joins(
+      Trouble late,
+      String link,
+      List<Trouble> known,
+      Absences absences,
+      SortedMap<String, Command> records) {
+    for (Trouble other : known) {
+      boolean near = absences.together(late.view(), other.view());
+      Optional<Incident> incident = reported(other);
+      if (incident.isPresent() && (near || isSame(link, incident.get().subject()))) {
+        Author machine = late.machine();
+        records.put("join " + machine, AlarmTasks.joined(incident.get().task(), List.of(machine)));
+        return true;
+      }
+      for (PendingIncident each : waiting()) {
+        if (each.machines().containsKey(other.machine())
+            && (near || isSame(link, each.subject()))) {
+          SortedMap<Author, Long> more = new TreeMap<>(each.machines());
+          more.put(late.machine(), 0L);
+          waiting.put(each.number(), each.with(more));
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSame(String link, String other) {
+    return !link.isEmpty() && link.equals(other);
+  }
+
+  private void add(Kind kind, String subject, List<Trouble> troubles, long nowMillis) {
+    if (waiting.size() >= WAITING_MAX) {
+      return;
+    }
+    SortedMap<Author, Long> machines = new TreeMap<>();
+    troubles.forEach(each -> machines.put(each.machine(), 0L));
+    long since = troubles.stream().mapToLong(Trouble::sinceMillis).min().orElseThrow();
+    Author id = book.first(machines.keySet());
+    AlertedMachine first =
+        troubles.stream()
+            .filter(each -> each.machine().equals(id))
+            .map(each -> AlertedMachine.of(each.view()))
+            .findFirst()
+            .orElseThrow();
+    String number = number(kind, kind.isAbsence() ? "" : subject, first);
+    waiting.put(
+        number, new PendingIncident(number, kind, subject, since, nowMillis, machines, false));
+  }
+
+  /**
+   * Returns the number of a new incident. Nodes that cannot reach each other find the same one, so
+   * that people recognise two messages about one incident.
+   */
+  private String number(Kind kind, String subject, AlertedMachine first) {
+    for (int times = 0; ; times++) {
+      String name =
+          kind.isLike(Kind.CRITICAL)
+              + " "
+              + first.id()
+              + " "
+              + first.session()
+              + " "
+              + times
+              + subject;
+      byte[] digest = SwarmHash.sha256().digest(name.getBytes(StandardCharsets.US_ASCII));
+      StringBuilder number = new StringBuilder();
+      for (int i = 0; i < NUMBER_CHARACTERS; i++) {
+        number.append(DIGITS.charAt((digest[i] & 0xff) % DIGITS.length()));
+      }
+      String text = number.toString();
+      if (!waiting.containsKey(text)
+          && book.incidents().stream().noneMatch(each -> each.number().equals(text))) {
+        return text;
+      }
+    }
+  }
+
+  private Alert statement(PendingIncident each, FleetSnapshot fleet) {
+    List<Author> missing = each.missing();
+    List<Author> back =
+        each.machines().keySet().stream().filter(machine -> !missing.contains(machine)).toList();
+    String over =
+        Optional.ofNullable(fleet.views().get(each.machines().firstKey()))
+            .flatMap(
+                view ->
+                    view.via()
+                        .map(fleet.node()::nameOf)
+                        .or(() -> links.of(view).map(LinkName::text)))
+            .orElse("");
+    return new Alert(
+        Alert.Stage.BEGUN,
+        Optional.empty(),
+        each.number(),
+        each.kind(),
+        each.subject(),
+        fleet.machines(missing.isEmpty() ? back : missing, each.kind(), each.subject()),
+        fleet.machines(missing.isEmpty() ? List.of() : back, each.kind(), each.subject()),
+        over,
+        each.sinceMillis(),
+        each.untilMillis(),
+        1
+            + book.timesLately(
+                each.machines().firstKey(), each.kind(), each.subject(), fleet.now().wallMillis()));
+  }
+}

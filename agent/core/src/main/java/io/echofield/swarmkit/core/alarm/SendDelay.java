@@ -1,0 +1,100 @@
+package io.echofield.swarmkit.core.alarm;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.LinkView;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides when this node may send a message that another one may send too. */
+final class SendDelay {
+  /**
+   * After its own start, and when messages can leave again, a node waits this long for records of
+   * other nodes, if there are any. When a link comes up, it brings news within this time.
+   */
+  static final long SETTLE_MILLIS = 60_000;
+
+  /** Links that come and go delay a message no longer than this. */
+  private static final long SETTLE_MILLIS_MAX = 5 * SETTLE_MILLIS;
+
+  private final SenderOrder order;
+
+  /** When each statement was due first. */
+  private final SortedMap<String, Long> dueMono = new TreeMap<>();
+
+  private final NavigableSet<LinkName> up = new TreeSet<>();
+
+  /** When a link came up last. */
+  private long linkedMono = Long.MIN_VALUE / 2;
+
+  private long startedMono = Long.MIN_VALUE;
+  private Now now = new Now(0, 0);
+  private OptionalLong openSinceMono = OptionalLong.empty();
+  private boolean asked;
+
+  SendDelay(SenderOrder order) {
+    this.order = order;
+  }
+
+  /** Call before each look. */
+  void at(SwarmNode node, Now time, OptionalLong openSince) {
+    for (LinkView link : node.links()) {
+      if (!link.up()) {
+        up.remove(link.name());
+      } else if (up.add(link.name())) {
+        linkedMono = time.monoMillis();
+      }
+    }
+    now = time;
+    openSinceMono = openSince;
+    startedMono = startedMono == Long.MIN_VALUE ? time.monoMillis() : startedMono;
+    asked = false;
+  }
+
+  /** Whether {@link #may} has said no since {@link #at}. */
+  boolean asked() {
+    return asked;
+  }
+
+  /**
+   * Whether this node may send a message now.
+   *
+   * @param key of the statement
+   * @param machine the first one of the incident, by ID
+   * @param reporter the node that reported the incident; empty if none did
+   */
+  boolean may(FleetSnapshot fleet, String key, AlertedMachine machine, Optional<Author> reporter) {
+    return may(fleet.node(), key, machine, reporter);
+  }
+
+  /** The same for a message that needs no view of the machines. */
+  boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
+    long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
+    long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
+    boolean alone = !order.hasOthers(node, now.wallMillis());
+    boolean first = wait == 0 && now.monoMillis() - due < SETTLE_MILLIS;
+    long settle = alone ? 0 : SETTLE_MILLIS;
+    boolean may =
+        now.monoMillis() - Math.max(due, startedMono) >= wait
+            && now.monoMillis() - startedMono >= settle
+            && (now.monoMillis() - linkedMono >= SETTLE_MILLIS
+                || now.monoMillis() - due >= SETTLE_MILLIS_MAX)
+            && (alone
+                || first
+                || (openSinceMono.isPresent()
+                    && now.monoMillis() - openSinceMono.getAsLong() >= Math.max(wait, settle)));
+    asked |= !may;
+    return may;
+  }
+
+  /** Forgets a statement that is no longer due. */
+  void drop(String key) {
+    dueMono.remove(key);
+  }
+}

@@ -1,0 +1,85 @@
+package io.echofield.swarmkit.core.heal;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds disruptive actions back while most other nodes are unwell too: the cause then lies
+ * elsewhere, and a restart here would only add to the trouble.
+ *
+ * <p>A node is unwell if it reports a critical state or the same trouble. Unreachable nodes do not
+ * count. Pure.
+ */
+public final class FleetCircuitBreaker {
+  /**
+   * A node that fell silent at most this long before a trouble began may have gone by the same
+   * cause.
+   */
+  private static final long TOGETHER_MILLIS = 300_000;
+
+  private FleetCircuitBreaker() {}
+
+  /** A peer's last report and its age. */
+  public record AgedReport(HealthReport report, long ageMillis) {
+    /** Returns the last reports of these peers; some may have sent none. */
+    public static List<AgedReport> of(List<Peer> peers, long wallMillis) {
+      return peers.stream()
+          .flatMap(
+              peer ->
+                  peer.report().stream()
+                      .map(last -> new AgedReport(last, wallMillis - peer.heardWallMillis())))
+          .toList();
+    }
+  }
+
+  /**
+   * Returns why an action is held back; empty if it is not.
+   *
+   * @param reachable reports of the nodes that are reachable
+   * @param troubleMillis how long this node has had the trouble. A node that was well before, and
+   *     has sent nothing since, may have it too.
+   */
+  public static Optional<Reason> held(
+      List<AgedReport> reachable, String trouble, long troubleMillis) {
+    long unwell = reachable.stream().filter(last -> unwell(last.report(), trouble)).count();
+    long well = reachable.stream().filter(last -> vouches(last, trouble, troubleMillis)).count();
+    return unwell > well
+        ? Optional.of(
+            WaitCode.WAIT_OTHERS_UNWELL
+                .reason()
+                .with("unwell", unwell)
+                .with("others", unwell + well))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns why an action is held back after all others became silent; empty if it is not.
+   *
+   * @param remembered the last reports of nodes that did not shut down
+   */
+  public static Optional<Reason> silenced(
+      List<AgedReport> remembered, String trouble, long troubleMillis) {
+    boolean vouched = remembered.stream().anyMatch(last -> vouches(last, trouble, troubleMillis));
+    boolean together =
+        remembered.stream().anyMatch(last -> last.ageMillis() <= troubleMillis + TOGETHER_MILLIS);
+    return together && !vouched
+        ? Optional.of(WaitCode.WAIT_OTHERS_SILENT.reason())
+        : Optional.empty();
+  }
+
+  /** Whether a node was still well after the trouble began here. */
+  private static boolean vouches(AgedReport last, String trouble, long troubleMillis) {
+    return !unwell(last.report(), trouble) && last.ageMillis() <= troubleMillis;
+  }
+
+  private static boolean unwell(HealthReport report, String trouble) {
+    return report.state() == HealthState.CRITICAL
+        || report.readings().stream()
+            .anyMatch(r -> r.name().equals(trouble) && r.state() != HealthState.OK);
+  }
+}

@@ -1,0 +1,110 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.Optional;
+
+/**
+ * Decides the next step of a task that is targeted at this node. Only this node's steps count for
+ * it, so it needs no claim and goes from OPEN to RUNNING directly.
+ *
+ * <p>If a task is RUNNING, but not in this process, its attempt failed with an unknown outcome. One
+ * thread, no state.
+ */
+final class TargetedTasks {
+  // fixed
+  private final NodeContext node;
+  private final ExecutionGate gate;
+  private final RepairRecorder repairs;
+
+  TargetedTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs) {
+    this.node = node;
+    this.gate = gate;
+    this.repairs = repairs;
+  }
+
+  /**
+   * Decides the next step of a task that is unsettled, accepted and waits for no other task.
+   *
+   * @param handsFree whether no action runs here that this one must wait for
+   * @param runs whether this task's action runs here
+   */
+  NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
+    if (repairs.healer().isOrphan(task.id().key())) {
+      // The next health cycle cancels it. Without its rule it would run outside of all limits.
+      return new NextStep.Rests();
+    }
+    Optional<Episode> episode = repairs.episode(task);
+    if (task.status() == TaskStatus.RUNNING) {
+      return runs || episode.filter(rule -> repairs.verifies(rule, now)).isPresent()
+          ? new NextStep.Rests()
+          : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskRunner.INTERRUPTED));
+    }
+    Optional<String> stale = stale(task);
+    if (stale.isPresent()) {
+      return refuse(task, stale.get());
+    }
+    if (!handsFree) {
+      return new NextStep.WaitsForOtherAction(Long.MAX_VALUE);
+    }
+    ExecutionGate.Asked asked =
+        episode
+            .map(rule -> ExecutionGate.Asked.step(task, rule.rule().name(), rule.action()))
+            .orElseGet(() -> ExecutionGate.Asked.of(task));
+    ExecutionGate.Verdict verdict = gate.judge(asked, node.self, node.roster, now.wallMillis());
+    // A reason that an operator can change comes first.
+    if (verdict instanceof ExecutionGate.Wait wait) {
+      return wait.reason().is(WaitCode.WAIT_APPROVAL)
+          ? new NextStep.Asks(wait.reason(), asked.action())
+          : new NextStep.Waits(wait.reason());
+    }
+    Optional<NextStep> early = episode.flatMap(rule -> repairs.early(rule, now));
+    if (early.isPresent()) {
+      return early.get();
+    }
+    if (verdict instanceof ExecutionGate.Run run) {
+      return episode
+          .flatMap(rule -> repairs.held(rule, run.dryRun(), now))
+          .orElseGet(() -> start(asked, run, episode, now));
+    }
+    episode.ifPresent(rule -> repairs.refused(rule, now));
+    return refuse(task, ((ExecutionGate.Refuse) verdict).reason());
+  }
+
+  private NextStep start(
+      ExecutionGate.Asked asked, ExecutionGate.Run run, Optional<Episode> episode, Now now) {
+    Optional<Body.Life> life = TaskSteps.start(asked.task(), node.self);
+    if (life.isEmpty()) {
+      return new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason());
+    }
+    episode.ifPresent(rule -> repairs.starts(rule, run.dryRun(), now));
+    return new NextStep.Starts(life.get(), asked.action(), run);
+  }
+
+  /** Returns why a task is out of date: it may have run before this node's log was restored. */
+  private Optional<String> stale(TaskView task) {
+    int epoch = node.own.id().epoch();
+    int meant = task.body().targetEpoch();
+    return meant == 0 || meant == epoch
+        ? Optional.empty()
+        : Optional.of(
+            "stale epoch: made for log "
+                + Integer.toHexString(meant)
+                + " of this node, which was restored or copied since and writes "
+                + Integer.toHexString(epoch)
+                + "; issue it again");
+  }
+
+  /** Uses up the remaining attempts, so that the refusal is final. */
+  private static NextStep refuse(TaskView task, String reason) {
+    String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
+    return TaskSteps.refuse(task, fitting)
+        .<NextStep>map(NextStep.Writes::new)
+        .orElseGet(() -> new NextStep.Waits(WaitCode.WAIT_REFUSED.reason().with("text", fitting)));
+  }
+}

@@ -1,0 +1,48 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.core.health.HealthState;
+
+/**
+ * Judges successive values of one reading. A bad reading becomes better only after it has passed
+ * the threshold by a tenth of the distance between both thresholds, so that a value close to a
+ * threshold does not change its state in every cycle.
+ */
+final class Hysteresis {
+  private static final int MARGIN_PART = 10;
+
+  private final Limit limit;
+  private final boolean badWhenHigh;
+
+  /**
+   * Volatile, because the calls of one check are made one after the other but on different threads.
+   */
+  private volatile HealthState last = HealthState.OK;
+
+  private Hysteresis(Limit limit, boolean badWhenHigh) {
+    this.limit = limit;
+    this.badWhenHigh = badWhenHigh;
+  }
+
+  /** Returns a judge for readings that are bad when high. */
+  static Hysteresis high(Limit limit) {
+    return new Hysteresis(limit, true);
+  }
+
+  /** Returns a judge for readings that are bad when low. */
+  static Hysteresis low(Limit limit) {
+    return new Hysteresis(limit, false);
+  }
+
+  HealthState judge(long milli) {
+    long margin = Math.abs(limit.criticalMilli() - limit.degradedMilli()) / MARGIN_PART;
+    HealthState now = state(milli);
+    HealthState soon = state(badWhenHigh ? milli + margin : milli - margin);
+    HealthState kept = soon.compareTo(last) < 0 ? soon : last;
+    last = now.worse(kept);
+    return last;
+  }
+
+  private HealthState state(long milli) {
+    return badWhenHigh ? limit.judgeHigh(milli) : limit.judgeLow(milli);
+  }
+}

@@ -1,0 +1,196 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+
+/**
+ * One way to find out whether a target answers. It may hang in the name service of the machine; it
+ * is not started again before it has returned.
+ */
+final class Prober {
+  /**
+   * Ports that routers and servers often have open, or refuse: web, name service, secure shell. One
+   * answer is enough.
+   */
+  private static final List<Integer> USUAL_PORTS = List.of(443, 80, 53, 22);
+
+  private static final String NO_FILES_LEFT = "Too many open files";
+  static final String NO_ECHO = "no echo";
+
+  /** Where {@code ping} is, if it is. */
+  private static final List<Path> PINGS = List.of(Path.of("/usr/bin/ping"), Path.of("/bin/ping"));
+
+  /** Smallest exit code that means that a program was not started. */
+  private static final int NOT_STARTED = 126;
+
+  private static final Pattern NO_RIGHT =
+      Pattern.compile("not permitted|permission denied", Pattern.CASE_INSENSITIVE);
+
+  private final Target target;
+  private final Way way;
+
+  /** Checked first: a connection can only be bound to an address, not to an interface. */
+  private final Optional<BestRoute> route;
+
+  private final AtomicBoolean busy = new AtomicBoolean();
+
+  private Prober(Target target, Way way, Optional<BestRoute> route) {
+    this.target = target;
+    this.way = way;
+    this.route = route;
+  }
+
+  private Prober(Target target, Way way) {
+    this(target, way, target.via().map(device -> new BestRoute()));
+  }
+
+  private interface Way {
+    /** Returns normally if the target answered. */
+    void ask(long deadlineNanos) throws IOException, InterruptedException;
+  }
+
+  /** How an attempt went. */
+  enum Attempt {
+    ASKED,
+    /** It could not be made, and others may tell instead. */
+    NOT_ASKED,
+    /** It could not be made, and no other one can tell whether the target is gone. */
+    BLIND
+  }
+
+  /**
+   * The result of one attempt.
+   *
+   * @param fault a reason for people; empty if the target answered
+   */
+  record Answer(Prober asker, String fault, Attempt attempt) {}
+
+  interface Listener {
+    void answered(Answer answer);
+  }
+
+  Target target() {
+    return target;
+  }
+
+  /** Returns all ways to reach one target. */
+  static List<Prober> of(Target target) {
+    return switch (target.kind()) {
+      case NAME -> List.of(new Prober(target, deadline -> EgressInterface.resolve(target.host())));
+      case TCP ->
+          List.of(
+              new Prober(target, deadline -> connect(target, List.of(target.port()), deadline)));
+      case HTTP, HTTPS ->
+          List.of(new Prober(target, deadline -> HttpProbe.status(target, deadline)));
+      case HOST -> ofHost(target);
+    };
+  }
+
+  private static List<Prober> ofHost(Target target) {
+    List<Prober> askers = new ArrayList<>();
+    askers.add(new Prober(target, deadline -> connect(target, USUAL_PORTS, deadline)));
+    Optional<Path> ping = PINGS.stream().filter(Files::isExecutable).findFirst();
+    if (target.via().isEmpty() && (ThisUser.isRoot() || ping.isEmpty())) {
+      askers.add(new Prober(target, deadline -> echo(target, deadline)));
+    } else {
+      ping.ifPresent(
+          program ->
+              askers.add(new Prober(target, end -> ping(program, target, end), Optional.empty())));
+    }
+    return askers;
+  }
+
+  private static void connect(Target target, List<Integer> ports, long deadlineNanos)
+      throws IOException {
+    PortProbe.any(target.host(), ports, target.via(), true, deadlineNanos);
+  }
+
+  /**
+   * Sends an ICMP echo if this process may do so, as root may; otherwise Java tries one more port.
+   */
+  private static void echo(Target target, long deadlineNanos) throws IOException {
+    InetAddress address = EgressInterface.resolve(target.host())[0];
+    if (!address.isReachable(millis(deadlineNanos))) {
+      throw new IOException(NO_ECHO);
+    }
+  }
+
+  /**
+   * Java sends an echo only as root, and never through an interface that is not on the best route.
+   */
+  private static void ping(Path ping, Target target, long deadlineNanos)
+      throws IOException, InterruptedException {
+    long seconds = Math.max(1, TimeUnit.MILLISECONDS.toSeconds(millis(deadlineNanos)));
+    List<String> command = new ArrayList<>(List.of(ping.toString(), "-n", "-c1", "-W" + seconds));
+    target.via().ifPresent(device -> command.add("-I" + device));
+    command.add(target.host());
+    Program.Ended ended = Program.run(command, deadlineNanos);
+    if (ended.late()) {
+      throw new IOException(NO_ECHO);
+    } else if (ended.exit() >= NOT_STARTED || NO_RIGHT.matcher(ended.output()).find()) {
+      throw new BlindException(
+          "this user may not send an echo; type: sysctl -w net.ipv4.ping_group_range='0 2147483647'");
+    } else if (ended.exit() != 0) {
+      throw new IOException(NO_ECHO);
+    }
+  }
+
+  /** This user may not ask, and silence on the ports alone does not show that a target is gone. */
+  private static final class BlindException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    BlindException(String message) {
+      super(message);
+    }
+  }
+
+  private static int millis(long deadlineNanos) {
+    return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
+  }
+
+  /**
+   * Asks on a thread of its own.
+   *
+   * @return the thread, to be interrupted when the answer is no longer needed
+   */
+  Thread ask(long deadlineNanos, Listener listener) {
+    return Daemons.start("reach", () -> listener.answered(answer(deadlineNanos)));
+  }
+
+  private Answer answer(long deadlineNanos) {
+    if (!busy.compareAndSet(false, true)) {
+      return new Answer(this, "still no answer", Attempt.ASKED);
+    }
+    try {
+      if (route.isPresent()) {
+        route.get().require(target.via().orElseThrow(), target.host(), deadlineNanos);
+      }
+      way.ask(deadlineNanos);
+      return new Answer(this, "", Attempt.ASKED);
+    } catch (BestRoute.WrongWayException e) {
+      return new Answer(this, e.getMessage(), Attempt.NOT_ASKED);
+    } catch (BlindException e) {
+      return new Answer(this, e.getMessage(), Attempt.BLIND);
+    } catch (IOException e) {
+      String text = String.valueOf(e.getMessage());
+      Attempt attempt = text.contains(NO_FILES_LEFT) ? Attempt.NOT_ASKED : Attempt.ASKED;
+      return new Answer(this, text.isBlank() ? e.toString() : text, attempt);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Answer(this, "interrupted", Attempt.NOT_ASKED);
+    } finally {
+      busy.set(false);
+    }
+  }
+}

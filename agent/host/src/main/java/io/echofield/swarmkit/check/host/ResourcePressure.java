@@ -1,0 +1,116 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.Service;
+import io.echofield.swarmkit.machine.Services;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises a machine that is so short of processor time or memory that its services answer late,
+ * although they work. A restart would only add to the work.
+ *
+ * <p>Source: Documentation/accounting/psi.rst of the kernel, proc(5). Kernels without pressure
+ * information, as on a Raspberry Pi, at least count programs and page faults.
+ */
+final class ResourcePressure {
+  /** With fewer programs for each processor, one gets its turn soon. */
+  private static final long RUNNING_PER_PROCESSOR = 4;
+
+  /** Part of the time in which a program had to wait for a processor. */
+  private static final double CPU_PART = 0.5;
+
+  /** The same for memory that had to be read from the disk again. */
+  private static final double MEMORY_PART = 0.2;
+
+  /** So many reads of such memory in a second keep a memory card busy. */
+  private static final double FAULTS_PER_SECOND = 200;
+
+  /** A service that uses this part of the machine is itself the cause: a restart helps. */
+  private static final double OWN_PART = 0.5;
+
+  private static final Pattern TOTAL = Pattern.compile("(?m)^some .*\\btotal=([0-9]{1,18})$");
+
+  /** Not the load itself, which contains programs that wait for a dead disk. */
+  private static final Pattern RUNNING = Pattern.compile("^\\S+ \\S+ \\S+ ([0-9]{1,9})/");
+
+  private static final Pattern FAULTS = Pattern.compile("(?m)^pgmajfault ([0-9]{1,18})$");
+  private static final Pattern MEMORY = Pattern.compile("(?m)^MemTotal: +([0-9]{1,12}) kB$");
+
+  private final Path proc;
+  private final int processors;
+
+  ResourcePressure(Path proc, Path sys) {
+    this.proc = proc;
+    this.processors = Processors.online(sys);
+  }
+
+  /**
+   * What the kernel had counted at one moment.
+   *
+   * @param cpuMicros time in which programs waited for a processor; empty if it is not counted
+   * @param memoryMicros the same for memory
+   * @param faults times that memory was read from the disk
+   * @param running programs that run or wait for a processor, without this one
+   * @param ownMillis processor time of the service
+   */
+  record Mark(
+      long nanos,
+      OptionalLong cpuMicros,
+      OptionalLong memoryMicros,
+      long faults,
+      long running,
+      long ownMillis) {}
+
+  /** Returns the counts of now, to compare later ones with them. */
+  Mark mark(Service service) {
+    return new Mark(
+        System.nanoTime(),
+        number("pressure/cpu", TOTAL),
+        number("pressure/memory", TOTAL),
+        number("vmstat", FAULTS).orElse(0),
+        number("loadavg", RUNNING).orElse(1) - 1,
+        Services.cpuMillis(service));
+  }
+
+  /** Returns what the machine was short of since then; empty if that explains no late answer. */
+  Optional<String> since(Mark before, Service service) {
+    Mark now = mark(service);
+    double seconds = (now.nanos() - before.nanos()) / (double) TimeUnit.SECONDS.toNanos(1);
+    double own = (now.ownMillis() - before.ownMillis()) / 1_000.0 / seconds / processors;
+    long running = Math.min(before.running(), now.running());
+    if (own < OWN_PART
+        && running >= RUNNING_PER_PROCESSOR * processors
+        && part(before.cpuMicros(), now.cpuMicros(), seconds) >= CPU_PART) {
+      return Optional.of(running + " programs share " + processors + " processors");
+    }
+    boolean isShort =
+        now.memoryMicros().isPresent()
+            ? part(before.memoryMicros(), now.memoryMicros(), seconds) >= MEMORY_PART
+            : (now.faults() - before.faults()) / seconds >= FAULTS_PER_SECOND;
+    return isShort && Services.memoryBytes(service) < OWN_PART * memoryBytes()
+        ? Optional.of("programs wait for memory")
+        : Optional.empty();
+  }
+
+  /** Returns the part of the time in which something waited; all of it if it is not counted. */
+  private static double part(OptionalLong before, OptionalLong now, double seconds) {
+    return before.isPresent() && now.isPresent()
+        ? (now.getAsLong() - before.getAsLong()) / 1e6 / seconds
+        : 1;
+  }
+
+  private double memoryBytes() {
+    return number("meminfo", MEMORY).orElse(Long.MAX_VALUE / 1_024) * 1_024.0;
+  }
+
+  private OptionalLong number(String file, Pattern pattern) {
+    return KernelFiles.text(proc.resolve(file)).stream()
+        .flatMap(text -> pattern.matcher(text).results())
+        .mapToLong(found -> Long.parseLong(found.group(1)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.link.proxy.ClientProxies;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeSender;
+import java.io.IOException;
+import java.util.function.Function;
+
+/**
+ * A way to a server. If its address stands in a file, each notice goes to the one that is there.
+ */
+record AddressSender(
+    Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies)
+    implements NoticeSender {
+
+  @Override
+  public String name() {
+    try {
+      return address(destination.address()).name();
+    } catch (DeliveryException e) {
+      return destination.name();
+    }
+  }
+
+  @Override
+  public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+    Address to = address(destination.address());
+    return CallDeadline.call(to.name(), deadlineNanos, () -> services.apply(to).send(to, notice));
+  }
+
+  @Override
+  public NoticeSender only(String receiver) {
+    return new AddressSender(destination, to -> services.apply(to).only(receiver), proxies);
+  }
+
+  @Override
+  public boolean isOpen(long deadlineNanos) {
+    try {
+      Address to = address(destination.address());
+      return CallDeadline.call(to.name(), deadlineNanos, () -> Reachable.is(to, proxies));
+    } catch (DeliveryException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Reads an address, or the one in a file.
+   *
+   * @throws DeliveryException if there is none
+   */
+  static Address address(String text) throws DeliveryException {
+    Decoded<Address> read;
+    try {
+      read = Address.parse(AddressFile.resolve(text));
+    } catch (IOException e) {
+      throw new DeliveryException(e.getMessage(), true, e);
+    }
+    if (read instanceof Decoded.Rejected<Address> wrong) {
+      String place =
+          text.startsWith(Destination.FILE) ? text.substring(Destination.FILE.length()) : "notices";
+      throw new DeliveryException("an address in " + place + " " + wrong.reason(), true, null);
+    }
+    return ((Decoded.Accepted<Address>) read).value();
+  }
+}

@@ -1,0 +1,49 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.notice.DeliveryException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Ends a call at its deadline. Asking the name service has no limit of its own, and reading from a
+ * mail server has one for each line only.
+ */
+final class CallDeadline {
+  private CallDeadline() {}
+
+  /** A call of a server. */
+  @FunctionalInterface
+  interface Call<T> {
+    T run() throws DeliveryException;
+  }
+
+  /**
+   * Returns the result.
+   *
+   * @param name of the server, for the message
+   * @throws DeliveryException that of the call, or one at the deadline. The call may then still
+   *     succeed
+   */
+  static <T> T call(String name, long deadlineNanos, Call<T> call) throws DeliveryException {
+    FutureTask<T> task = new FutureTask<>(call::run);
+    Daemons.start("notice", task);
+    try {
+      return task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      task.cancel(true);
+      throw DeliveryException.unknown(name + " did not answer in time", e);
+    } catch (InterruptedException e) {
+      task.cancel(true);
+      Thread.currentThread().interrupt();
+      throw DeliveryException.unknown("interrupted before " + name + " answered", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof DeliveryException known) {
+        throw known;
+      }
+      throw new IllegalStateException("a call of " + name + " failed", e.getCause());
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.link.proxy.ClientProxies;
+import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeSender;
+import io.echofield.swarmkit.notice.NoticeSenders;
+import io.echofield.swarmkit.notice.NoticeText;
+import io.echofield.swarmkit.notice.TopicPublisher;
+
+/** The ways that lead from this machine. Any thread. */
+public final class HostSenders implements NoticeSenders {
+  private final TopicPublisher publisher;
+  private final Web web;
+  private final Tls tls;
+  private final ClientProxies proxies;
+
+  /**
+   * @param publisher for destinations that are topics
+   * @param proxies may stand between this machine and web services; mails go directly
+   */
+  public HostSenders(TopicPublisher publisher, Proxies proxies) {
+    this(publisher, proxies, Tls.system());
+  }
+
+  /**
+   * As above.
+   *
+   * @param tls which servers are trusted
+   */
+  public HostSenders(TopicPublisher publisher, Proxies proxies, Tls tls) {
+    this.publisher = publisher;
+    this.proxies = new ClientProxies(proxies);
+    this.web = new Web(tls, this.proxies);
+    this.tls = tls;
+  }
+
+  @Override
+  public NoticeSender to(Destination destination) {
+    String name = destination.name();
+    return new CleanWay(
+        switch (destination.kind()) {
+          case TOPIC -> new TopicSender(name, destination.address(), publisher);
+          case PROGRAM ->
+              new ProgramSender(
+                  name,
+                  destination.address(),
+                  destination.method().equals(Destination.MAIL)
+                      ? NoticeMail::text
+                      : notice -> notice.text() + "\n");
+          case URL ->
+              new AddressSender(destination, address -> service(address, destination), proxies);
+        });
+  }
+
+  private DeliveryService service(Address address, Destination destination) {
+    return switch (address.service()) {
+      case NTFY -> new NtfySender(web);
+      // Not before a mail is sent: only then Java has to load the library.
+      case MAIL -> new MailSender(tls, "");
+      case TELEGRAM -> new TelegramSender(web);
+      case WEBHOOK -> new WebhookSender(web, destination);
+    };
+  }
+
+  /** Whatever wrote the notice, services get clean texts. */
+  private record CleanWay(NoticeSender way) implements NoticeSender {
+    @Override
+    public String name() {
+      return way.name();
+    }
+
+    @Override
+    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+      return way.send(
+          new Notice(
+              NoticeText.clean(notice.node()),
+              NoticeText.clean(notice.text()),
+              NoticeText.clean(notice.incident()),
+              notice.time(),
+              notice.urgent()),
+          deadlineNanos);
+    }
+
+    @Override
+    public NoticeSender only(String receiver) {
+      return new CleanWay(way.only(receiver));
+    }
+
+    @Override
+    public boolean isOpen(long deadlineNanos) {
+      return way.isOpen(deadlineNanos);
+    }
+  }
+}

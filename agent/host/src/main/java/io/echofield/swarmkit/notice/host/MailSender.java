@@ -1,0 +1,232 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.host.SmtpDialogue.Reply;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Gives mails to a mail server.
+ *
+ * @param receiver the only one who gets them; empty: all of the address
+ */
+record MailSender(Tls tls, String receiver) implements DeliveryService {
+  private static final int WORDS_CHARACTERS_MAX = 240;
+
+  /** Postfix and others refuse a name only when they are given the receivers. */
+  private static final Pattern ABOUT_NAME =
+      Pattern.compile("\\b(helo|ehlo|fqdn)\\b|qualified host", Pattern.CASE_INSENSITIVE);
+
+  /** Each line of a reply repeats the codes. */
+  private static final Pattern NEXT_LINE =
+      Pattern.compile("\\R[0-9]{3}[ -]([245]\\.[0-9]+\\.[0-9]+ )?");
+
+  /** How one connection ended. */
+  private record Attempt(SmtpDialogue dialogue, Optional<MessagingException> failure) {}
+
+  @Override
+  public DeliveryService only(String one) {
+    return new MailSender(tls, one);
+  }
+
+  @Override
+  public String send(Address to, Notice notice) throws DeliveryException {
+    List<String> receivers =
+        all(to).stream().filter(each -> receiver.isEmpty() || each.equals(receiver)).toList();
+    if (receivers.isEmpty()) {
+      return "not sent: the receiver was removed";
+    }
+    Optional<String> name = OwnName.find();
+    Attempt attempt = attempt(to, notice, receivers, name);
+    if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
+      // A strict server wants a name that it can look up, or else an address.
+      Attempt second = attempt(to, notice, receivers, Optional.empty());
+      attempt = refusesName(second.dialogue(), receivers.size()) ? attempt : second;
+    }
+    if (attempt.dialogue().receipt().isEmpty()) {
+      throw failed(attempt, to, receivers.size());
+    }
+    return accepted(attempt.dialogue(), to, receivers);
+  }
+
+  private static List<String> all(Address to) {
+    return Stream.of(to.options().get("to").split(",", -1)).distinct().toList();
+  }
+
+  private Attempt attempt(Address to, Notice notice, List<String> receivers, Optional<String> name)
+      throws DeliveryException {
+    // Unlike other sockets, that of a channel is closed when its thread is interrupted.
+    try (SocketChannel channel = SocketChannel.open()) {
+      Socket socket = channel.socket();
+      // The library checks the certificate against this name, and would otherwise look one up.
+      InetAddress host =
+          InetAddress.getByAddress(to.host(), InetAddress.getByName(to.host()).getAddress());
+      socket.connect(new InetSocketAddress(host, to.port()), Reachable.CONNECT_MILLIS_MAX);
+      socket.setSoTimeout(SmtpDialogue.COMMAND_MILLIS_MAX);
+      Session session =
+          session(
+              to,
+              name.orElse(OwnName.literal(socket.getLocalAddress())),
+              to.isLocal() && host.isLoopbackAddress());
+      SmtpDialogue dialogue = new SmtpDialogue(session, to, socket);
+      try (dialogue) {
+        MimeMessage mail = NoticeMail.of(session, notice, to.options().get("from"));
+        mail.setRecipients(MimeMessage.RecipientType.TO, addresses(all(to)));
+        mail.saveChanges();
+        dialogue.connect(to.tls() ? secured(socket, to) : socket);
+        dialogue.sendMessage(mail, addresses(receivers));
+      } catch (MessagingException e) {
+        return new Attempt(dialogue, Optional.of(e));
+      }
+      return new Attempt(dialogue, Optional.empty());
+    } catch (IOException e) {
+      throw new DeliveryException(Reachable.reason(e, to), e);
+    }
+  }
+
+  private static InternetAddress[] addresses(List<String> receivers) throws MessagingException {
+    return InternetAddress.parse(String.join(",", receivers));
+  }
+
+  private Socket secured(Socket socket, Address to) throws IOException {
+    SSLSocket secure = (SSLSocket) tls.over(socket, to.host(), to.port());
+    SSLParameters parameters = secure.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    secure.setSSLParameters(parameters);
+    secure.startHandshake();
+    return secure;
+  }
+
+  private Session session(Address to, String name, boolean local) throws IOException {
+    boolean hasAccount = !to.user().isEmpty();
+    String encrypts = to.tls() ? "no" : to.options().getOrDefault("tls", "");
+    // Nobody listens on this machine, but many servers take a login only after STARTTLS.
+    boolean relaxed = local && encrypts.isEmpty();
+    Properties settings = new Properties();
+    settings.put("mail.smtp.auth", String.valueOf(hasAccount));
+    settings.put(
+        "mail.smtp.starttls.enable", String.valueOf(relaxed ? hasAccount : !encrypts.equals("no")));
+    settings.put(
+        "mail.smtp.starttls.required",
+        String.valueOf(encrypts.equals("yes") || (encrypts.isEmpty() && hasAccount && !local)));
+    settings.put("mail.smtp.ssl.checkserveridentity", String.valueOf(!relaxed));
+    if (relaxed) {
+      // Its certificate is mostly self-signed, or for its public name.
+      settings.put("mail.smtp.ssl.trust", "*");
+    } else {
+      settings.put("mail.smtp.ssl.socketFactory", tls.context().getSocketFactory());
+    }
+    settings.put("mail.smtp.sendpartial", "true");
+    settings.put("mail.smtp.localhost", name);
+    return Session.getInstance(settings);
+  }
+
+  /** Returns the result of a mail that at least one receiver gets. */
+  private static String accepted(SmtpDialogue dialogue, Address to, List<String> receivers)
+      throws DeliveryException {
+    List<Reply> replies = dialogue.receivers();
+    Optional<Reply> worst =
+        replies.stream().filter(Reply::isRefusal).max(Comparator.comparing(Reply::isPermanent));
+    if (worst.isEmpty()) {
+      return "accepted: " + words(dialogue.receipt().orElseThrow(), to);
+    }
+    List<String> deferred = new ArrayList<>();
+    for (int i = 0; i < replies.size(); i++) {
+      if (replies.get(i).isRefusal() && !replies.get(i).isPermanent()) {
+        deferred.add(receivers.get(i));
+      }
+    }
+    throw DeliveryException.partly(
+        to.name()
+            + " accepted the mail for "
+            + replies.stream().filter(reply -> !reply.isRefusal()).count()
+            + " of "
+            + receivers.size()
+            + " receivers; "
+            + (worst.get().isPermanent() ? "refused" : "deferred")
+            + " for receiver "
+            + (replies.indexOf(worst.get()) + 1)
+            + ": "
+            + words(worst.get().text(), to),
+        deferred,
+        worst.get().isPermanent());
+  }
+
+  /** Returns why nobody gets the mail; a temporary reason if one receiver may get it later. */
+  private static Optional<Reply> refusal(SmtpDialogue dialogue, int receivers) {
+    List<Reply> replies = dialogue.receivers();
+    boolean all = replies.size() == receivers && replies.stream().allMatch(Reply::isRefusal);
+    return dialogue
+        .refusal()
+        .or(
+            () ->
+                replies.stream()
+                    .filter(reply -> all || reply.code() == 421)
+                    .min(Comparator.comparing(Reply::isPermanent)));
+  }
+
+  private static boolean refusesName(SmtpDialogue dialogue, int receivers) {
+    return !dialogue.isHandedOver()
+        && refusal(dialogue, receivers)
+            .filter(
+                reply ->
+                    (reply.command().matches("EHLO|HELO") && reply.isPermanent())
+                        || ABOUT_NAME.matcher(reply.text()).find())
+            .isPresent();
+  }
+
+  private DeliveryException failed(Attempt attempt, Address to, int receivers) {
+    MessagingException e = attempt.failure().orElseThrow();
+    Optional<Reply> refusal = refusal(attempt.dialogue(), receivers);
+    String message = String.valueOf(e.getMessage());
+    if (refusal.isPresent()) {
+      Reply reply = refusal.get();
+      String whom = receiver.isEmpty() ? "" : " for receiver " + (all(to).indexOf(receiver) + 1);
+      String what =
+          e instanceof AuthenticationFailedException ? "user or password" : "the mail" + whom;
+      return new DeliveryException(
+          to.name() + " refuses " + what + ": " + words(reply.text(), to), reply.isPermanent(), e);
+    } else if (attempt.dialogue().isHandedOver()) {
+      return DeliveryException.unknown(
+          to.name() + " did not confirm the mail; it may have arrived", e);
+    } else if (message.contains("STARTTLS is required")) {
+      return new DeliveryException(
+          to.name()
+              + " offers no encryption, so it gets no password; write smtps://, or ask its"
+              + " operator",
+          true,
+          e);
+    } else if (e instanceof AuthenticationFailedException && to.password().isEmpty()) {
+      return new DeliveryException(to.name() + " has a user without a password; add it", true, e);
+    } else if (message.contains("No authentication mechanisms")) {
+      return new DeliveryException(
+          to.name() + " offers no login with a password; ask its operator", true, e);
+    }
+    return new DeliveryException(Reachable.reason(e, to), e);
+  }
+
+  private static String words(String reply, Address to) {
+    return new SecretRedactor(to, List.of())
+        .hide(NEXT_LINE.matcher(reply).replaceAll(" "), WORDS_CHARACTERS_MAX);
+  }
+}

@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Notice;
+import java.net.URI;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Publishes as JSON, which has all characters; headers would need an encoding. Source:
+ * docs.ntfy.sh/publish, "Publish as JSON".
+ */
+record NtfySender(Web web) implements DeliveryService {
+  /** The usual priority is 3; from 4 on phones also show the message over other apps. */
+  private static final int URGENT = 4;
+
+  private static final int USUAL = 3;
+
+  @Override
+  public String send(Address to, Notice notice) throws DeliveryException {
+    Map<String, String> headers = new TreeMap<>();
+    headers.put("Content-Type", Template.Form.JSON.type());
+    if (to.options().containsKey("token")) {
+      headers.put("Authorization", "Bearer " + to.options().get("token"));
+    } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
+      headers.put("Authorization", Web.basic(to.user(), to.password()));
+    }
+    int priority = notice.urgent() ? URGENT : USUAL;
+    String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;
+    String template = topic + ",\"title\":\"{node}\",\"message\":\"{text}\"}";
+    return web.call(
+        to,
+        URI.create(to.origin() + "/"),
+        "POST",
+        headers,
+        Template.fill(template, Template.Form.JSON, notice));
+  }
+}

@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeSender;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Runs a program that reads the notice from its standard input.
+ *
+ * @param input what the program reads
+ */
+record ProgramSender(String name, String command, Function<Notice, String> input)
+    implements NoticeSender {
+  /** A mailer may wait this long for its server. Source: RFC 5321, 4.5.3.2.6. */
+  private static final long RUN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+
+  @Override
+  public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+    Decoded<CommandLine> line = CommandLine.read(command);
+    if (line instanceof Decoded.Rejected<CommandLine> wrong) {
+      throw new DeliveryException("the command " + wrong.reason(), true, null);
+    }
+    long now = System.nanoTime();
+    // So that there is time to kill it.
+    long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
+    Program.Ended ended;
+    try {
+      ended =
+          Program.tell(
+              ((Decoded.Accepted<CommandLine>) line).value().words(),
+              input.apply(notice),
+              now + Math.min(left, RUN_NANOS_MAX));
+    } catch (IOException e) {
+      throw new DeliveryException(name + " does not run: " + e.getMessage(), true, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw DeliveryException.unknown(name + " was interrupted", e);
+    }
+    if (ended.late()) {
+      throw DeliveryException.unknown(name + " did not end in time", null);
+    } else if (ended.exit() != 0) {
+      throw new DeliveryException(name + " ended with exit code " + ended.exit(), null);
+    }
+    return "took it";
+  }
+}

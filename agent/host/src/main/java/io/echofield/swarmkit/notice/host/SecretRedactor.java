@@ -1,0 +1,115 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Address.Service;
+import io.echofield.swarmkit.notice.NoticeText;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The parts of an address that no message may show. Servers repeat them: a page that is not found,
+ * or a receiver that is refused.
+ */
+final class SecretRedactor {
+  /** Names in addresses, which servers use in their answers too. */
+  private static final Set<String> OPTIONS = Set.of("from", "to", "tls", "token", "server");
+
+  private static final String HIDDEN = "...";
+  private static final int SECRET_CHARACTERS_MIN = 3;
+
+  /**
+   * Shorter words in headers are Basic and Bearer. A shorter secret is hidden only where it stands
+   * alone, not within a word.
+   */
+  private static final int LONG_CHARACTERS_MIN = 8;
+
+  /** Usual words in a path, such as {@code api} and {@code v3}. */
+  private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|[a-z][0-9]|[a-z.]{1,16}");
+
+  private static final Pattern MAIL_ADDRESS = Pattern.compile("(?<![^\\s<>])[^\\s<>@]*+@[^\\s<>]+");
+
+  /** Longest first, because one may be a part of another. */
+  private final Set<String> secrets =
+      new TreeSet<>(
+          Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+
+  /**
+   * @param more other secrets, such as headers
+   */
+  SecretRedactor(Address address, Collection<String> more) {
+    if (address.service() == Service.MAIL) {
+      // A server may repeat a line of the login that it did not understand.
+      secrets.add(base64(address.password()));
+      secrets.add(base64(address.user() + "\0" + address.user() + "\0" + address.password()));
+    } else {
+      addParts(address);
+    }
+    secrets.add(address.user());
+    secrets.add(address.password());
+    secrets.add(address.path());
+    for (String value : more) {
+      Stream.of(value.split(" ", -1))
+          .filter(word -> word.length() >= LONG_CHARACTERS_MIN)
+          .forEach(secrets::add);
+    }
+    secrets.removeIf(secret -> secret.length() < SECRET_CHARACTERS_MIN);
+  }
+
+  private void addParts(Address address) {
+    boolean isWebhook = address.service() == Service.WEBHOOK;
+    String own =
+        address
+            .url()
+            .replaceFirst("^[^:]+://", "")
+            .replace(address.host() + ":" + address.port(), "/")
+            .replace(address.host(), "/");
+    for (String part : own.split("[/?&=#@:,]", -1)) {
+      if (!OPTIONS.contains(part) && (!isWebhook || !WORD.matcher(part).matches())) {
+        secrets.add(part);
+        secrets.add(decoded(part));
+      }
+    }
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String decoded(String part) {
+    try {
+      return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      return part;
+    }
+  }
+
+  /** Returns a server's words as one line, with dots in place of secrets and mail addresses. */
+  String hide(String answer, int charactersMax) {
+    String words = answer;
+    for (String secret : secrets) {
+      String same = Pattern.quote(secret);
+      words =
+          words.replaceAll(
+              secret.length() >= LONG_CHARACTERS_MIN
+                  ? "(?i)" + same
+                  : "(?<!\\p{Alnum})" + same + "(?!\\p{Alnum})",
+              HIDDEN);
+    }
+    words = MAIL_ADDRESS.matcher(words).replaceAll(HIDDEN);
+    // In parts, because a clean text is shorter than some reasons.
+    String clean =
+        Stream.of(words.split("\\s+", charactersMax))
+            .map(NoticeText::clean)
+            .collect(Collectors.joining(" "))
+            .strip();
+    return clean.substring(0, Math.min(clean.length(), charactersMax)).strip();
+  }
+}

@@ -1,0 +1,26 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Notice;
+import java.net.URI;
+import java.util.Map;
+
+/** Sends as a bot. Without a {@code parse_mode} Telegram shows the text as it is. */
+record TelegramSender(Web web) implements DeliveryService {
+
+  @Override
+  public String send(Address to, Notice notice) throws DeliveryException {
+    String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"{text}\",";
+    // Telegram knows no thread 1: the topic "General" gets what names none.
+    String topic = to.options().getOrDefault("topic", "1");
+    String thread = topic.equals("1") ? "" : "\"message_thread_id\":" + topic + ",";
+    String template = chat + thread + "\"link_preview_options\":{\"is_disabled\":true}}";
+    return web.call(
+        to,
+        URI.create(to.url() + "/bot" + to.user() + "/sendMessage"),
+        "POST",
+        Map.of("Content-Type", Template.Form.JSON.type()),
+        Template.fill(template, Template.Form.JSON, notice));
+  }
+}

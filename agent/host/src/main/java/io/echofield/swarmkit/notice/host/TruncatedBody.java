@@ -1,0 +1,66 @@
+package io.echofield.swarmkit.notice.host;
+
+import java.io.ByteArrayOutputStream;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+
+/** Takes the beginning of an answer, which may never end. */
+final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
+  static final int BYTES_MAX = 8_192;
+
+  /** After this time, the status and what has arrived of the body are the answer. */
+  private static final long SECONDS_MAX = 60;
+
+  private final CompletableFuture<String> text = new CompletableFuture<>();
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private Flow.Subscription subscription;
+
+  @Override
+  public CompletionStage<String> getBody() {
+    return text;
+  }
+
+  @Override
+  public void onSubscribe(Flow.Subscription given) {
+    subscription = given;
+    CompletableFuture.delayedExecutor(SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
+        .execute(this::cut);
+    given.request(Long.MAX_VALUE);
+  }
+
+  @Override
+  public void onNext(List<ByteBuffer> buffers) {
+    for (ByteBuffer buffer : buffers) {
+      byte[] next = new byte[Math.min(buffer.remaining(), BYTES_MAX - bytes.size())];
+      buffer.get(next);
+      bytes.writeBytes(next);
+    }
+    if (bytes.size() == BYTES_MAX) {
+      cut();
+    }
+  }
+
+  private void cut() {
+    if (!text.isDone()) {
+      onComplete();
+      subscription.cancel();
+    }
+  }
+
+  /** A broken answer was one: its status counts. */
+  @Override
+  public void onError(Throwable cause) {
+    onComplete();
+  }
+
+  @Override
+  public void onComplete() {
+    text.complete(bytes.toString(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,60 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.Notice;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Calls a URL with the text that the service behind it wants.
+ *
+ * @param form with the method, the headers and the template
+ */
+record WebhookSender(Web web, Destination form) implements DeliveryService {
+  private static final String TYPE = "Content-Type";
+
+  @Override
+  public String send(Address to, Notice notice) throws DeliveryException {
+    SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (Map.Entry<String, String> header : form.headers().entrySet()) {
+      headers.put(
+          header.getKey(),
+          Template.fill(resolved(header.getValue()), Template.Form.HEADER, notice));
+    }
+    if (!to.user().isEmpty() || !to.password().isEmpty()) {
+      headers.putIfAbsent("Authorization", Web.basic(to.user(), to.password()));
+    }
+    String method = form.method().isEmpty() ? "POST" : form.method();
+    String body = "";
+    if (!method.equals("GET")) {
+      String template = form.template().isEmpty() ? Template.USUAL : form.template();
+      Template.Form kind = Template.form(template, headers.getOrDefault(TYPE, ""));
+      headers.putIfAbsent(TYPE, kind.type());
+      body = Template.fill(template, kind, notice);
+    }
+    return web.call(to, target(to, notice), method, headers, body);
+  }
+
+  /** Returns the URL for a notice. */
+  static URI target(Address to, Notice notice) throws DeliveryException {
+    try {
+      return Template.uri(to.url(), notice);
+    } catch (IllegalArgumentException e) {
+      // The exception shows the URL.
+      throw new DeliveryException("the address of the " + to.name() + " is no URL", true, null);
+    }
+  }
+
+  private static String resolved(String value) throws DeliveryException {
+    try {
+      return AddressFile.resolve(value);
+    } catch (IOException e) {
+      throw new DeliveryException(e.getMessage(), true, e);
+    }
+  }
+}

@@ -1,0 +1,236 @@
+package io.echofield.swarmkit.remedy.host;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.OpenFiles;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Finds out why a disk is still full after one of its folders was cleaned. */
+final class FullDiskDiagnosis {
+  private static final long LOOK_MILLIS = 2_000;
+  private static final long DAY_SECONDS = TimeUnit.DAYS.toSeconds(1);
+  private static final int FILES_MAX = 20_000;
+  private static final int DEPTH_MAX = 8;
+
+  private final Path folder;
+  private final long deadlineNanos;
+
+  FullDiskDiagnosis(Path folder, long deadlineNanos) {
+    this.folder = folder;
+    this.deadlineNanos = deadlineNanos;
+  }
+
+  /** A process that keeps deleted files open. */
+  record Holder(long bytes, long pid, String process) {
+    String text() {
+      return Sweep.size(bytes)
+          + " of deleted files are held open by "
+          + pid
+          + " "
+          + process
+          + ", restart it";
+    }
+  }
+
+  /**
+   * Returns the process that keeps most of this folder's deleted files open, so that their space
+   * does not become free.
+   */
+  Optional<Holder> holder() {
+    Map<Long, Long> bytes = new TreeMap<>();
+    Map<Long, String> names = new TreeMap<>();
+    for (OpenFiles.Use use : uses()) {
+      if (use.deleted() && use.path().startsWith(folder) && use.bytes() > 0) {
+        bytes.merge(use.pid(), use.bytes(), Long::sum);
+        names.put(use.pid(), use.process());
+      }
+    }
+    return bytes.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(most -> new Holder(most.getValue(), most.getKey(), names.get(most.getKey())));
+  }
+
+  /**
+   * Describes the files that fill the disk and the process that writes them. Compares their sizes
+   * at two moments, some seconds apart. If the growth of one day is less than what the files
+   * already hold, or nothing grows because the disk has no space left, it names the largest files
+   * instead.
+   */
+  Optional<String> files() throws InterruptedException {
+    Map<String, Sized> before = look();
+    if (deadlineNanos - System.nanoTime() < TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS)) {
+      return fullest(inFolder(before)).map(this::size);
+    }
+    long start = System.nanoTime();
+    TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    Map<String, Sized> after = look();
+    double seconds = (System.nanoTime() - start) / 1e9;
+    List<Sized> growth = new ArrayList<>();
+    after.forEach(
+        (key, file) -> {
+          long more = file.bytes() - bytesBefore(before, key, file);
+          growth.add(new Sized(file.path(), Math.round(more / seconds)));
+        });
+    Optional<List<Sized>> there = fullest(inFolder(after));
+    return fullest(growth)
+        .filter(grown -> sum(grown) * DAY_SECONDS >= there.map(FullDiskDiagnosis::sum).orElse(0L))
+        .map(grown -> described(grown, "grows", "grow", "/s"))
+        .or(() -> there.map(this::size));
+  }
+
+  /**
+   * Treats a file as new only if the first listing was complete; otherwise its growth is unknown.
+   */
+  private long bytesBefore(Map<String, Sized> before, String key, Sized file) {
+    boolean isNew = file.path().startsWith(folder) && before.size() < FILES_MAX;
+    return Optional.ofNullable(before.get(key)).map(Sized::bytes).orElse(isNew ? 0 : file.bytes());
+  }
+
+  private List<Sized> inFolder(Map<String, Sized> files) {
+    return files.values().stream().filter(file -> file.path().startsWith(folder)).toList();
+  }
+
+  /** Returns the files of the folder that holds most bytes, without empty files. */
+  private static Optional<List<Sized>> fullest(List<Sized> files) {
+    Map<Path, List<Sized>> folders =
+        files.stream()
+            .filter(file -> file.bytes() > 0)
+            .collect(Collectors.groupingBy(file -> file.path().getParent()));
+    return folders.values().stream().max(Comparator.comparingLong(FullDiskDiagnosis::sum));
+  }
+
+  private String size(List<Sized> files) {
+    return described(files, "has", "have", "");
+  }
+
+  /** Names the largest file, and counts the others if together they are larger. */
+  private String described(List<Sized> files, String one, String several, String unit) {
+    Sized most = Collections.max(files, Comparator.comparingLong(Sized::bytes));
+    boolean alone = most.bytes() >= sum(files) / 2;
+    String who = alone ? " " + one : " and " + (files.size() - 1) + " files beside it " + several;
+    String amount = Sweep.size(alone ? most.bytes() : sum(files)) + unit;
+    return name(most.path()) + who + " " + amount + writer(most.path());
+  }
+
+  private static long sum(List<Sized> files) {
+    return files.stream().mapToLong(Sized::bytes).sum();
+  }
+
+  /**
+   * Names the process that has the file open. A recorder that writes one file after the other has
+   * closed it already, and may have failed to write the next one. So otherwise names the process
+   * that has written most among those writing to the same folder.
+   */
+  private String writer(Path file) {
+    List<OpenFiles.Use> written =
+        uses().stream().filter(use -> use.written() && !use.deleted()).toList();
+    return written.stream()
+        .filter(use -> use.path().equals(file))
+        .findFirst()
+        .map(use -> ", written by " + use.pid() + " " + use.process())
+        .or(
+            () ->
+                written.stream()
+                    .filter(use -> file.getParent().equals(use.path().getParent()))
+                    .max(Comparator.comparingLong(use -> bytesWritten(use.pid())))
+                    .map(use -> "; " + use.pid() + " " + use.process() + " writes there"))
+        .orElse("");
+  }
+
+  /**
+   * Returns how much a process has written since its start, to any file. Source: proc(5), wchar.
+   */
+  private static long bytesWritten(long pid) {
+    String counts = KernelFiles.whole(Path.of("/proc", Long.toString(pid), "io"));
+    return KernelFiles.word(counts, "wchar:", 0).map(Long::parseLong).orElse(0L);
+  }
+
+  private String name(Path file) {
+    return (file.startsWith(folder) ? folder.relativize(file) : file).toString();
+  }
+
+  private List<OpenFiles.Use> uses() {
+    try {
+      return OpenFiles.on(folder, deadlineNanos);
+    } catch (IOException e) {
+      // The folder itself was removed.
+      return List.of();
+    }
+  }
+
+  /**
+   * Returns the files in the folder, and those elsewhere on its disk that a process has open for
+   * writing. Uses their number on the disk as key: a renamed file has not grown.
+   */
+  private Map<String, Sized> look() {
+    Map<String, Sized> files = new TreeMap<>();
+    uses().stream()
+        .filter(use -> use.written() && !use.deleted())
+        .forEach(use -> files.put(key(use.path()), new Sized(use.path(), use.bytes())));
+    try {
+      Files.walkFileTree(
+          folder, EnumSet.noneOf(FileVisitOption.class), DEPTH_MAX, new Sizes(files));
+    } catch (IOException e) {
+      // Use the files found so far.
+      return files;
+    }
+    return files;
+  }
+
+  private static String key(Path file) {
+    try {
+      return key(Files.readAttributes(file, BasicFileAttributes.class));
+    } catch (IOException e) {
+      // Only the process in its container sees the file under this name.
+      return file.toString();
+    }
+  }
+
+  private static String key(BasicFileAttributes attributes) {
+    return String.valueOf(attributes.fileKey());
+  }
+
+  /** A file with its size, or with its growth per second. */
+  private record Sized(Path path, long bytes) {}
+
+  private static final class Sizes extends SimpleFileVisitor<Path> {
+    private final Map<String, Sized> files;
+
+    Sizes(Map<String, Sized> files) {
+      this.files = files;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      if (attributes.isRegularFile()) {
+        files.put(key(attributes), new Sized(file, attributes.size()));
+      }
+      return files.size() < FILES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) {
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult postVisitDirectory(Path below, IOException failure) {
+      return FileVisitResult.CONTINUE;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.echofield.swarmkit.remedy.host;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.RootFiles;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs a program of the configuration ({@code command}, see {@link CommandLine}) without a shell.
+ *
+ * <p>Every other parameter replaces its name in the command. With {@code daemon} true, the
+ * processes that the program starts keep running and its output is not read; otherwise they are
+ * ended.
+ */
+public final class ProgramHandler implements RemediationHandler {
+  public static final String NAME = "command";
+
+  /** Parameter that names the user who runs an action: {@value #ROOT}, or the node's own. */
+  public static final String AS = "as";
+
+  public static final String ROOT = "root";
+
+  @Override
+  public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
+      throws RemedyException {
+    CommandLine line = line(Parameters.required(parameters, "command"));
+    SortedMap<String, String> values = new TreeMap<>(parameters);
+    values.keySet().removeAll(List.of("command", "daemon", "disruptive"));
+    boolean asRoot = isAsRoot(parameters);
+    if (asRoot) {
+      values.remove(AS);
+    }
+    if (!values.keySet().equals(line.places())) {
+      throw new RemedyException(
+          OneLine.result(
+              "the command needs the parameters " + line.places() + " but has " + values.keySet()));
+    }
+    List<String> words = line.with(values);
+    if (asRoot) {
+      MachineCall.within(
+          deadlineNanos,
+          end -> {
+            RootFiles.checkCommand(words);
+            return words;
+          });
+    }
+    boolean daemon = Parameters.flag(parameters, "daemon") || startsServices(words.get(0));
+    if (dryRun) {
+      MachineCall.within(
+          deadlineNanos,
+          end -> {
+            Program.check(words.get(0));
+            return words;
+          });
+      return OneLine.result("would run " + String.join(" ", words));
+    }
+    Program.Ended ended =
+        MachineCall.within(
+            deadlineNanos,
+            end -> daemon ? Program.launchScript(words, end) : Program.runScript(words, end));
+    return result(words.get(0), ended, daemon);
+  }
+
+  /**
+   * Whether root must run an action with these parameters. In a command, {as} is any other word.
+   */
+  public static boolean isAsRoot(SortedMap<String, String> parameters) {
+    return ROOT.equals(parameters.get(AS))
+        && !parameters.getOrDefault("command", "").contains("{" + AS + "}");
+  }
+
+  /** Whether the program is meant to leave a process running. */
+  private static boolean startsServices(String program) {
+    Path path = Path.of(program);
+    return path.startsWith("/etc/init.d")
+        || List.of("service", "invoke-rc.d", "rc-service").contains(path.getFileName().toString());
+  }
+
+  static CommandLine line(String text) throws RemedyException {
+    Decoded<CommandLine> read = CommandLine.read(text);
+    if (read instanceof Decoded.Accepted<CommandLine> line) {
+      return line.value();
+    }
+    throw new RemedyException(read.fold(good -> "", reason -> "the command " + reason));
+  }
+
+  private static String result(String program, Program.Ended ended, boolean daemon)
+      throws RemedyException {
+    String last = ended.lastLine().isEmpty() ? "" : ": " + ended.lastLine();
+    if (ended.late()) {
+      String hint = daemon ? "; it must start its daemon in the background, and end" : "";
+      throw new RemedyException(
+          OneLine.result(program + " did not end in time and was killed" + hint + last));
+    }
+    if (ended.exit() != 0) {
+      throw new RemedyException(
+          OneLine.result(program + " failed with exit code " + ended.exit() + last));
+    }
+    String strays =
+        ended.strays() == 0
+            ? ""
+            : "; ended what it left running, write `daemon: true` if that is to live on";
+    return OneLine.result(program + " is done" + last + strays);
+  }
+}

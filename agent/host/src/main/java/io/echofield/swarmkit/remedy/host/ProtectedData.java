@@ -1,0 +1,186 @@
+package io.echofield.swarmkit.remedy.host;
+
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Data of which only its own program may delete files, such as a database or a repository.
+ *
+ * <p>Source: the folders that these programs make, or the layouts that they document.
+ *
+ * @param what how a sentence calls it
+ * @param marks the names in a folder that together show it: {@code *.ibd} for an ending, {@code
+ *     MANIFEST-#} for any number, {@code a/b} for a file below
+ * @param free folders below that hold something else; {@code .} for all of them
+ */
+record ProtectedData(String what, List<String> marks, List<Path> free) {
+  private static final String ALL_BELOW = ".";
+
+  private static final List<ProtectedData> ALL =
+      List.of(
+          of("Debian's package database", "info status updates"),
+          of("Debian's package database", "*.list *.md5sums"),
+          of("the records of apt", "extended_states", ALL_BELOW),
+          of("the records of debconf", "config.dat templates.dat", ALL_BELOW),
+          of("the package database of RPM", "rpmdb.sqlite"),
+          of("the package database of RPM", "Basenames Packages"),
+          of("the package database of RPM", "Packages.db"),
+          of("the package database of opkg", "info lists status"),
+          of("the package database of opkg", "*.control *.list"),
+          of("the package database of apk", "installed triggers"),
+          of("the package database of pacman", "local/ALPM_DB_VERSION"),
+          of("the package database of pacman", "ALPM_DB_VERSION"),
+          of("installed snaps", "assertions snaps state.json"),
+          of("installed Flatpaks", ".changed repo"),
+          of("a whole system", "bin etc usr var", CleanableFolder.PASSING),
+          of("a PostgreSQL database", "PG_VERSION", "log pg_log"),
+          of("a PostgreSQL database", "archive_status"),
+          of("a tablespace of PostgreSQL", "PG_#_#"),
+          of("a MySQL database", "ibdata1"),
+          of("a MySQL database", "aria_log_control"),
+          of("a MySQL database", "db.opt", ALL_BELOW),
+          of("a MySQL database", "*.ibd", ALL_BELOW),
+          of("a MySQL database", "*.MYI", ALL_BELOW),
+          of("the binary log of MySQL", "binlog.index", ALL_BELOW),
+          of("the binary log of MySQL", "mysql-bin.index", ALL_BELOW),
+          of("the binary log of MySQL", "mariadb-bin.index", ALL_BELOW),
+          of("a MongoDB database", "WiredTiger.wt"),
+          of("a LevelDB or RocksDB database", "CURRENT MANIFEST-#"),
+          of("a Berkeley DB database", "__db.#"),
+          of("a Redis database", "appendonly.aof.manifest"),
+          of("an InfluxDB database", "meta/meta.db"),
+          of("an InfluxDB database", "engine influxd.bolt"),
+          of("an InfluxDB database", "*.tsm", ALL_BELOW),
+          of("a Prometheus database", "chunks_head wal"),
+          of("a Prometheus database", "chunks index meta.json tombstones"),
+          of("a Graphite database", "*.wsp", ALL_BELOW),
+          of("a VictoriaMetrics database", "data/small flock.lock"),
+          of("a VictoriaMetrics database", "parts.json", ALL_BELOW),
+          of("a VictoriaMetrics database", "metaindex.bin", ALL_BELOW),
+          of("the data of Elasticsearch or OpenSearch", "node.lock"),
+          of("a Lucene index", "*.si", ALL_BELOW),
+          of("a CouchDB database", "_dbs.couch"),
+          of("a CouchDB database", "*.couch", ALL_BELOW),
+          of("a ClickHouse database", "metadata metadata_dropped"),
+          of("a ClickHouse database", "detached format_version.txt"),
+          of("a ClickHouse database", "checksums.txt columns.txt", ALL_BELOW),
+          of("MinIO's storage", ".minio.sys"),
+          of("MinIO's storage", "xl.meta"),
+          of("an etcd database", "member/snap/db"),
+          of("the write-ahead log of a database", "*.wal", ALL_BELOW),
+          of("Docker's storage", "containers image plugins volumes", "volumes"),
+          of("Podman's storage", "overlay-images overlay-layers", "volumes"),
+          of("containerd's storage", "io.containerd.metadata.v1.bolt"),
+          // GitIndex knows which folders of it are free.
+          of("a git working tree", ".git", ALL_BELOW),
+          of("a git repository", "HEAD objects refs"),
+          of("a Mercurial repository", ".hg"),
+          of("a Subversion working copy", ".svn"),
+          of("a Subversion repository", "db/fs-type"),
+          of("a restic repository", "config data index keys snapshots"),
+          of("a Borg repository", "config data hints.#"),
+          of("an OSTree repository", "config objects refs tmp"),
+          of("a package repository", "dists pool"),
+          of("a package repository", "repodata/repomd.xml"),
+          of("the data of an EchoField node", "continuity store", "tmp"),
+          of("the data of an EchoField node", "format journal runs"),
+          of("SSH keys", "authorized_keys", ALL_BELOW));
+
+  /** By the first name of each mark. */
+  private static final Map<String, List<ProtectedData>> BY_NAME =
+      ALL.stream()
+          .flatMap(data -> data.marks.stream().map(mark -> Map.entry(first(mark), data)))
+          .collect(
+              Collectors.groupingBy(
+                  Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+
+  /** Endings of databases that are one file. */
+  private static final Set<String> DATABASES =
+      Set.of("db", "db3", "sqlite", "sqlite3", "mdb", "rdb", "aof", "rrd");
+
+  /** Small pictures that Windows keeps beside the large ones. */
+  private static final Set<String> NO_DATABASES = Set.of("thumbs.db", "ehthumbs.db");
+
+  /** PostgreSQL 9.6 has a point in its number. */
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
+
+  private static ProtectedData of(String what, String marks) {
+    return new ProtectedData(what, List.of(marks.split(" ")), List.of());
+  }
+
+  private static ProtectedData of(String what, String marks, String free) {
+    return new ProtectedData(
+        what, List.of(marks.split(" ")), Stream.of(free.split(" ")).map(Path::of).toList());
+  }
+
+  private static String first(String mark) {
+    return mark.split("/", 2)[0];
+  }
+
+  /** Whether a folder below this data holds something else. */
+  boolean frees(Path below) {
+    return free.contains(Path.of(ALL_BELOW)) || free.stream().anyMatch(below::startsWith);
+  }
+
+  /** Whether a file is a database according to its name. */
+  static boolean isDatabase(String name) {
+    int dot = name.lastIndexOf('.');
+    return dot >= 0
+        && DATABASES.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
+        && !NO_DATABASES.contains(name.toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns the names to look for in a folder that cannot be listed. */
+  static Stream<String> plainNames() {
+    return BY_NAME.keySet().stream().filter(name -> !name.startsWith("*") && !name.endsWith("#"));
+  }
+
+  /** Collects the names in one folder until they show what it holds. */
+  static final class Names {
+    private final Path folder;
+    private final Predicate<ProtectedData> matters;
+    private final Set<String> seen = new HashSet<>();
+
+    Names(Path folder, Predicate<ProtectedData> matters) {
+      this.folder = folder;
+      this.matters = matters;
+    }
+
+    /** Returns the data that is known once this name is there too. */
+    Optional<ProtectedData> add(String name) {
+      Optional<ProtectedData> known = addMark(name);
+      int dot = name.lastIndexOf('.');
+      if (known.isEmpty() && dot >= 0) {
+        known = addMark("*" + name.substring(dot));
+      }
+      return known.isEmpty() ? addMark(NUMBER.matcher(name).replaceAll("#")) : known;
+    }
+
+    private Optional<ProtectedData> addMark(String mark) {
+      List<ProtectedData> all = BY_NAME.get(mark);
+      return all == null || !seen.add(mark)
+          ? Optional.empty()
+          : all.stream().filter(matters).filter(this::isThere).findFirst();
+    }
+
+    private boolean isThere(ProtectedData data) {
+      return data.marks.stream()
+          .allMatch(
+              mark ->
+                  seen.contains(first(mark))
+                      && (!mark.contains("/")
+                          || Files.exists(folder.resolve(mark), LinkOption.NOFOLLOW_LINKS)));
+    }
+  }
+}

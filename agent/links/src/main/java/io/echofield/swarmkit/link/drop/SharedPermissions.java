@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.link.drop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.IntBinaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives new files and folders the permissions of the shared folder, whatever the user's umask is.
+ *
+ * <p>Changes what it can and never fails: FAT and many network shares give all files the same
+ * permissions, and some systems have none. Never follows a symbolic link in place of the new file.
+ */
+public final class SharedPermissions {
+  private static final Logger log = LoggerFactory.getLogger(SharedPermissions.class);
+
+  private static final String MODE = "mode";
+  private static final String GROUP = "gid";
+  private static final String UNIX = "unix:";
+
+  // Bits of a mode, see inode(7).
+  private static final int PASSED_ON = 03777; // all but setuid
+  private static final int OWNER_ALL = 0700;
+  private static final int GROUP_ALL = 0070;
+  private static final int OTHERS_ALL = 0007;
+  private static final int READ = 0444;
+  private static final int READ_AND_ENTER = 0555;
+
+  private SharedPermissions() {}
+
+  /**
+   * Prepares a folder in which other nodes create their own: gives it the group, permissions,
+   * setgid and sticky bits of its parent.
+   */
+  public static void share(Path folder) {
+    passOn(folder, (own, parent) -> parent | OWNER_ALL);
+  }
+
+  /** Prepares a folder that only this node writes: everyone who may read its parent may read it. */
+  static void showFolder(Path folder) {
+    passOn(folder, (own, parent) -> own | (parent & READ_AND_ENTER));
+  }
+
+  /** Prepares a file that only this node writes: everyone who may read its folder may read it. */
+  public static void showFile(Path file) {
+    passOn(file, (own, parent) -> own | (parent & READ));
+  }
+
+  /** {@code rights}: computes the new mode from the present one and that of the parent. */
+  private static void passOn(Path made, IntBinaryOperator rights) {
+    try {
+      Map<String, Object> parent =
+          Files.readAttributes(made.toAbsolutePath().getParent(), UNIX + "mode,gid");
+      Map<String, Object> own =
+          Files.readAttributes(made, UNIX + "mode,gid", LinkOption.NOFOLLOW_LINKS);
+      int given = (Integer) parent.get(MODE) & PASSED_ON;
+      if (!own.get(GROUP).equals(parent.get(GROUP)) && !set(made, GROUP, parent.get(GROUP))) {
+        // The group could not be set: its members get only the permissions of all users.
+        given = (given & ~GROUP_ALL) | ((given & OTHERS_ALL) << 3);
+      }
+      int before = (Integer) own.get(MODE) & PASSED_ON;
+      int after = rights.applyAsInt(before, given);
+      if (after != before) {
+        set(made, MODE, after);
+      }
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      // not a Unix
+    } catch (IOException e) {
+      log.trace("file={} rights=unknown reason=\"{}\"", made, e.getMessage());
+    }
+  }
+
+  private static boolean set(Path made, String attribute, Object value) {
+    try {
+      Files.setAttribute(made, UNIX + attribute, value, LinkOption.NOFOLLOW_LINKS);
+      return true;
+    } catch (IOException e) {
+      log.trace("file={} {}=unchanged reason=\"{}\"", made, attribute, e.getMessage());
+      return false;
+    }
+  }
+}

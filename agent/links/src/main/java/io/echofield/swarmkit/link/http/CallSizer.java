@@ -1,0 +1,42 @@
+package io.echofield.swarmkit.link.http;
+
+/**
+ * Chooses how many bytes one call carries, so that it takes a second or two on any network. One
+ * thread.
+ */
+final class CallSizer {
+  /** Largest call: half of what nginx accepts by default. */
+  static final int BYTES_MAX = 512 * 1024;
+
+  static final int BYTES_MIN = 1_024;
+  private static final int BYTES_FIRST = 64 * 1024;
+  private static final long FAST_MILLIS = 1_000;
+  private static final long SLOW_MILLIS = 4_000;
+
+  private int bytes = BYTES_FIRST;
+  private int ceiling = BYTES_MAX;
+
+  int bytes() {
+    return bytes;
+  }
+
+  /** Reports how long a call with this many bytes took. */
+  void took(int carried, long millis) {
+    if (millis > SLOW_MILLIS) {
+      slower();
+    } else if (millis < FAST_MILLIS && carried > bytes / 2) {
+      bytes = Math.min(ceiling, bytes * 2);
+    }
+  }
+
+  /** Reports that a call did not end in time. */
+  void slower() {
+    bytes = Math.max(BYTES_MIN, bytes / 2);
+  }
+
+  /** Reports that a proxy refuses calls of this size. */
+  void refused(int carried) {
+    ceiling = Math.max(BYTES_MIN, carried / 2);
+    bytes = Math.min(bytes, ceiling);
+  }
+}

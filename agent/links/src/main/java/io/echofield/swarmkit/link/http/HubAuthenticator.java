@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.link.http;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
+import java.util.Optional;
+
+/** Port: decides whom a hub serves. Any thread; never blocks for long. */
+public interface HubAuthenticator {
+  /** How a caller is served. */
+  enum Rank {
+    MEMBER,
+    /** Has an invitation: may ask to become a member, and receives only the answer. */
+    GUEST
+  }
+
+  /** Checks the proof of a caller; returns empty for a stranger. */
+  Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof);
+
+  /** Whether a connected caller is still allowed; called every second. */
+  boolean mayStay(Bytes publicKey, Rank rank);
+}

@@ -1,0 +1,24 @@
+package io.echofield.swarmkit.link.http;
+
+import io.echofield.swarmkit.core.id.Bytes;
+
+/** Port: proves to a hub that it may serve this node. Any thread. */
+public interface HubCredentials {
+  /**
+   * The proof.
+   *
+   * @param mac 32 bytes, computed with a secret that the hub knows too
+   * @param signature 64 bytes, made with the key that the caller presents as its own
+   */
+  record Proof(Bytes mac, Bytes signature) {}
+
+  /** Returns the caller's own key, 32 bytes. */
+  Bytes publicKey();
+
+  /**
+   * Creates a proof for one connection with the current keys.
+   *
+   * @param statement starts with a challenge that the hub issues only once
+   */
+  Proof prove(Bytes statement);
+}

@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.link.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.echofield.swarmkit.link.http.HttpWire.Content;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+
+/** Reads one call to a hub and writes its answer. Any thread. */
+final class HubExchange {
+  static final int BUFFER_BYTES = 16_384;
+  private static final int OK = 200;
+
+  // fixed
+  private final HttpExchange exchange;
+  private final Optional<String> header;
+
+  // guarded by this
+  private boolean begun;
+  private boolean ended;
+
+  HubExchange(HttpExchange exchange) {
+    this.exchange = exchange;
+    this.header = Optional.ofNullable(exchange.getRequestHeaders().getFirst(HttpWire.HEADER));
+  }
+
+  /** Returns the call, which a caller that saves bytes puts into a header. */
+  DataInputStream call() throws IOException {
+    return header.isPresent()
+        ? HttpWire.ofHeader(header.get())
+        : new DataInputStream(new BufferedInputStream(exchange.getRequestBody(), BUFFER_BYTES));
+  }
+
+  /**
+   * Sends a zero byte, which callers skip before the answer. It shows proxies on the way that the
+   * connection lives.
+   */
+  synchronized void pulse() {
+    if (ended) {
+      return;
+    }
+    try {
+      if (!begun) {
+        begun = true;
+        exchange.sendResponseHeaders(OK, 0); // of unknown length
+      }
+      OutputStream body = exchange.getResponseBody();
+      body.write(0);
+      body.flush();
+    } catch (IOException e) {
+      ended = true; // the caller is gone; it will call again
+      exchange.close();
+    }
+  }
+
+  /** Sends the answer, which has this size, and ends the call. */
+  synchronized void send(int size, Content answer) throws IOException {
+    if (ended) {
+      return;
+    }
+    ended = true;
+    try {
+      if (!begun && header.isPresent() && size <= HttpWire.HEADER_BYTES_MAX) {
+        exchange.getResponseHeaders().set(HttpWire.HEADER, HttpWire.toHeader(answer));
+        exchange.sendResponseHeaders(OK, -1); // without a body
+        return;
+      }
+      if (!begun) {
+        exchange.sendResponseHeaders(OK, size);
+      }
+      DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(exchange.getResponseBody(), BUFFER_BYTES));
+      answer.write(out);
+      out.flush();
+    } finally {
+      exchange.close();
+    }
+  }
+
+  void send(byte[] answer) throws IOException {
+    send(answer.length, out -> out.write(answer));
+  }
+
+  /** Ends the call, even while its answer is being sent. */
+  void close() {
+    exchange.close();
+  }
+}

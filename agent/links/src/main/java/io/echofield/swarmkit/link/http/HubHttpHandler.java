@@ -1,0 +1,292 @@
+package io.echofield.swarmkit.link.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.http.Caller.Held;
+import io.echofield.swarmkit.link.http.HttpFrame.MalformedException;
+import io.echofield.swarmkit.link.http.HttpWire.Call;
+import io.echofield.swarmkit.link.http.HttpWire.Code;
+import io.echofield.swarmkit.link.http.HttpWire.Opening;
+import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
+import io.echofield.swarmkit.link.http.Outbound.Batch;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.web.CallThreads;
+import io.echofield.swarmkit.web.HttpPort;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Reads the HTTP calls to a hub and writes its answers.
+ *
+ * <p>A call that waits for frames occupies no thread. One that is transferred slowly occupies one
+ * until its time limit, unless others need it; see {@link CallThreads}.
+ */
+final class HubHttpHandler {
+  /** How long a connection stays open between two calls. */
+  static final int IDLE_SECONDS_MAX = HttpPort.IDLE_SECONDS_MAX;
+
+  /** Callers that are not metered ask for less. */
+  static final int WAIT_SECONDS_MAX = 240;
+
+  /** Time to send an answer, plus a second for each kB. */
+  private static final long ANSWER_MILLIS_MAX = 15_000;
+
+  private static final Batch NOTHING = new Batch(0, List.of());
+
+  private static final String FOR_PEOPLE =
+      """
+      This is a node of an EchoField swarm. Other nodes reach it by this address as a link:
+      echofield agent run --link THIS-ADDRESS
+      """;
+
+  // fixed
+  private final Callers callers;
+  private final HubAuthenticator authenticator;
+  private final Consumer<Caller> welcome;
+  private final BiConsumer<Caller, Set<Channel>> catchUp;
+  private final BiPredicate<Caller, HttpFrame> take;
+  private final Challenges challenges = new Challenges();
+  private final SecureRandom random = new SecureRandom();
+  private final CallThreads threads = new CallThreads("http-hub");
+  private final ScheduledExecutorService watch = Daemons.timer("http-hub");
+
+  /**
+   * Creates a door without a server.
+   *
+   * @param welcome receives each new caller
+   * @param catchUp receives a caller that now wants to receive these channels too
+   * @param take receives the frames of callers; returns false if there is no room
+   */
+  HubHttpHandler(
+      Callers callers,
+      HubAuthenticator authenticator,
+      Consumer<Caller> welcome,
+      BiConsumer<Caller, Set<Channel>> catchUp,
+      BiPredicate<Caller, HttpFrame> take) {
+    HttpPort.limitServers(); // here, because the node's other servers may start before this one
+    this.callers = callers;
+    this.authenticator = authenticator;
+    this.welcome = welcome;
+    this.catchUp = catchUp;
+    this.take = (caller, frame) -> CallThreads.work(() -> take.test(caller, frame));
+    callers.serveBy(
+        (caller, held) -> threads.execute(() -> answer(caller, held)),
+        held -> threads.execute(held.reply()::pulse));
+  }
+
+  /** Starts to listen. */
+  HttpPort open(String host, int port, Optional<Supplier<SSLContext>> tls) throws IOException {
+    HttpPort server =
+        HttpPort.bind(
+            new InetSocketAddress(host, port), tls.map(context -> context.get()), threads);
+    server.serve("/", this::handle);
+    server.start();
+    return server;
+  }
+
+  /** Ends all calls immediately. */
+  void close(HttpPort server) {
+    server.close();
+  }
+
+  /** Ends the threads, after the server was closed. */
+  void end() {
+    threads.close();
+    watch.shutdownNow();
+  }
+
+  private void handle(HttpExchange exchange) {
+    HubExchange reply = new HubExchange(exchange);
+    try {
+      if (!exchange.getRequestURI().getPath().endsWith(HttpHub.PATH)
+          || !exchange.getRequestMethod().equals("POST")) {
+        refuse(exchange);
+        return;
+      }
+      DataInputStream in = reply.call();
+      switch (HttpWire.kind(in)) {
+        case ASK -> answer(reply, Code.DONE, challenges.next());
+        case OPEN -> open(reply, in);
+        case CALL -> call(reply, in);
+      }
+    } catch (MalformedException e) {
+      answerQuietly(reply, Code.MALFORMED);
+    } catch (IOException | RuntimeException e) {
+      reply.close(); // the caller is gone, or will repeat the call
+    }
+  }
+
+  /** Answers a person with a browser, or a link with a wrong path. */
+  private static void refuse(HttpExchange exchange) throws IOException {
+    byte[] text = FOR_PEOPLE.getBytes(StandardCharsets.US_ASCII);
+    exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=us-ascii");
+    HttpPort.send(exchange, 404, text);
+    exchange.close();
+  }
+
+  private void open(HubExchange reply, DataInputStream in) throws IOException {
+    Opening opening = Opening.read(in);
+    Proof proof =
+        new Proof(
+            HttpWire.fixed(in, HttpWire.MAC_BYTES), HttpWire.fixed(in, HttpWire.SIGNATURE_BYTES));
+    Optional<Listening> listening = HttpWire.listening(in.read());
+    Optional<Rank> rank =
+        challenges.isGood(opening.challenge())
+            ? authenticator.admit(opening.publicKey(), opening.statement(), proof)
+            : Optional.empty();
+    if (rank.isEmpty()) {
+      answer(reply, Code.STRANGER, Bytes.EMPTY);
+      return;
+    }
+    byte[] id = new byte[HttpWire.SESSION_BYTES];
+    random.nextBytes(id);
+    byte[] key = SwarmHash.sha256().digest(opening.publicKey().toArray());
+    Caller caller =
+        new Caller(
+            Bytes.copyOf(id),
+            opening,
+            new Author(Bytes.copyOf(key, 0, Author.BYTES)),
+            rank.get(),
+            listening,
+            LinkThread.monoMillis());
+    welcome.accept(caller);
+    if (callers.add(caller)) {
+      Bytes wait = Bytes.copyOf(new byte[] {(byte) WAIT_SECONDS_MAX});
+      answer(reply, Code.DONE, caller.isMetered() ? caller.id.concat(wait) : caller.id);
+    } else {
+      answer(reply, Code.FULL, Bytes.EMPTY);
+    }
+  }
+
+  private void call(HubExchange reply, DataInputStream in) throws IOException {
+    Call call = Call.read(in);
+    Optional<Caller> known = callers.find(call.session());
+    if (known.isEmpty()) {
+      drain(in);
+      answer(reply, Code.UNKNOWN, Bytes.EMPTY);
+      return;
+    }
+    Caller caller = known.get();
+    try {
+      if (!caller.begins()) {
+        reply.close();
+        return;
+      }
+      call.listening().ifPresent(wish -> listens(caller, wish));
+      caller.outbound.acknowledged(call.received());
+      readFrames(caller, call.first(), in);
+      if (call.leaves()) {
+        callers.remove(caller);
+      }
+      if (call.waitSeconds() == 0 || call.leaves()) {
+        write(reply, caller, NOTHING);
+        return;
+      }
+      long now = LinkThread.monoMillis();
+      long until = now + Math.min(call.waitSeconds(), WAIT_SECONDS_MAX) * 1_000L;
+      caller
+          .hold(reply, call, now, until)
+          .ifPresent(before -> threads.execute(() -> write(before.reply(), caller, NOTHING)));
+      callers.wake(caller);
+    } finally {
+      caller.ends(LinkThread.monoMillis());
+    }
+  }
+
+  private void listens(Caller caller, Listening wish) {
+    Set<Channel> added = caller.listens(wish);
+    if (!added.isEmpty() && caller.isMember()) {
+      catchUp.accept(caller, added);
+    }
+  }
+
+  private void readFrames(Caller caller, long first, DataInputStream in) throws IOException {
+    long number = first;
+    for (Optional<HttpFrame> frame = HttpFrame.read(in);
+        frame.isPresent();
+        frame = HttpFrame.read(in), number++) {
+      if (!caller.take(number, frame.get(), said -> take.test(caller, said))) {
+        drain(in);
+        return;
+      }
+    }
+  }
+
+  /**
+   * Reads the rest of a call. Otherwise the connection is reset and the caller never reads the
+   * answer.
+   */
+  private static void drain(DataInputStream in) throws IOException {
+    byte[] buffer = new byte[HubExchange.BUFFER_BYTES];
+    int left = CallSizer.BYTES_MAX + HttpFrame.BYTES_MAX;
+    for (int count = in.read(buffer); count > 0 && left > 0; count = in.read(buffer)) {
+      left -= count;
+    }
+  }
+
+  /** Answers a call that waited. */
+  private void answer(Caller caller, Held held) {
+    write(held.reply(), caller, caller.next(held.room()));
+  }
+
+  /** Sends frames. A caller that reads too slowly loses the connection, but not the frames. */
+  private void write(HubExchange reply, Caller caller, Batch batch) {
+    byte[] head =
+        HttpWire.answer(
+            Code.DONE,
+            out -> {
+              out.writeLong(caller.taken());
+              out.writeLong(batch.first());
+            });
+    int size = head.length + batch.size();
+    ScheduledFuture<?> end =
+        watch.schedule(
+            () -> threads.execute(reply::close), ANSWER_MILLIS_MAX + size, TimeUnit.MILLISECONDS);
+    try {
+      reply.send(
+          size,
+          out -> {
+            out.write(head);
+            for (HttpFrame frame : batch.frames()) {
+              frame.write(out);
+            }
+          });
+    } catch (IOException e) {
+      // The caller is gone; it requests the missing frames again.
+    } finally {
+      end.cancel(false);
+    }
+  }
+
+  private static void answer(HubExchange reply, Code code, Bytes content) throws IOException {
+    reply.send(HttpWire.answer(code, out -> out.write(content.toArray())));
+  }
+
+  private static void answerQuietly(HubExchange reply, Code code) {
+    try {
+      answer(reply, code, Bytes.EMPTY);
+    } catch (IOException e) {
+      reply.close();
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.link.meshtastic;
+
+import io.echofield.swarmkit.core.sync.AirShare;
+import java.util.OptionalInt;
+
+/**
+ * Decides how much of its channel a node takes, from what its radio reports each minute. All nodes
+ * hear the same channel, so any number of them share it without settings.
+ *
+ * @param dutyPercent of an hour in which the region lets a radio send; 100 if it sets no limit
+ * @param sharePercent of the channel that the node takes while there is room
+ * @param slower how many times as slowly it sends now
+ */
+public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePercent, int slower) {
+  /** Above this the radios hold back their own telemetry. */
+  static final double BUSY_PERCENT = 25;
+
+  private static final double SHARE_PERCENT = 10;
+
+  /** The radio also relays the others, and sends its own reports. */
+  private static final double OF_DUTY_CYCLE = 0.25;
+
+  private static final double NEAR_DUTY_CYCLE = 0.8;
+
+  /** Of all members together: with their relays, the channel stays below {@link #BUSY_PERCENT}. */
+  private static final double PEAK_PERCENT = 10;
+
+  private static final int SLOWER_MAX = 8;
+  private static final int MICROS_A_PERCENT = 10_000;
+
+  /** Returns the pace before the first report; a wish never exceeds half of the duty cycle. */
+  public static AirtimeThrottle of(Modem modem, double dutyPercent, OptionalInt wishedPercent) {
+    double share =
+        wishedPercent.isPresent()
+            ? Math.min(wishedPercent.getAsInt(), dutyPercent / 2)
+            : Math.min(SHARE_PERCENT, dutyPercent * OF_DUTY_CYCLE);
+    return new AirtimeThrottle(modem, dutyPercent, share, 1);
+  }
+
+  /**
+   * Returns the pace after a report of the radio.
+   *
+   * @param busyPercent of the last minute in which anyone sent
+   * @param sentPercent of the last hour in which this radio sent
+   */
+  public AirtimeThrottle after(double busyPercent, double sentPercent) {
+    boolean crowded = busyPercent >= BUSY_PERCENT || isNearDutyCycle(sentPercent);
+    int next = crowded ? Math.min(SLOWER_MAX, 2 * slower) : Math.max(1, slower / 2);
+    return new AirtimeThrottle(modem, dutyPercent, sharePercent, next);
+  }
+
+  boolean isNearDutyCycle(double sentPercent) {
+    return sentPercent >= NEAR_DUTY_CYCLE * dutyPercent;
+  }
+
+  public AirShare share() {
+    double peak = Math.max(PEAK_PERCENT, sharePercent);
+    return new AirShare(modem, micros(sharePercent), micros(peak));
+  }
+
+  private int micros(double percent) {
+    return (int) (percent * MICROS_A_PERCENT / slower);
+  }
+}

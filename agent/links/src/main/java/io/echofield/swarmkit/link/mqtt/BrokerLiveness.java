@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.link.mqtt;
+
+/**
+ * Decides whether a broker still answers. One that hangs, or is behind a dead network, sends
+ * nothing at all, while a slow one sends something. Any thread; times are monotonic milliseconds.
+ *
+ * <p>Paho notices the same only at the ping after the unanswered one: 20 to 30 s after the last
+ * answer, with a keep-alive of 10 s.
+ */
+final class BrokerLiveness {
+  /** A line of 9,600 bit/s sends this much. */
+  private static final int BYTES_PER_MILLI = 1;
+
+  /**
+   * Factor between the slowest answer so far and the patience: on a line that lost packets, one
+   * answer took a quarter of the longest wait.
+   */
+  private static final int SLOWEST_TIMES = 4;
+
+  /**
+   * Longest wait counted for one check. If the node itself hung for longer, it could not hear the
+   * broker.
+   */
+  private static final long LOOK_MILLIS_MAX = 2_000;
+
+  private boolean asked;
+  private long lookedMillis;
+  private long waitedMillis;
+  private long slowestMillis;
+
+  BrokerLiveness(long monoMillis) {
+    this.lookedMillis = monoMillis;
+  }
+
+  /** Returns the keep-alive that gives this patience on a line that answers quickly. */
+  static long keepAliveMillis(long patienceMillis) {
+    return patienceMillis * 5 / 4;
+  }
+
+  /** Reports that the link sent something that any broker answers immediately. */
+  synchronized void asked() {
+    asked = true;
+  }
+
+  /** Reports that the broker sent something. */
+  synchronized void heard() {
+    slowestMillis = Math.max(slowestMillis, waitedMillis);
+    waitedMillis = 0;
+    asked = false;
+  }
+
+  /**
+   * Whether the broker has not answered for so long that the link should try another one. Must be
+   * called at least every second.
+   *
+   * @param bytesInFlight size of the publishes without an answer
+   * @param keepAliveMillis the patience is 0.8 times this, and up to twice this on slow lines
+   */
+  synchronized boolean isGone(long bytesInFlight, long keepAliveMillis, long monoMillis) {
+    long passed = Math.min(monoMillis - lookedMillis, LOOK_MILLIS_MAX);
+    lookedMillis = monoMillis;
+    waitedMillis = asked || bytesInFlight > 0 ? waitedMillis + passed : 0;
+    long patience =
+        Math.max(keepAliveMillis * 4 / 5, slowestMillis * SLOWEST_TIMES)
+            + bytesInFlight / BYTES_PER_MILLI;
+    return waitedMillis >= Math.min(patience, 2 * keepAliveMillis);
+  }
+}

@@ -1,0 +1,209 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.Traffic;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.Hello;
+import io.echofield.swarmkit.link.mqtt.BrokerConnection.Listener;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens connections that the broker accepts: at an address that answers, with an MQTT version that
+ * it supports, and without features that it refused before. One thread; {@link #abort} may be
+ * called from any.
+ */
+final class ConnectNegotiator {
+  private static final Logger log = LoggerFactory.getLogger(ConnectNegotiator.class);
+
+  // fixed
+  private final String name;
+  private final Dialler dialler;
+  private final Guest guest;
+
+  private final ProtocolChoice protocol = new ProtocolChoice();
+  private final DisabledFeatures concessions = new DisabledFeatures();
+  private boolean reached;
+  private volatile boolean aborted;
+
+  /** The client that wants to connect. */
+  interface Guest {
+    /**
+     * Returns what the next CONNECT sends.
+     *
+     * @param made features that the broker refused before, so that CONNECT does without them
+     */
+    Hello hello(DisabledFeatures made);
+
+    MqttFault.Parties parties(String address);
+  }
+
+  /**
+   * A connection that the broker accepted.
+   *
+   * @param answer to CONNECT, if it could be read
+   * @param liveness tells whether the broker still answers
+   * @param line measures for how long the connection is idle
+   */
+  record Admitted<L>(
+      BrokerConnection connection,
+      Optional<Connack> answer,
+      BrokerLiveness liveness,
+      ConnectionActivity line,
+      L listener) {}
+
+  /** No broker accepted this node. */
+  static final class RefusedException extends Exception {
+    private static final long serialVersionUID = 1L;
+    private final transient MqttFault fault;
+    private final boolean again;
+
+    RefusedException(MqttFault fault, boolean again) {
+      super(fault.reason());
+      this.fault = fault;
+      this.again = again;
+    }
+
+    MqttFault fault() {
+      return fault;
+    }
+
+    /** Whether to try another address immediately. */
+    boolean again() {
+      return again;
+    }
+  }
+
+  /**
+   * @param name of the link, for the log
+   * @param traffic counts what the connections move
+   */
+  ConnectNegotiator(String name, MqttLinkSettings.Broker broker, Guest guest, Traffic traffic) {
+    this.name = name;
+    this.dialler = new Dialler(broker, traffic);
+    this.guest = guest;
+  }
+
+  DisabledFeatures concessions() {
+    return concessions;
+  }
+
+  /** Calls {@link Dialler#avoid}. */
+  boolean avoid() {
+    return dialler.avoid();
+  }
+
+  /** Reports that the connection is useful. */
+  void worked() {
+    dialler.worked();
+  }
+
+  MqttFault.Parties parties() {
+    return guest.parties(dialler.current().text());
+  }
+
+  /** Returns the MQTT version of the last connection. */
+  String version() {
+    return protocol.version().text;
+  }
+
+  /** Whether the last attempt reached a server, so that it cost more than a few packets. */
+  boolean reached() {
+    return reached;
+  }
+
+  /** Ends the current attempt and all later ones. Any thread. */
+  void abort() {
+    aborted = true;
+    dialler.abort();
+  }
+
+  /** Closes what is left of the last connection. */
+  void leave() throws InterruptedException {
+    dialler.hangUp();
+    PahoThreads.endSenders();
+  }
+
+  /**
+   * Makes one attempt, which may take several connections.
+   *
+   * @param listeners creates a listener for each connection
+   * @throws RefusedException if the broker refused or did not answer; the connection is closed then
+   */
+  <L extends Listener> Admitted<L> enter(Function<BrokerConnection, L> listeners)
+      throws RefusedException, InterruptedException {
+    concessions.reconnects(LinkThread.monoMillis());
+    while (true) {
+      BrokerConnection connection = protocol.next();
+      L listener = listeners.apply(connection);
+      Supplier<Optional<Connack>> answer = Optional::empty;
+      try {
+        reached = false;
+        DialledSocket socket = dialler.dial();
+        reached = true;
+        answer = socket::connack;
+        if (aborted) {
+          throw new IOException("stopped");
+        }
+        connection.open(socket, guest.hello(concessions), listener, dialler.answerMillisMax());
+        if (!protocol.connected()) {
+          connection.leave(); // with DISCONNECT, so that the broker publishes no will
+          close(connection);
+          continue;
+        }
+        dialler.welcomed();
+        return new Admitted<>(connection, answer.get(), socket.liveness(), socket.line(), listener);
+      } catch (IOException e) {
+        throw refused(connection, MqttFault.ofDial(e, parties()), false);
+      } catch (UncheckedIOException e) { // the password file; it is read at each attempt
+        throw refused(
+            connection, new MqttFault(e.getMessage(), "make the file readable", true), false);
+      } catch (RuntimeException e) { // Paho throws these at some broken brokers
+        log.warn("link={} failure=\"{}\"", name, e.toString(), e);
+        throw refused(connection, new MqttFault("the MQTT client failed: " + e, "", false), false);
+      } catch (ConnectException e) {
+        int code = code(e, answer.get());
+        if (aborted || !mayTryAgain(code)) {
+          MqttFault fault =
+              dialler.isKnown()
+                  ? MqttFault.ofReturn(code, e, answer.get(), parties())
+                  : MqttFault.ofConnect(code, e, answer.get(), parties());
+          throw refused(connection, fault, !aborted && dialler.avoid());
+        }
+        close(connection);
+      }
+    }
+  }
+
+  /** Returns the code of the CONNACK, because Paho does not know all codes of brokers. */
+  private static int code(ConnectException e, Optional<Connack> answer) {
+    return answer
+        .map(Connack::code)
+        .filter(said -> said >= BrokerConnection.REASON_REFUSED_MIN)
+        .orElse(e.code());
+  }
+
+  private boolean mayTryAgain(int code) {
+    if (protocol.failed(code)) {
+      log.info("link={} reason=\"refused; trying the other version of MQTT\"", name);
+      return true;
+    }
+    return concessions.refused(code);
+  }
+
+  private RefusedException refused(BrokerConnection connection, MqttFault fault, boolean again)
+      throws InterruptedException {
+    close(connection);
+    return new RefusedException(aborted ? MqttFault.STOPPED : fault, again);
+  }
+
+  private void close(BrokerConnection connection) throws InterruptedException {
+    connection.abandon();
+    leave();
+  }
+}

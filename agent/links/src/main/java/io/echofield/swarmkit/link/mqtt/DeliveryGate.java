@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Delivers arriving payloads in order, and only while the node knows that the link is up.
+ *
+ * <p>A broker sends retained payloads while the link is still subscribing. They wait here until the
+ * link is up: at most {@value #EARLY_FRAMES_MAX} payloads and {@value #EARLY_BYTES_MAX} bytes.
+ * Further ones are dropped; peers resend them after they compared digests. Any thread.
+ */
+final class DeliveryGate {
+  static final int EARLY_FRAMES_MAX = 4_096;
+  static final int EARLY_BYTES_MAX = 4 * 1024 * 1024;
+
+  private enum State {
+    EARLY,
+    OPEN,
+    CLOSED
+  }
+
+  private final Deque<Runnable> early = new ArrayDeque<>();
+  private State state = State.EARLY;
+  private long earlyBytes;
+
+  /**
+   * Runs the delivery now, or when the gate opens, but never after it has closed. Returns false if
+   * there is no room to wait.
+   */
+  synchronized boolean pass(Runnable delivery, int bytes) {
+    switch (state) {
+      case OPEN -> delivery.run();
+      case EARLY -> {
+        if (early.size() >= EARLY_FRAMES_MAX || earlyBytes + bytes > EARLY_BYTES_MAX) {
+          return false;
+        }
+        early.add(delivery);
+        earlyBytes += bytes;
+      }
+      case CLOSED -> {
+        // The node knows that the link is down.
+      }
+    }
+    return true;
+  }
+
+  /** Runs {@code first}, then the waiting deliveries, and lets later ones pass. */
+  synchronized void open(Runnable first) {
+    first.run();
+    state = State.OPEN;
+    early.forEach(Runnable::run);
+    early.clear();
+  }
+
+  /** Closes the gate; returns whether it was open. */
+  synchronized boolean close() {
+    boolean wasOpen = state == State.OPEN;
+    state = State.CLOSED;
+    early.clear();
+    return wasOpen;
+  }
+}

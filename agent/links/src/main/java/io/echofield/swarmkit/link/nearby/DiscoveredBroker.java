@@ -1,0 +1,20 @@
+package io.echofield.swarmkit.link.nearby;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A broker as it announces itself. Nothing of it is verified.
+ *
+ * @param key distinguishes it from others on this network; any text
+ * @param host its name on the local network, {@code [a-z0-9-]{1,32}}
+ * @param addresses IP addresses on the local network, at least one
+ * @param port 1 to 65,535
+ * @param claim that it belongs to a node; empty for other brokers
+ */
+public record DiscoveredBroker(
+    String key, String host, List<String> addresses, int port, Optional<TxtRecord> claim) {
+  public DiscoveredBroker {
+    addresses = List.copyOf(addresses);
+  }
+}

@@ -1,0 +1,19 @@
+package io.echofield.swarmkit.driver;
+
+import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.SwarmNode;
+
+/**
+ * Port: examines the node after each batch, when everything so far is durable, and acts through the
+ * driver.
+ */
+public interface AfterCommitHook {
+  /**
+   * Called on the node's thread. May read the node, never blocks, and calls only methods of the
+   * driver that return immediately. Not called while the store cannot be read.
+   *
+   * @return the monotonic time in milliseconds at which to call again, even if nothing happens
+   *     until then; {@link Long#MAX_VALUE} if that is not needed
+   */
+  long attend(NodeDriver driver, SwarmNode node, Now now);
+}

@@ -1,0 +1,76 @@
+package io.echofield.swarmkit.link.tls;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The little of ASN.1 that turns a private key in its traditional form into PKCS8, which the JDK
+ * reads. Source: RFC 5208 section 5 and RFC 5280 section 4.1.
+ */
+final class Pkcs8Converter {
+  private static final byte SEQUENCE = 0x30;
+  private static final byte OCTET_STRING = 0x04;
+  private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
+
+  private Pkcs8Converter() {}
+
+  /** Whether the bytes are one sequence, without a missing or an additional byte. */
+  static boolean isComplete(byte[] der) {
+    try {
+      ByteBuffer in = ByteBuffer.wrap(der);
+      return in.get() == SEQUENCE && length(in) == in.remaining();
+    } catch (BufferUnderflowException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the key as PKCS8.
+   *
+   * @param key in the form of PKCS1 or SEC1
+   * @param publicKey the encoded public key that belongs to it; it names the algorithm and curve
+   */
+  static byte[] pkcs8(byte[] key, byte[] publicKey) {
+    ByteBuffer in = ByteBuffer.wrap(publicKey);
+    in.get();
+    int unused = length(in);
+    int begin = in.position();
+    in.get();
+    int algorithm = length(in);
+    byte[] id = Arrays.copyOfRange(publicKey, begin, in.position() + algorithm);
+    return element(SEQUENCE, VERSION_0, id, element(OCTET_STRING, key));
+  }
+
+  private static byte[] element(byte tag, byte[]... parts) {
+    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
+    if (length < 0x80) {
+      out.write(length);
+    } else {
+      int bytes = length < 1 << 8 ? 1 : length < 1 << 16 ? 2 : 3; // the shortest form is required
+      out.write(0x80 | bytes);
+      for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
+        out.write(length >> shift);
+      }
+    }
+    for (byte[] part : parts) {
+      out.writeBytes(part);
+    }
+    return out.toByteArray();
+  }
+
+  private static int length(ByteBuffer in) {
+    int first = in.get() & 0xff;
+    if (first < 0x80) {
+      return first;
+    }
+    int value = 0;
+    for (int i = 0; i < (first & 0x7f); i++) {
+      value = (value << 8) | (in.get() & 0xff);
+    }
+    return value;
+  }
+}

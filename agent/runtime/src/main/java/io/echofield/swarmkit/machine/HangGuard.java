@@ -1,0 +1,48 @@
+package io.echofield.swarmkit.machine;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Makes calls that may hang for ever, for example on a dead network disk, on a thread of their own.
+ * Makes no further call while one hangs. Not thread-safe.
+ */
+public final class HangGuard {
+  /**
+   * Extra time for a call that observes a deadline itself, so that it can still report its reason.
+   */
+  public static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  private Optional<FutureTask<?>> calling = Optional.empty();
+
+  /**
+   * Returns the result of the call.
+   *
+   * @throws TimeoutException if it has not returned by the deadline, or an earlier call still hangs
+   */
+  public <T> T call(Callable<T> work, long deadlineNanos)
+      throws IOException, InterruptedException, TimeoutException {
+    if (calling.filter(earlier -> !earlier.isDone()).isPresent()) {
+      throw new TimeoutException();
+    }
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread thread = Daemons.thread("may-hang", task);
+    calling = Optional.of(task);
+    thread.start();
+    try {
+      return task.get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException cause) {
+        throw cause;
+      }
+      throw new IOException(e.getCause());
+    } finally {
+      thread.interrupt(); // no effect on one that has ended
+    }
+  }
+}

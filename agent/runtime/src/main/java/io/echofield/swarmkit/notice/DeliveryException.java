@@ -1,0 +1,96 @@
+package io.echofield.swarmkit.notice;
+
+import java.time.Duration;
+import java.util.List;
+
+/** A notice was not accepted. The message gives the reason in one line, without secrets. */
+public final class DeliveryException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** What became of the notice. */
+  public enum Outcome {
+    /** Nobody has it; a retry may succeed. */
+    TEMPORARY,
+    /** Nobody has it, and a person has to correct something, such as a wrong password. */
+    LASTING,
+    /** It left this machine, and no answer came. People may have it. */
+    UNKNOWN,
+    /** Some receivers of a mail have it, and the others are {@link #deferred}. */
+    PARTLY_DEFERRED,
+    /** As {@link #PARTLY_DEFERRED}, but at least one receiver is refused permanently. */
+    PARTLY_REFUSED
+  }
+
+  private final Outcome outcome;
+  private final Duration retryAfter;
+  private final String[] deferred;
+
+  /** A fault that may pass: the notice is sent again later. */
+  public DeliveryException(String message, Throwable cause) {
+    this(message, false, cause);
+  }
+
+  /**
+   * A fault of one sort or the other.
+   *
+   * @param lasting whether a person has to correct something, such as a wrong password
+   */
+  public DeliveryException(String message, boolean lasting, Throwable cause) {
+    this(message, lasting ? Outcome.LASTING : Outcome.TEMPORARY, Duration.ZERO, List.of(), cause);
+  }
+
+  private DeliveryException(
+      String message,
+      Outcome outcome,
+      Duration retryAfter,
+      List<String> deferred,
+      Throwable cause) {
+    super(message, cause);
+    this.outcome = outcome;
+    this.retryAfter = retryAfter;
+    this.deferred = deferred.toArray(String[]::new);
+  }
+
+  /** The notice may have arrived. */
+  public static DeliveryException unknown(String message, Throwable cause) {
+    return new DeliveryException(message, Outcome.UNKNOWN, Duration.ZERO, List.of(), cause);
+  }
+
+  /** The service wants no request for this long. */
+  public static DeliveryException busy(String message, Duration retryAfter) {
+    return new DeliveryException(message, Outcome.TEMPORARY, retryAfter, List.of(), null);
+  }
+
+  /**
+   * Only some receivers have the notice.
+   *
+   * @param refused whether a receiver is refused permanently
+   */
+  public static DeliveryException partly(String message, List<String> deferred, boolean refused) {
+    Outcome outcome = refused ? Outcome.PARTLY_REFUSED : Outcome.PARTLY_DEFERRED;
+    return new DeliveryException(message, outcome, Duration.ZERO, deferred, null);
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  public boolean isLasting() {
+    return outcome == Outcome.LASTING;
+  }
+
+  /** Whether some receivers have the notice, so that it must not go to all of them again. */
+  public boolean isPartial() {
+    return outcome == Outcome.PARTLY_DEFERRED || outcome == Outcome.PARTLY_REFUSED;
+  }
+
+  /** Returns how long the service wants no request; zero if it did not say. */
+  public Duration retryAfter() {
+    return retryAfter;
+  }
+
+  /** Returns the receivers for which a retry may succeed, see {@link NoticeSender#only}. */
+  public List<String> deferred() {
+    return List.of(deferred);
+  }
+}

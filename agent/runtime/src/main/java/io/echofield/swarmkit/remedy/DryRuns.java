@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.remedy;
+
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** What makes single rules and actions only report what they would do. Any thread. */
+public interface DryRuns {
+  /** All rules have the mode of their node, and no action needs a confirmation. */
+  DryRuns NONE =
+      new DryRuns() {
+        @Override
+        public Optional<RemedyMode> mode(String rule) {
+          return Optional.empty();
+        }
+
+        @Override
+        public Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters) {
+          return Optional.empty();
+        }
+      };
+
+  /** Returns the mode of one rule; empty if it has that of its node. */
+  Optional<RemedyMode> mode(String rule);
+
+  /**
+   * Returns why an action changes nothing before its owner confirms it, and how; empty if it needs
+   * no confirmation.
+   */
+  Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters);
+}

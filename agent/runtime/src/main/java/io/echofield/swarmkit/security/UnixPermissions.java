@@ -1,0 +1,75 @@
+package io.echofield.swarmkit.security;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Checks the rights of other users to files.
+ *
+ * <p>FAT, exFAT and mostly NTFS store no rights: all files have those of the mount, and {@code
+ * chmod} changes nothing, often without an error.
+ */
+public final class UnixPermissions {
+  private static final Set<PosixFilePermission> OF_OTHERS =
+      EnumSet.complementOf(
+          EnumSet.of(
+              PosixFilePermission.OWNER_READ,
+              PosixFilePermission.OWNER_WRITE,
+              PosixFilePermission.OWNER_EXECUTE));
+
+  private UnixPermissions() {}
+
+  /** Whether the file system of this path knows rights; FAT on Linux claims to. */
+  public static boolean areKnown(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
+  /**
+   * Returns what a new file or folder beside this path is created with; nothing where rights are
+   * not known.
+   *
+   * @param rights like {@code rw-------}
+   */
+  public static FileAttribute<?>[] forNew(Path near, String rights) {
+    return areKnown(near)
+        ? new FileAttribute<?>[] {
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))
+        }
+        : new FileAttribute<?>[0];
+  }
+
+  /** Whether other users have any right to a file or folder. */
+  static boolean isOpen(Path path) throws IOException {
+    return Files.getPosixFilePermissions(path).stream().anyMatch(OF_OTHERS::contains);
+  }
+
+  /**
+   * Whether files in this folder can be private; creates a temporary file to find out.
+   *
+   * @return true also if no file can be created there
+   */
+  static boolean areKept(Path folder) {
+    try {
+      // The JDK creates it for its owner alone.
+      Path trial = Files.createTempFile(folder, "rights", null);
+      try {
+        return !isOpen(trial);
+      } finally {
+        Files.delete(trial);
+      }
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** Whether others can read this folder because its file system stores no rights. */
+  public static boolean areMissing(Path folder) throws IOException {
+    return areKnown(folder) && isOpen(folder) && !areKept(folder);
+  }
+}

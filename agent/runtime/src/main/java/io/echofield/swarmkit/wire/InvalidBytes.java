@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.wire;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Decoded;
+
+/**
+ * Reports invalid bytes from elsewhere; the message is the reason that is counted and shown.
+ *
+ * <p>Does not leave this package: every codec turns it into {@code Decoded.Rejected}. Has no stack
+ * trace, because invalid input is no fault of the program. Reasons contain no values, so that there
+ * are few different ones.
+ */
+final class InvalidBytes extends Exception {
+  InvalidBytes(String reason) {
+    super(reason, null, false, false);
+  }
+
+  /** Parses and checks bytes. */
+  interface Parser<T> {
+    T parse() throws InvalidBytes, InvalidProtocolBufferException;
+  }
+
+  /**
+   * Returns the parser's value, or the reason for refusing the bytes.
+   *
+   * @param malformed the reason if protobuf cannot parse them; the position in them would not help
+   */
+  static <T> Decoded<T> decode(String malformed, Parser<T> parser) {
+    try {
+      return new Decoded.Accepted<>(parser.parse());
+    } catch (InvalidProtocolBufferException e) {
+      return new Decoded.Rejected<>(malformed);
+    } catch (InvalidBytes refusal) {
+      return new Decoded.Rejected<>(refusal.getMessage());
+    }
+  }
+}

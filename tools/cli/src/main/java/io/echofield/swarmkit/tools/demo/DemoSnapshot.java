@@ -1,0 +1,111 @@
+package io.echofield.swarmkit.tools.demo;
+
+import io.echofield.swarmkit.tools.show.Doc;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The answers of one node at one moment.
+ *
+ * @param ledger the complete hash; empty if the node did not answer
+ */
+record DemoSnapshot(String node, Doc status, String ledger, List<Doc> tasks) {
+
+  /** Returns the tasks that any node has, oldest first. */
+  static List<Doc> tasksOf(List<DemoSnapshot> photos) {
+    Set<String> seen = new HashSet<>();
+    return photos.stream()
+        .flatMap(photo -> photo.tasks().stream())
+        .sorted(Comparator.comparing((Doc task) -> task.text("created")))
+        .filter(task -> seen.add(task.text("id")))
+        .toList();
+  }
+
+  boolean answered() {
+    return !ledger.isEmpty();
+  }
+
+  /** Returns what the node has reached, as facts for {@link StepTimeout}. */
+  List<String> facts() {
+    List<String> facts = new ArrayList<>();
+    if (answered()) {
+      facts.add(node + " has " + ledger);
+      facts.add(node + " runs a broker: " + status.text("broker").endsWith(" running"));
+    }
+    for (Doc link : status.docs("links")) {
+      facts.add(node + " has link " + link.text("name") + " " + link.text("state"));
+    }
+    for (Doc peer : status.docs("peers")) {
+      String sees = node + " sees " + peer.text("node") + " ";
+      facts.add(sees + peer.text("state"));
+      facts.add(sees + peer.text("ledger"));
+    }
+    return facts;
+  }
+
+  long done() {
+    return tasks.stream().filter(task -> task.text("status").equals("done")).count();
+  }
+
+  /** Returns whether the node has a task. */
+  boolean has(String id) {
+    return tasks.stream().anyMatch(task -> task.text("id").equals(id));
+  }
+
+  boolean isDone(String id) {
+    return tasks.stream()
+        .anyMatch(task -> task.text("id").equals(id) && task.text("status").equals("done"));
+  }
+
+  /** Returns the state in which this node sees a peer; empty if it does not know the peer. */
+  String stateOf(String other) {
+    return status.docs("peers").stream()
+        .filter(peer -> peer.text("node").equals(other))
+        .map(peer -> peer.text("state"))
+        .findFirst()
+        .orElse("");
+  }
+
+  boolean reaches(String other) {
+    String word = stateOf(other);
+    return word.equals("ok") || word.equals("degraded") || word.equals("critical");
+  }
+
+  /**
+   * Returns whether every peer has the same tasks, according to the latest digests that arrived
+   * here.
+   */
+  boolean knowsEqualPeers() {
+    return status.docs("peers").stream()
+        .map(peer -> peer.text("ledger"))
+        .allMatch(hash -> !hash.isEmpty() && ledger.startsWith(hash));
+  }
+
+  /** Returns the readings that make the node degraded: {@code mem_pct is 93}. */
+  List<String> weaknesses() {
+    return status.docs("problems").stream()
+        .filter(problem -> problem.texts("nodes").contains(status.text("node")))
+        .map(problem -> problem.doc("fields"))
+        .filter(fields -> fields.has("reading"))
+        .map(fields -> fields.text("reading") + " is " + fields.text("value"))
+        .toList();
+  }
+
+  /**
+   * Returns whether the node has a working link to others. A link to its own broker counts only
+   * while a peer is reachable there.
+   */
+  boolean linkUp() {
+    List<Doc> links = status.docs("links");
+    return links.stream()
+        .filter(link -> link.text("state").equals("up"))
+        .anyMatch(
+            link ->
+                links.size() == 1
+                    || !link.text("name").equals("local")
+                    || !link.texts("listeners").isEmpty());
+  }
+}

@@ -1,0 +1,169 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.HealthPage;
+import io.echofield.swarmkit.tools.show.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks a running agent by its answers: clock, links, broker, peers and health. */
+public final class AgentDiagnoses {
+  private static final String BROKER = "broker";
+  private static final String CLOCK = "clock";
+  private static final int NAMES_MAX = 5;
+
+  private AgentDiagnoses() {}
+
+  /**
+   * Checks a running agent.
+   *
+   * @param answers documents by the name of their call
+   */
+  public static List<Diagnosis> of(Map<String, Doc> answers, long nowMillis) {
+    Doc none = new Doc(Map.of());
+    List<Diagnosis> exams = new ArrayList<>();
+    Doc status = answers.getOrDefault("status", none);
+    if (status.has(BROKER)) {
+      exams.add(broker(status));
+    }
+    exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
+    exams.addAll(links(answers.getOrDefault("link.list", none)));
+    exams.add(overdue(status).orElseGet(() -> peers(answers.getOrDefault("node.list", none))));
+    exams.add(health(answers.getOrDefault("health.show", none)));
+    return exams;
+  }
+
+  private static Diagnosis broker(Doc status) {
+    String state = status.text(BROKER);
+    if (state.endsWith(" running")) {
+      return Diagnosis.ok(BROKER, state);
+    }
+    return status.docs("problems").stream()
+        .filter(problem -> problem.text("code").startsWith(BROKER + "-"))
+        .findFirst()
+        .map(
+            problem -> {
+              String command = problem.text("command");
+              String next = problem.text("next").replace(": " + command, "");
+              return Diagnosis.fix(BROKER, problem.text("what"), next, command);
+            })
+        .orElseGet(() -> Diagnosis.fix(BROKER, state, "see what its log says", "echofield status"));
+  }
+
+  /**
+   * Checks this machine's clock.
+   *
+   * @param health answer of {@code health.show}; without an agent it is empty, and nothing compares
+   *     the clock with the peers
+   */
+  public static Diagnosis clock(Doc health, long nowMillis) {
+    if (!WallTime.isPossible(nowMillis)) {
+      return Diagnosis.fix(
+          CLOCK, "is not set", "tasks cannot expire until it is", "sudo timedatectl set-ntp true");
+    }
+    return Stream.of("readings", "details")
+        .flatMap(list -> health.docs(list).stream())
+        .filter(reading -> reading.text("name").equals("clock_off_min"))
+        .findFirst()
+        .map(
+            off ->
+                off.text("state").equals("ok")
+                    ? Diagnosis.ok(CLOCK, "agrees with those of the peers")
+                    : Diagnosis.fix(
+                        CLOCK,
+                        off.text("value") + " min off, compared with the peers",
+                        "set it",
+                        "sudo timedatectl set-ntp true"))
+        .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));
+  }
+
+  private static List<Diagnosis> links(Doc answer) {
+    List<Diagnosis> exams = new ArrayList<>();
+    for (Doc link : answer.docs("links")) {
+      String what = "link " + link.text("name");
+      String state = link.text("state");
+      if (state.equals("up") && link.text("reason").isEmpty()) {
+        exams.add(
+            Diagnosis.ok(
+                what, "up, reaches " + Counted.of(link.texts("listeners").size(), "node")));
+      } else {
+        String next = link.text("next");
+        boolean typed = next.matches("(echofield|meshtastic) [^;]*");
+        exams.add(
+            new Diagnosis(
+                what,
+                state.equals("down") ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
+                state + ": " + link.text("reason"),
+                typed ? "" : next,
+                typed ? next : "echofield link show " + link.text("name")));
+      }
+    }
+    return exams.isEmpty()
+        ? List.of(
+            Diagnosis.note(
+                "links",
+                "none: the node works alone",
+                "add one",
+                "echofield agent run --sync-path DIR"))
+        : exams;
+  }
+
+  /** Returns the first machine that should be back by now. */
+  private static Optional<Diagnosis> overdue(Doc status) {
+    return status.docs("problems").stream()
+        .filter(problem -> List.of("shut-down", "late").contains(problem.text("code")))
+        .filter(problem -> !problem.flag("by_itself"))
+        .findFirst()
+        .map(
+            problem ->
+                Diagnosis.fix(
+                    "peers", problem.text("what"), problem.text("next"), problem.text("command")));
+  }
+
+  private static Diagnosis peers(Doc answer) {
+    List<Doc> peers = answer.docs("nodes").stream().filter(node -> !node.flag("self")).toList();
+    List<String> gone =
+        peers.stream().filter(Lists::isGone).map(node -> node.text("node")).toList();
+    if (peers.isEmpty()) {
+      return Diagnosis.note(
+          "peers", "no other node has been reachable yet", "", "echofield link list");
+    } else if (gone.isEmpty()) {
+      return Diagnosis.ok("peers", Counted.of(peers.size(), "node") + ", all reachable");
+    }
+    String names =
+        gone.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+            + (gone.size() > NAMES_MAX ? " and " + (gone.size() - NAMES_MAX) + " more" : "");
+    return Diagnosis.note(
+        "peers",
+        Texts.format(
+            "%d of %s not reachable: %s", gone.size(), Counted.of(peers.size(), "node"), names),
+        "",
+        "echofield why node " + gone.get(0));
+  }
+
+  private static Diagnosis health(Doc answer) {
+    String state = answer.text("state");
+    if (state.equals("ok") || state.equals("starting")) {
+      return Diagnosis.ok(
+          "health", state.equals("ok") ? "all readings are ok" : "the first checks are running");
+    }
+    String bad =
+        answer.docs("readings").stream()
+            .filter(reading -> !reading.text("state").equals("ok"))
+            .map(HealthPage::clause)
+            .collect(Collectors.joining(", "));
+    return new Diagnosis(
+        "health",
+        state.equals("critical") ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
+        state + (bad.isEmpty() ? "" : ": " + bad),
+        "",
+        "echofield why health");
+  }
+}

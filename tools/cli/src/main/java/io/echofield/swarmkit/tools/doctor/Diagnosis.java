@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The result of one check.
+ *
+ * @param what one or two words: {@code data folder}
+ * @param found the finding, as one phrase
+ * @param next what to do; empty if all is well
+ * @param command the command for that, or empty
+ */
+public record Diagnosis(String what, Verdict verdict, String found, String next, String command) {
+  /** Result of a check. */
+  public enum Verdict {
+    /** All is well. */
+    OK,
+    /** It works, but the user may want to know something. */
+    NOTE,
+    /** The user must fix something. */
+    FIX;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public static Diagnosis ok(String what, String found) {
+    return new Diagnosis(what, Verdict.OK, found, "", "");
+  }
+
+  static Diagnosis note(String what, String found, String next, String command) {
+    return new Diagnosis(what, Verdict.NOTE, found, next, command);
+  }
+
+  public static Diagnosis fix(String what, String found, String next, String command) {
+    return new Diagnosis(what, Verdict.FIX, found, next, command);
+  }
+
+  /** Returns the result as a part of {@code echofield.doctor/1}. */
+  public Map<String, Object> document() {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("what", what);
+    document.put("verdict", verdict.word());
+    document.put("found", found);
+    document.put("next", next);
+    document.put("command", command);
+    return document;
+  }
+}

@@ -1,0 +1,206 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FolderDisk;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Checks a node's data folder: access, disk and keys. Leaves the folder as it was. */
+public final class FolderDiagnoses {
+  private static final String FOLDER = "data folder";
+  private static final String DISK = "disk";
+  private static final String KEYS = "keys";
+
+  /** Enough for the store to continue for a while. */
+  private static final long FREE_BYTES_MIN = 100_000_000;
+
+  private static final int WRITES = 5;
+  private static final int WRITE_BYTES = 65_536;
+
+  /** Adding a task waits for one such write. */
+  private static final long SLOW_MILLIS = 200;
+
+  private static final Set<PosixFilePermission> OF_OTHERS =
+      EnumSet.of(
+          PosixFilePermission.OTHERS_READ,
+          PosixFilePermission.OTHERS_WRITE,
+          PosixFilePermission.OTHERS_EXECUTE);
+  private static final Set<PosixFilePermission> OF_OWNER =
+      EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+  private FolderDiagnoses() {}
+
+  /**
+   * Returns all results. There are fewer if the folder does not exist yet or this user may not read
+   * it.
+   */
+  public static List<Diagnosis> of(Path folder) {
+    Optional<FolderDisk.Missing> disk = new FolderDisk(folder).missing();
+    if (disk.isPresent()) {
+      return List.of(Diagnosis.fix(FOLDER, disk.get().reason(), disk.get().next(), ""));
+    }
+    if (Files.notExists(folder)) {
+      Path above = NodeFolders.nearest(folder);
+      return List.of(
+          Files.isWritable(above)
+              ? Diagnosis.ok(FOLDER, folder + " is created by the first start")
+              : Diagnosis.fix(
+                  FOLDER,
+                  folder + " cannot be created: " + above + " is not writable",
+                  "name another folder, or become its owner",
+                  "echofield agent run --data-dir DIR"));
+    }
+    if (!Files.isReadable(folder)) {
+      return List.of(
+          Diagnosis.note(
+              FOLDER, folder + " is another user's", "root sees more", "sudo echofield doctor"));
+    }
+    List<Diagnosis> exams = new ArrayList<>();
+    exams.add(folder(folder));
+    exams.add(disk(folder));
+    exams.add(keys(new NodeFolders(folder)));
+    return exams;
+  }
+
+  private static Diagnosis folder(Path folder) {
+    try {
+      FileStore store = Files.getFileStore(folder);
+      long free = store.getUsableSpace();
+      String word = ShellWord.of(folder.toString());
+      if (store.isReadOnly()) {
+        return Diagnosis.fix(
+            FOLDER,
+            folder + " is on a disk that is mounted read-only",
+            "look at the disk (dmesg), then mount it for writing",
+            "sudo mount -o remount,rw " + ShellWord.of(mount(folder).toString()));
+      } else if (!Files.isWritable(folder)) {
+        return Diagnosis.fix(
+            FOLDER, folder + " is not writable", "check who owns it", "ls -ld " + word);
+      } else if (free < FREE_BYTES_MIN) {
+        return Diagnosis.fix(
+            FOLDER,
+            folder + " has " + free / 1_000_000 + " MB left",
+            "free some space; find large files",
+            "du -xh " + ShellWord.of(mount(folder).toString()) + " | sort -h | tail");
+      } else if (isOpen(folder)) {
+        return Diagnosis.fix(
+            FOLDER,
+            "other users may look into " + folder,
+            "restrict it",
+            ThisUser.chmod("700", folder));
+      }
+      // Like df: space reserved for root counts as neither used nor free.
+      long used = store.getTotalSpace() - store.getUnallocatedSpace();
+      long percent = free * 100 / Math.max(1, used + free);
+      return Diagnosis.ok(FOLDER, Texts.format("%s, %d %% of its disk are free", folder, percent));
+    } catch (IOException e) {
+      return Diagnosis.fix(
+          FOLDER, "cannot look at " + folder + ": " + e.getMessage(), "check its disk", "dmesg");
+    }
+  }
+
+  private static Path mount(Path folder) throws IOException {
+    FileStore store = Files.getFileStore(folder);
+    Path mount = folder.toRealPath();
+    while (mount.getParent() != null && Files.getFileStore(mount.getParent()).equals(store)) {
+      mount = mount.getParent();
+    }
+    return mount;
+  }
+
+  private static boolean isOpen(Path file) throws IOException {
+    try {
+      return Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains);
+    } catch (UnsupportedOperationException e) {
+      // The file system has no permissions. The agent required --unprotected-data for that at its
+      // start.
+      return false;
+    }
+  }
+
+  /** Times a few small writes, synced as the store does, and deletes the file. */
+  private static Diagnosis disk(Path folder) {
+    Path file = folder.resolve("doctor-" + ProcessHandle.current().pid() + ".tmp");
+    long slowest = 0;
+    try {
+      try (FileChannel channel =
+          FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        for (int i = 0; i < WRITES; i++) {
+          long start = System.nanoTime();
+          channel.write(ByteBuffer.allocate(WRITE_BYTES));
+          channel.force(true);
+          slowest = Math.max(slowest, System.nanoTime() - start);
+        }
+      } finally {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      return Diagnosis.fix(
+          DISK,
+          "cannot be written: " + e.getMessage(),
+          "check the disk and its kernel messages",
+          "dmesg");
+    }
+    long millis = TimeUnit.NANOSECONDS.toMillis(slowest);
+    return millis < SLOW_MILLIS
+        ? Diagnosis.ok(DISK, "a write takes up to " + Math.max(1, millis) + " ms")
+        : Diagnosis.note(
+            DISK,
+            "a write takes up to " + millis + " ms to reach the disk",
+            "tasks will be slow; the card may be worn, or the disk busy",
+            "");
+  }
+
+  private static Diagnosis keys(NodeFolders folders) {
+    if (Files.notExists(folders.keys())) {
+      return Diagnosis.ok(KEYS, "are created by the first start");
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folders.keys())) {
+      int count = 0;
+      for (Path file : files) {
+        count++;
+        if (!isPrivate(file)) {
+          return Diagnosis.fix(
+              KEYS,
+              file + " may be read by others",
+              "close it; whoever has read it can write as this node",
+              ThisUser.chmod("600", file));
+        } else if (!Files.isReadable(file)) {
+          return Diagnosis.fix(
+              KEYS,
+              file + " cannot be read",
+              "check who owns it",
+              "ls -l " + ShellWord.of(file.toString()));
+        }
+      }
+      return Diagnosis.ok(
+          KEYS, (count == 1 ? "1 file" : count + " files") + " that only the owner reads");
+    } catch (IOException e) {
+      return Diagnosis.fix(KEYS, "cannot be read: " + e.getMessage(), "check the disk", "dmesg");
+    }
+  }
+
+  private static boolean isPrivate(Path file) throws IOException {
+    try {
+      return OF_OWNER.containsAll(Files.getPosixFilePermissions(file));
+    } catch (UnsupportedOperationException e) {
+      return true;
+    }
+  }
+}

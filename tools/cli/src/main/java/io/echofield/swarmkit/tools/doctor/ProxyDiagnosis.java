@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.tools.show.Doc;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds a proxy that the user's shell names and a service does not know. */
+public final class ProxyDiagnosis {
+  private ProxyDiagnosis() {}
+
+  /**
+   * Returns a note if a link that is down may need the proxy.
+   *
+   * @param settings the agent's answer to {@code config.show}, with its defaults
+   * @param links its answer to {@code link.list}
+   * @param environment of this command
+   */
+  public static Optional<Diagnosis> of(Doc settings, Doc links, Map<String, String> environment) {
+    boolean agentHasNone =
+        settings.docs("settings").stream()
+            .anyMatch(
+                one -> one.text("setting").equals("proxy") && one.text("from").equals("default"));
+    boolean down = links.docs("links").stream().anyMatch(link -> link.text("state").equals("down"));
+    if (!agentHasNone || !down) {
+      return Optional.empty();
+    }
+    return Proxies.names("https").stream()
+        .filter(name -> !environment.getOrDefault(name, "").isBlank())
+        .findFirst()
+        .flatMap(
+            name ->
+                ProxyServer.parse(environment.get(name), name)
+                    .fold(Optional::of, reason -> Optional.<ProxyServer>empty()))
+        .map(
+            proxy ->
+                Diagnosis.note(
+                    "proxy",
+                    "this shell uses " + proxy + ", and the agent uses none",
+                    "if a link needs it, write into the agent's configuration: proxy: " + proxy,
+                    ""));
+  }
+}

@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.tools.sim;
+
+import static io.echofield.swarmkit.tools.sim.ScenarioException.legal;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Carries out the statements of a scenario.
+ *
+ * <p>Skips a statement that cannot apply now, such as a task added on a stopped node or the
+ * cancellation of a task that was never created. A failing list can therefore be shortened by
+ * leaving out any of its statements. An unknown or malformed statement is refused.
+ */
+final class ScenarioInterpreter {
+  private static final int ATTEMPTS_MAX = 2;
+
+  /** Most tasks that one statement adds. */
+  private static final int TIMES_MAX = 10_000;
+
+  /** How long actions take after {@code heal all}. */
+  private static final long ACTION_MILLIS = 50;
+
+  private static final String ANY = "any";
+  private static final String AT = "at";
+
+  private final Simulation simulation;
+  private final VirtualSwarm swarm;
+  private final Consumer<Statement> before;
+  private final NodeStatements nodes;
+  private final SortedMap<String, Consumer<Statement>> verbs = new TreeMap<>();
+
+  /** {@code before}: called with each statement just before it is carried out. */
+  ScenarioInterpreter(Simulation simulation, Consumer<Statement> before) {
+    this.simulation = simulation;
+    this.before = before;
+    this.swarm = simulation.swarm();
+    this.nodes = new NodeStatements(simulation);
+    nodes.register(verbs);
+    new NetworkStatements(simulation).register(verbs);
+    verbs.put("wait", s -> swarm.run(Times.millis(s.word(1))));
+    verbs.put("leap", s -> simulation.leap(Times.millis(s.word(1))));
+    verbs.put("heal", this::heal);
+    verbs.put("expect", new Expectations(simulation)::check);
+  }
+
+  /**
+   * Carries out one statement.
+   *
+   * @throws ScenarioException if it is unknown or malformed
+   */
+  void perform(Statement statement) {
+    try {
+      Statement due = statement;
+      while (due.word(0).equals(AT)) {
+        waitUntil(Times.millis(due.word(1)));
+        due = due.from(2);
+      }
+      before.accept(due);
+      verbs.getOrDefault(due.word(0), this::task).accept(due);
+    } catch (ScenarioException e) {
+      throw e.in(statement);
+    }
+    for (Checker checker : simulation.checkers()) {
+      checker.statementDone();
+    }
+  }
+
+  /** NODE adds ACTION ..., NODE cancels TASK, NODE reopens TASK, NODE retries TASK. */
+  private void task(Statement s) {
+    switch (s.word(1)) {
+      case "adds" -> add(s);
+      case "cancels" -> govern(s, VirtualNode::cancel);
+      case "reopens" -> govern(s, VirtualNode::reopen);
+      case "retries" -> govern(s, VirtualNode::retry);
+      default -> throw new ScenarioException("no statement begins like this");
+    }
+  }
+
+  /**
+   * NODE adds [COUNT times] ACTION for NODE|any [after TASK] [exclusive] [as TASK] [text WORD...].
+   */
+  private void add(Statement whole) {
+    Statement s = whole.withoutText();
+    VirtualNode author = simulation.node(s.word(0));
+    Optional<VirtualNode> target = s.after("for").filter(t -> !t.equals(ANY)).map(simulation::node);
+    boolean many = s.word(3).equals("times");
+    int times = many ? Numbers.positive(s.word(2)) : 1;
+    if (times > TIMES_MAX) {
+      throw new ScenarioException("at most " + TIMES_MAX + " tasks at once");
+    }
+    String action = legal(() -> new ActionName(s.word(many ? 4 : 2))).text();
+    String text = whole.from(Math.min(s.size() + 1, whole.size())).text();
+    Map<String, String> parameters = text.isEmpty() ? Map.of() : Map.of("text", text);
+    for (int i = 0; i < times && NodeStatements.awake(author); i++) {
+      Optional<TaskId> added =
+          author.add(
+              target,
+              action,
+              parameters,
+              ATTEMPTS_MAX,
+              s.after("after").flatMap(simulation::task),
+              s.has("exclusive"));
+      added.ifPresent(id -> s.after("as").ifPresent(name -> simulation.add(name, id)));
+      added.filter(id -> many).ifPresent(simulation::addOneOfMany);
+    }
+  }
+
+  private void govern(Statement s, BiConsumer<VirtualNode, TaskId> how) {
+    VirtualNode author = simulation.node(s.word(0));
+    if (NodeStatements.awake(author)) {
+      simulation.task(s.word(2)).ifPresent(task -> how.accept(author, task));
+    }
+  }
+
+  private void waitUntil(long millis) {
+    long wait = millis - swarm.nowMillis();
+    if (wait < 0) {
+      throw new ScenarioException("that time has passed");
+    }
+    swarm.run(wait);
+  }
+
+  private void heal(Statement s) {
+    if (s.word(1).equals("all")) {
+      healAll();
+    } else if (s.word(1).equals("bridge")) {
+      Optional.ofNullable(simulation.bridges().get(s.word(2))).ifPresent(bridge -> bridge.heal());
+    } else {
+      simulation.node(s.word(1)).heal(simulation.cell(s.word(2)));
+    }
+  }
+
+  /**
+   * Makes all links good, frees all disks, makes actions quick and starts all nodes. Clocks stay as
+   * wrong as they are.
+   */
+  private void healAll() {
+    simulation.fair(true);
+    for (String name : simulation.nodes().keySet()) {
+      if (simulation.twin(name)) {
+        nodes.retire(name);
+      }
+    }
+    for (VirtualCell cell : simulation.cells().values()) {
+      cell.quality = LinkQuality.GOOD;
+      for (VirtualNode node : simulation.nodes().values()) {
+        cell.mute(node, false);
+        cell.deaf(node, false);
+      }
+      cell.appear();
+    }
+    simulation.bridges().values().forEach(bridge -> bridge.heal());
+    for (VirtualNode node : simulation.nodes().values()) {
+      node.crashes.clear();
+      node.remedyMillis = ACTION_MILLIS;
+      node.freeDisk();
+      node.resume();
+      node.cells().forEach(node::heal);
+    }
+    for (Map.Entry<String, VirtualNode> entry : simulation.nodes().entrySet()) {
+      if (!entry.getValue().running() && !simulation.retired(entry.getKey())) {
+        entry.getValue().start();
+      }
+    }
+  }
+}
