@@ -177,7 +177,7 @@ public record Address(
             Address::refused);
   }
 
-  /** Asks no name service: the text has a colon. */
+  /** No DNS lookup: the text has a colon. */
   private static boolean isIpv6(String text) {
     try {
       return text.contains(":") && InetAddress.getByName("[" + text + "]") != null;

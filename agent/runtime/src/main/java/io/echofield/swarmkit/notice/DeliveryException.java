@@ -13,11 +13,11 @@ public final class DeliveryException extends Exception {
     TEMPORARY,
     /** Nobody has it, and a person has to correct something, such as a wrong password. */
     LASTING,
-    /** It left this machine, and no answer came. People may have it. */
+    /** It was sent, and no response came. It may have arrived. */
     UNKNOWN,
-    /** Some receivers of a mail have it, and the others are {@link #deferred}. */
+    /** Some recipients of a mail have it, and the others are {@link #deferred}. */
     PARTLY_DEFERRED,
-    /** As {@link #PARTLY_DEFERRED}, but at least one receiver is refused permanently. */
+    /** As {@link #PARTLY_DEFERRED}, but at least one recipient is refused permanently. */
     PARTLY_REFUSED
   }
 
@@ -25,13 +25,13 @@ public final class DeliveryException extends Exception {
   private final Duration retryAfter;
   private final String[] deferred;
 
-  /** A fault that may pass: the notice is sent again later. */
+  /** A transient failure: the notice is retried later. */
   public DeliveryException(String message, Throwable cause) {
     this(message, false, cause);
   }
 
   /**
-   * A fault of one sort or the other.
+   * A transient or permanent failure.
    *
    * @param lasting whether a person has to correct something, such as a wrong password
    */
@@ -56,15 +56,15 @@ public final class DeliveryException extends Exception {
     return new DeliveryException(message, Outcome.UNKNOWN, Duration.ZERO, List.of(), cause);
   }
 
-  /** The service wants no request for this long. */
+  /** The service asks for this retry delay. */
   public static DeliveryException busy(String message, Duration retryAfter) {
     return new DeliveryException(message, Outcome.TEMPORARY, retryAfter, List.of(), null);
   }
 
   /**
-   * Only some receivers have the notice.
+   * Only some recipients have the notice.
    *
-   * @param refused whether a receiver is refused permanently
+   * @param refused whether a recipient is refused permanently
    */
   public static DeliveryException partly(String message, List<String> deferred, boolean refused) {
     Outcome outcome = refused ? Outcome.PARTLY_REFUSED : Outcome.PARTLY_DEFERRED;
@@ -79,17 +79,17 @@ public final class DeliveryException extends Exception {
     return outcome == Outcome.LASTING;
   }
 
-  /** Whether some receivers have the notice, so that it must not go to all of them again. */
+  /** Whether some recipients have the notice, so that it must not go to all of them again. */
   public boolean isPartial() {
     return outcome == Outcome.PARTLY_DEFERRED || outcome == Outcome.PARTLY_REFUSED;
   }
 
-  /** Returns how long the service wants no request; zero if it did not say. */
+  /** Returns the retry delay that the service asked for; zero if none. */
   public Duration retryAfter() {
     return retryAfter;
   }
 
-  /** Returns the receivers for which a retry may succeed, see {@link NoticeSender#only}. */
+  /** Returns the recipients for which a retry may succeed, see {@link NoticeSender#only}. */
   public List<String> deferred() {
     return List.of(deferred);
   }

@@ -44,8 +44,8 @@ public record Destination(
   }
 
   /**
-   * Returns what people know it by, without any secret: {@code ntfy at ntfy.example.org}. At most
-   * 80 characters.
+   * Returns its display name, without any secret: {@code ntfy at ntfy.example.org}. At most 80
+   * characters.
    */
   public String name() {
     String name =

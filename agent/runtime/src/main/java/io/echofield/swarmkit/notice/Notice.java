@@ -3,7 +3,7 @@ package io.echofield.swarmkit.notice;
 import java.time.Instant;
 
 /**
- * A message for people.
+ * An alert or other notification.
  *
  * @param node the machine that sends it
  * @param text one line of at most {@value #TEXT_CHARACTERS_MAX} characters without control

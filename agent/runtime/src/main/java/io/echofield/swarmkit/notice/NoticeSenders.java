@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.notice;
 
-/** Makes the way to a destination. */
+/** Creates a destination's sender. */
 @FunctionalInterface
 public interface NoticeSenders {
-  /** Never fails: a way that cannot be used says why when it should send. */
+  /** Never fails: an unusable sender reports why when it should send. */
   NoticeSender to(Destination destination);
 }

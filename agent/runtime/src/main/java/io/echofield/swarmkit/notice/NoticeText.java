@@ -2,7 +2,7 @@ package io.echofield.swarmkit.notice;
 
 import java.util.regex.Pattern;
 
-/** The form of every text that leaves a machine for people. Pure. */
+/** Sanitises the text of every outgoing notice. Pure. */
 public final class NoticeText {
   private static final String CUT = "\u2026";
 
@@ -11,7 +11,7 @@ public final class NoticeText {
 
   private static final Pattern BLANKS = Pattern.compile(" {2,}");
 
-  /** What calls a person or a group; within a mail address an @ stands behind a letter. */
+  /** A mention of a person or a group; within a mail address an @ stands behind a letter. */
   private static final Pattern MENTION =
       Pattern.compile("(?<![\\p{L}\\p{N}])@+(?=[\\p{L}\\p{N}_])");
 

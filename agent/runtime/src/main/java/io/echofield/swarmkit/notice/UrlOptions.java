@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the options behind the ? of an address. No refusal shows one: it may be a secret. Pure. */
+/** Reads the query options of an address. No refusal shows one: it may be a secret. Pure. */
 final class UrlOptions {
   private UrlOptions() {}
 

@@ -1,2 +1,2 @@
-/** The port for notices to people: a message, and the ways that it can take off this machine. */
+/** The port for notices: a notice, and the senders that deliver it from this machine. */
 package io.echofield.swarmkit.notice;

@@ -19,14 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes messages about machines: the main fact first, and the incident's number last. */
+/** Formats alerts about machines: the main fact first, and the incident's number last. */
 final class AlarmTexts {
   private static final int NAMED_MAX = 4;
 
-  /** Leaves room for what stands around the names. */
+  /** Leaves room for the text around the names. */
   private static final int SUMMARY_CHARACTERS_MAX = 120;
 
-  /** From this number of incidents a day on, the message says that the machine comes and goes. */
+  /** From this number of incidents a day on, the alert says that the machine is flapping. */
   private static final int OFTEN = 4;
 
   /** Leaves room for the incident's number, so that a command at the end is never cut. */
@@ -257,7 +257,7 @@ final class AlarmTexts {
             + others;
   }
 
-  /** Returns one message for many: first who is still missing. */
+  /** Returns one summary of many alerts, with missing machines first. */
   String summary(List<Alert> statements, Instant now) {
     long since = statements.stream().mapToLong(Alert::sinceMillis).min().orElseThrow();
     List<String> missing = names(statements, false);

@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells people about the machines of the swarm, and sends what waited. Works every few seconds, on
- * its own thread.
+ * Sends alerts about the machines of the swarm, and queued notices. Runs every few seconds, on its
+ * own thread.
  */
 public final class AlertService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
@@ -52,10 +52,10 @@ public final class AlertService implements AutoCloseable {
   private static final long CLOSE_SECONDS_MAX = 3;
   private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  /** A slower destination is asked for its result at the next look. */
+  /** A slower destination's result is collected at the next poll. */
   private static final long TELL_SECONDS_MAX = 2;
 
-  /** More statements than this, or any that waited longer than a week, become one message. */
+  /** More alerts than this, or any that waited longer than a week, become one message. */
   private static final int SINGLY_MAX = 5;
 
   private static final Duration LONG = Duration.ofDays(7);
@@ -76,18 +76,18 @@ public final class AlertService implements AutoCloseable {
   /** When each message was tried first. */
   private final Map<String, Instant> tried = new HashMap<>();
 
-  /** Commands of which no answer came yet: a slow disk must not write them twice. */
+  /** Commands without a result yet: a slow disk must not write them twice. */
   private final Map<Command, CompletableFuture<Reply.Result>> writing = new HashMap<>();
 
   /** Empty once everything is declared. */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
-  /** The message that is on its way; no other one begins before its result is known. */
+  /** The message in flight; no other one starts before its result is known. */
   private Optional<Telling> telling = Optional.empty();
 
   private volatile long workedNanos = System.nanoTime();
 
-  /** A message, what it says, and whether a destination accepted it. */
+  /** A message, its alerts, and whether a destination accepted it. */
   private record Telling(List<Alert> statements, Notice notice, Future<Boolean> accepted) {}
 
   private AlertService(
@@ -107,9 +107,9 @@ public final class AlertService implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts the service.
    *
-   * @param folder for what nobody could be told yet
+   * @param folder for incidents not reported yet
    * @param lastLinks of the machines, as an earlier process knew them
    * @param waitsForBroker whether the node's own broker is starting
    */
@@ -143,7 +143,7 @@ public final class AlertService implements AutoCloseable {
       dispatcher.deliver(this::isOver);
       workedNanos = System.nanoTime();
     } catch (TimeoutException | ExecutionException | RuntimeException e) {
-      // The store is down or the node is stopping: the next look continues here.
+      // The store is down or the node is stopping: the next poll continues here.
       LOG.debug("notices=wait reason=\"{}\"", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -155,7 +155,7 @@ public final class AlertService implements AutoCloseable {
     return driver.query(question).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
   }
 
-  /** Repeats a question that reads a part of the ledger each time. */
+  /** Repeats a query that reads a part of the ledger each time. */
   private <T> T askUntilReady(Function<SwarmNode, Optional<T>> question)
       throws InterruptedException, ExecutionException, TimeoutException {
     Optional<T> answer = Optional.empty();
@@ -270,7 +270,7 @@ public final class AlertService implements AutoCloseable {
     return settle();
   }
 
-  /** Records the message that is on its way if it was accepted; returns whether it was. */
+  /** Records the message in flight if it was accepted; returns whether it was. */
   @CanIgnoreReturnValue
   private boolean settle() throws InterruptedException, ExecutionException, TimeoutException {
     if (telling.isEmpty()) {
@@ -301,7 +301,7 @@ public final class AlertService implements AutoCloseable {
         node,
         cut + number,
         statement.number(),
-        // The same at each try, so that services recognise a message that they have.
+        // The same at each retry, so that services recognise duplicates.
         tried.computeIfAbsent(statement.key(), key -> now),
         statement.stage() == Alert.Stage.BEGUN);
   }
@@ -316,7 +316,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  /** Whether the trouble is over for which an action of a rule wrote a notice. */
+  /** Whether the problem for which a rule's action wrote a notice is resolved. */
   private boolean isOver(String action) {
     try {
       return ask(swarmNode -> isOver(swarmNode, action));
@@ -338,7 +338,7 @@ public final class AlertService implements AutoCloseable {
             .allMatch(each -> each.phase() == Phase.CALM || !each.trouble().orElse(true));
   }
 
-  /** Whether a look at the swarm succeeded lately. Any thread. */
+  /** Whether a poll of the swarm succeeded recently. Any thread. */
   public boolean isWorking() {
     return System.nanoTime() - workedNanos < WORKING_NANOS;
   }
@@ -356,7 +356,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  /** Lets a message that is on its way be recorded, so that nobody repeats it. */
+  /** Lets a message in flight be recorded, so that no node resends it. */
   @Override
   public void close() {
     dispatcher.close();

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One destination: its way, and when to use it again. Any thread. One call at a time; meanwhile,
+ * One destination: its sender, rate limit and backoff. Any thread. One call at a time; meanwhile,
  * the state can be read.
  */
 final class DestinationWorker {
   private static final Logger LOG = LoggerFactory.getLogger(DestinationWorker.class);
 
   /**
-   * Most messages of each {@link Quota} in an hour that may have arrived; further ones wait for a
+   * Rate limit: messages per {@link Quota} and hour that may have arrived; further ones wait for a
    * summary.
    */
   static final int HOUR_MAX = 20;
@@ -34,18 +34,18 @@ final class DestinationWorker {
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
 
-  /** An open way is looked at again after this time. */
+  /** A reachable destination is probed again after this time. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-  /** While a message waits, the next attempt comes sooner after the backoff. */
+  /** While a message is queued, the next attempt comes sooner after the backoff. */
   private static final long TRYING_NANOS = 2 * PAUSE_NANOS_MAX;
 
-  /** If no attempt follows the backoff within this time, probably no message waits. */
+  /** If no attempt follows the backoff within this time, probably no message is queued. */
   private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Ends a call whatever happens; each way has shorter timeouts for its steps. */
+  /** Overall timeout of a call; each sender has shorter timeouts for its steps. */
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
   // fixed
@@ -60,7 +60,7 @@ final class DestinationWorker {
   private Optional<String> fault = Optional.empty();
   private boolean lasting;
 
-  /** Whether the fault is only that no connection was possible. */
+  /** Whether the error is only that no connection was possible. */
   private boolean unreachable;
 
   private long failingNanos;
@@ -68,7 +68,7 @@ final class DestinationWorker {
   private int failures;
   private long againNanos;
 
-  /** Until when the other side wants no request. */
+  /** Until when the service asked for no requests. */
   private long quietNanos;
 
   private boolean sending;
@@ -99,8 +99,8 @@ final class DestinationWorker {
   }
 
   /**
-   * Returns whether a person has to do something: correct the address, or look why nothing could be
-   * reached for an hour.
+   * Returns whether a person has to do something: correct the address, or find out why it was
+   * unreachable for an hour.
    */
   synchronized boolean needsSomebody() {
     long until = quietNanos - failedNanos > 0 ? quietNanos : failedNanos;
@@ -117,24 +117,22 @@ final class DestinationWorker {
     return openNanos.isPresent() && !refuses() && !isFailing(RETRY_NANOS);
   }
 
-  /** Returns the reason if the last mail was accepted, but permanently refused for a receiver. */
+  /** Returns the reason if the last mail was accepted, but permanently refused for a recipient. */
   synchronized Optional<String> refusedReceiver() {
     return refusedReceiver;
   }
 
-  /** Returns whether the other side refuses messages until a person corrects something. */
+  /** Returns whether the destination refuses messages until a person corrects something. */
   synchronized boolean refuses() {
     return fault.isPresent() && lasting;
   }
 
-  /**
-   * Returns since when messages can leave by this way; empty if they cannot, or if it is unknown.
-   */
+  /** Returns since when the destination is reachable; empty if it is not, or if it is unknown. */
   synchronized OptionalLong openNanos() {
     return openNanos;
   }
 
-  /** Whether it is worth a try: not too soon after a failure, nor after too many messages. */
+  /** Whether the backoff and the rate limit allow an attempt. */
   synchronized boolean isReady(Quota quota) {
     long now = nanos.getAsLong();
     sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
@@ -154,13 +152,13 @@ final class DestinationWorker {
     sent(Quota.of(notice)).addLast(nanos.getAsLong());
   }
 
-  /** Allows the next attempt now, unless the other side asked for time. */
+  /** Allows the next attempt now, unless the service asked for a delay. */
   synchronized void endBackoff() {
     long now = nanos.getAsLong();
     againNanos = quietNanos - now > 0 ? quietNanos : now;
   }
 
-  /** Begins the backoff for a receiver that a mail server deferred on another route. */
+  /** Begins the backoff for a recipient that a mail server deferred on another route. */
   synchronized void defer(String reason) {
     if (!isFailing(RETRY_NANOS)) {
       fails(reason, false, false);
@@ -168,9 +166,9 @@ final class DestinationWorker {
   }
 
   /**
-   * Sends a notice, unless the other side asked for time.
+   * Sends a notice, unless the service asked for a delay.
    *
-   * @return what the other side answered
+   * @return the service's response
    */
   String send(Notice notice, long deadlineNanos) throws DeliveryException {
     calls.lock();
@@ -208,7 +206,7 @@ final class DestinationWorker {
       ended(e);
       throw e;
     } catch (RuntimeException e) {
-      // A fault of a way must not keep the others from the message.
+      // A bug in one sender must not block the other destinations.
       LOG.warn("notice=failed to=\"{}\"", way.name(), e);
       fails(way.name() + " cannot be used: see the log", true, false);
       throw new DeliveryException(way.name() + " cannot be used: see the log", true, e);
@@ -225,7 +223,7 @@ final class DestinationWorker {
     againNanos = quietNanos - againNanos > 0 ? quietNanos : againNanos;
   }
 
-  /** Finds out whether the other side can be reached, if it is time to. */
+  /** Probes whether the destination is reachable, if a probe is due. */
   void look(long deadlineNanos) {
     synchronized (this) {
       if (!isDue()) {
@@ -256,7 +254,7 @@ final class DestinationWorker {
 
   private synchronized void looksOpen() {
     lookedNanos = nanos.getAsLong();
-    // Whether a refused message would be accepted now, only the next one shows.
+    // Only the next message shows whether a refusal still applies.
     fault = unreachable ? Optional.empty() : fault;
     unreachable = false;
     opens();
@@ -277,7 +275,7 @@ final class DestinationWorker {
 
   private synchronized void cannotBeReached() {
     if (sending || quietNanos - nanos.getAsLong() > 0) {
-      return; // A message knows better: its call may use the server's only connection.
+      return; // A message is the better probe, and its call may use the server's only connection.
     }
     boolean only = unreachable || fault.isEmpty();
     fails(fault.orElseGet(() -> way.name() + " cannot be reached"), refuses(), only);

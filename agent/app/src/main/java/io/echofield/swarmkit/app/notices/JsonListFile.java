@@ -43,7 +43,7 @@ final class JsonListFile {
         }
       }
     } catch (NoSuchFileException e) {
-      // Nothing waited.
+      // Nothing was queued.
     } catch (IOException e) {
       LOG.warn("notices=not-read file={} reason=\"{}\"", file, e.getMessage());
     }

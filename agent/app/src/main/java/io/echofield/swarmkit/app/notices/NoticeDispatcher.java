@@ -38,13 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends notices to their destinations, and keeps those that cannot leave yet, also over a restart.
- * Each call has a thread of its own, so a slow destination holds up nothing else. Any thread.
+ * Sends notices to their destinations, and queues on disk those that cannot be delivered yet. Each
+ * call has a thread of its own, so a slow destination blocks nothing else. Any thread.
  */
 public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NoticeDispatcher.class);
 
-  /** A notice that waited longer says when it was written. */
+  /** A notice that was queued longer says when it was written. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
   /** How long an action waits for the answer; the call continues without it. */
@@ -55,7 +55,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
 
   private static final long CLOSE_SECONDS_MAX = 3;
 
-  /** One message, and the letters that it delivers. */
+  /** One message, and the notices that it delivers. */
   private record Message(List<Entry> entries, Notice notice) {}
 
   // fixed
@@ -82,8 +82,10 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   private volatile int ruleAlerts;
 
   /**
-   * @param everybody where notices go that are for people in general
-   * @param folder for the notices that wait
+   * Creates a dispatcher.
+   *
+   * @param everybody the default destinations
+   * @param folder for the queued notices
    */
   public NoticeDispatcher(
       NoticeSenders ways, List<Destination> everybody, Path folder, InstantSource clock) {
@@ -112,11 +114,11 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     this.queue =
         new NoticeQueue(
             new JsonListFile(folder.resolve("waiting.json")),
-            // What was for an address that somebody removed since went to the others.
+            // Notices for an address that was removed since went to the others.
             letter -> !letter.action().isEmpty() || everybody.contains(letter.to()));
   }
 
-  /** Whether there is anybody to tell. */
+  /** Whether there is a default destination. */
   public boolean hasReceivers() {
     return !everybody.isEmpty();
   }
@@ -135,10 +137,10 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   /**
-   * Begins to tell everybody. If at least one destination accepts the notice, it is kept for the
-   * others.
+   * Starts sending to the default destinations. If at least one destination accepts the notice, it
+   * is queued for the others.
    *
-   * @return whether any destination accepted it, which may take minutes; if not, it is not kept
+   * @return whether any destination accepted it, which may take minutes; if not, it is not queued
    */
   public Future<Boolean> tell(Notice notice) {
     return offer(everybody.stream().map(to -> new QueuedNotice(to, notice, "")).toList(), false)
@@ -193,9 +195,9 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   /**
-   * Begins to send what waits and can leave now.
+   * Starts sending queued notices that can be sent now.
    *
-   * @param isOver whether the trouble is over for which an action of a rule wrote a notice; called
+   * @param isOver whether the problem for which a rule's action wrote a notice is resolved; called
    *     on any thread
    */
   public void deliver(Predicate<String> isOver) {
@@ -203,7 +205,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     dispatch();
   }
 
-  /** Starts a call on each route that is free and has letters. */
+  /** Starts a call on each idle route with queued notices. */
   private void dispatch() {
     Map<Route, List<Entry>> calls = new LinkedHashMap<>();
     synchronized (this) {
@@ -297,16 +299,14 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     return notice.time().isAfter(now.minus(SOON)) && !over ? notice : times.late(notice, over, now);
   }
 
-  /** Begins to find out whether notices to everybody can leave this machine. */
+  /** Starts probing whether the default destinations are reachable. */
   public void look() {
     everywhere().stream()
         .filter(DestinationWorker::isDue)
         .forEach(outlet -> start(() -> outlet.look(DestinationWorker.deadline())));
   }
 
-  /**
-   * Returns since when notices to everybody can leave; empty if they cannot, or if it is unknown.
-   */
+  /** Returns since when a default destination is reachable; empty if none is, or if unknown. */
   public OptionalLong openSinceNanos() {
     return everywhere().stream()
         .map(DestinationWorker::openNanos)
@@ -315,7 +315,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
         .min();
   }
 
-  /** Finds out whether a notice to everybody would probably be accepted now. May take a minute. */
+  /** Probes whether a default destination would probably accept a notice now. May take a minute. */
   boolean isHeard() {
     for (DestinationWorker outlet : everywhere()) {
       outlet.look(DestinationWorker.deadline());
@@ -326,12 +326,12 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     return false;
   }
 
-  /** Takes how many alerts of rules wait in the ledger, for {@link #rows}. */
+  /** Sets how many rule alerts are pending in the ledger, for {@link #rows}. */
   void rulesWait(int alerts) {
     ruleAlerts = alerts;
   }
 
-  /** Whether alerts about incidents may leave now, as far as is known. */
+  /** Whether alerts about incidents may be sent now, as far as is known. */
   public boolean isReady() {
     return everywhere().stream().anyMatch(DestinationWorker::isReady);
   }
@@ -370,7 +370,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   /**
-   * Returns a row for each destination: {@code to}; {@code waiting}, how many notices wait; {@code
+   * Returns a row for each destination: {@code to}; {@code waiting}, how many are queued; {@code
    * fault}, why the last one was not accepted; {@code refuses}, whether that lasts until a person
    * corrects something; {@code needs_you}, whether a person should look now. Never waits for a
    * destination.
@@ -404,7 +404,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
         .with("needs_you", refused.isPresent() || worst.needsSomebody());
   }
 
-  /** Gives calls that are under way a moment to end, and breaks off the others. */
+  /** Gives calls in flight a moment to end, and aborts the others. */
   @Override
   public void close() {
     threads.shutdown();

@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** The letters that are not delivered yet, oldest first. One thread at a time. */
+/** The notices that are not delivered yet, oldest first. One thread at a time. */
 final class NoticeQueue {
-  /** With more letters than this for one route and quota, the oldest are dropped. */
+  /** With more notices than this for one route and quota, the oldest are dropped. */
   private static final int LETTERS_MAX = 200;
 
-  /** More letters than this become a summary. */
+  /** More notices than this become a summary. */
   private static final int SINGLY_MAX = 5;
 
-  /** Letters that waited longer become a summary. */
+  /** Notices queued for longer become a summary. */
   private static final Duration LONG = Duration.ofDays(7);
 
-  /** The letters of one notice. */
+  /** The queued copies of one notice. */
   static final class Offer {
     /** True once a destination has accepted one; false if none did and none is being tried. */
     final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
@@ -35,7 +35,7 @@ final class NoticeQueue {
     }
   }
 
-  /** A letter in the queue. Two letters may be equal, two entries are not. */
+  /** A notice in the queue. Two notices may be equal, two entries are not. */
   static final class Entry {
     final QueuedNotice letter;
     private final Offer offer;
@@ -54,7 +54,7 @@ final class NoticeQueue {
   private final JsonListFile file;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Continues with the wanted letters of an earlier process. */
+  /** Restores the wanted notices of an earlier process. */
   NoticeQueue(JsonListFile file, Predicate<QueuedNotice> wanted) {
     this.file = file;
     Offer earlier = new Offer(true);
@@ -67,7 +67,7 @@ final class NoticeQueue {
   }
 
   /**
-   * Adds the letters of one notice.
+   * Adds the copies of one notice.
    *
    * @param kept whether they stay even if no destination accepts one
    */
@@ -86,7 +86,7 @@ final class NoticeQueue {
     save();
   }
 
-  /** Returns the routes for which letters wait. */
+  /** Returns the routes with queued notices. */
   List<Route> routes() {
     return entries.stream().map(each -> each.letter.route()).distinct().toList();
   }
@@ -99,7 +99,7 @@ final class NoticeQueue {
     return of(route).stream().filter(each -> Quota.of(each.letter.notice()) == quota).toList();
   }
 
-  /** Returns how many letters wait that their authors do not count themselves. */
+  /** Returns how many notices are queued that their authors do not count themselves. */
   long waiting(Route route) {
     return of(route).stream().filter(each -> each.offer.kept).count();
   }
@@ -108,7 +108,7 @@ final class NoticeQueue {
    * Returns the entries for the next message: one, or several for a summary.
    *
    * @param refused whether the last message was refused; its text may be the reason, so a new
-   *     letter goes first
+   *     notice goes first
    */
   List<Entry> next(Route route, Quota quota, boolean refused, Instant now) {
     List<Entry> all = of(route, quota);
@@ -116,7 +116,7 @@ final class NoticeQueue {
     if (refused && fresh.isPresent()) {
       return List.of(fresh.get());
     }
-    // A new letter is not hidden in a summary, which has room for the oldest texts only.
+    // A new notice is not hidden in a summary, which has room for the oldest texts only.
     List<Entry> late = all.stream().filter(each -> !each.isFresh()).toList();
     boolean old = !late.isEmpty() && late.get(0).letter.notice().time().isBefore(now.minus(LONG));
     return old || late.size() > SINGLY_MAX ? late : List.of(all.get(0));
@@ -125,7 +125,7 @@ final class NoticeQueue {
   /**
    * Removes entries whose message was accepted.
    *
-   * @param deferred receivers that get the message later
+   * @param deferred recipients that get the message later
    */
   void delivered(List<Entry> sent, Notice message, List<String> deferred) {
     entries.removeAll(sent);
@@ -137,7 +137,7 @@ final class NoticeQueue {
     sent.forEach(each -> each.offer.accepted.complete(true));
   }
 
-  /** Ends the offers of which no letter is on one of these routes, where calls are under way. */
+  /** Ends the offers that have no notice on one of these routes, where calls are in flight. */
   void giveUp(Set<Route> busy) {
     for (Offer offer : entries.stream().filter(Entry::isFresh).map(each -> each.offer).toList()) {
       if (entries.stream()

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains in sentences where notices go, and what keeps them. Pure. */
+/** Explains in sentences where notices go, and what blocks them. Pure. */
 public final class NoticeReport {
-  /** Typed on the node that sends; the page and {@code status} show it as the next step. */
+  /** Typed on the node that sends; the dashboard and {@code status} show it as the next step. */
   private static final String TEST = ": echofield notices test";
 
   private NoticeReport() {}
@@ -18,7 +18,7 @@ public final class NoticeReport {
    * Returns where notices go: {@code notices go to ntfy at ntfy.example.org, 2 wait}.
    *
    * @param rows those of {@link NoticeDispatcher#rows}
-   * @param speakers other nodes that tell people about this one's swarm
+   * @param speakers other nodes that send alerts for this node's swarm
    */
   public static String text(List<Map<String, Object>> rows, List<String> speakers) {
     if (!rows.isEmpty()) {
@@ -30,7 +30,7 @@ public final class NoticeReport {
     return speakers.isEmpty() ? "notices go to nobody" : "notices are sent by " + joined(speakers);
   }
 
-  /** Returns how many notices wait at the destination where most do. */
+  /** Returns the length of the longest queue of any destination. */
   public static long waiting(List<Map<String, Object>> rows) {
     return rows.stream().mapToLong(row -> (Long) row.get("waiting")).max().orElse(0);
   }
@@ -43,7 +43,7 @@ public final class NoticeReport {
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 
-  /** Returns a problem for each destination that a person has to look after. */
+  /** Returns a problem for each destination that needs attention. */
   public static List<Reason> problems(List<Map<String, Object>> rows) {
     return rows.stream()
         .filter(row -> row.get("needs_you").equals(true))
@@ -60,7 +60,7 @@ public final class NoticeReport {
     return waiting == 0 ? reason : reason.with("count", waiting);
   }
 
-  /** Returns the problem of the dead man's switch, if a person has to look after it. */
+  /** Returns the problem of the dead man's switch, if it needs attention. */
   public static Optional<Reason> aliveProblem(Map<String, Object> row) {
     ProblemCode code =
         row.get("refuses").equals(true) ? ProblemCode.ALIVE_REFUSED : ProblemCode.ALIVE_MISSED;
@@ -73,7 +73,7 @@ public final class NoticeReport {
     return new Row().with("to", to).with("accepted", accepted).with("answer", answer);
   }
 
-  /** Returns what a person does about a fault, with the command that shows whether it helped. */
+  /** Returns how to fix an error, with the command that shows whether it helped. */
   public static String next(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
         ? "correct " + setting + " in the configuration, restart the node, then test it" + TEST

@@ -9,9 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Writes times as people say them, by the clock of this machine: {@code 02:10}, {@code Mon 02:10}.
- */
+/** Formats times for display, by this machine's clock: {@code 02:10}, {@code Mon 02:10}. */
 final class NoticeTimes {
   /** A time of last night needs no day. */
   private static final Duration RECENT = Duration.ofHours(20);
@@ -38,7 +36,7 @@ final class NoticeTimes {
         : ReturnTimeFormat.text(time, now, zone);
   }
 
-  /** Returns a notice that waited, with the time when it was written. */
+  /** Returns a delayed notice, with the time when it was written. */
   Notice late(Notice notice, boolean over, Instant now) {
     String text = notice.text() + " (" + of(notice.time(), now) + (over ? ", over now)" : ")");
     return with(notice, text, now);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
- * notice alone would mean that everything is as somebody wished.
+ * notice alone would mean that the shutdown was planned.
  */
 public final class PowerNotices {
   private static final Logger LOG = LoggerFactory.getLogger(PowerNotices.class);

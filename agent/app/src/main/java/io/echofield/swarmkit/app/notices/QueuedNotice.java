@@ -12,13 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A notice that waits for its way.
+ * A notice queued for delivery.
  *
  * @param action the action of a rule that wrote it; empty if none did
- * @param receiver the only receiver of a mail that still lacks it; empty: all
+ * @param receiver the only recipient of a mail that still lacks it; empty: all
  */
 record QueuedNotice(Destination to, Notice notice, String action, String receiver) {
-  /** Where letters go, one after the other: a destination, or one receiver of its mails. */
+  /** Where notices go, one after the other: a destination, or one recipient of its mails. */
   record Route(Destination to, String receiver) {
     static Route of(Destination to) {
       return new Route(to, "");

@@ -34,10 +34,10 @@ final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
   private static final long ANSWER_SECONDS_MAX = 10;
 
-  /** A slower destination is asked for its result at the next look. */
+  /** A slower destination's result is collected at the next poll. */
   private static final long TELL_SECONDS_MAX = 1;
 
-  /** Further messages wait for the next look, so that incidents do not wait for them. */
+  /** Further messages wait for the next poll, so that incidents do not wait for them. */
   private static final int MESSAGES_MAX = 5;
 
   /** A message and the alerts in it. */
@@ -52,10 +52,10 @@ final class RuleAlertService {
   private final RuleWatch watch;
   private final boolean sends;
 
-  /** Records of which no answer came yet: a slow disk must not write them twice. */
+  /** Records without a result yet: a slow disk must not write them twice. */
   private final Map<Command, Future<Reply.Result>> writing = new HashMap<>();
 
-  /** The message that is on its way; no other one begins before its result is known. */
+  /** The message in flight; no other one starts before its result is known. */
   private Optional<Sending> sending = Optional.empty();
 
   RuleAlertService(
@@ -78,7 +78,7 @@ final class RuleAlertService {
     this.sends = !causes.isEmpty();
   }
 
-  /** Sends what is due. Call every few seconds, once the book is up to date. */
+  /** Sends what is due. Call every few seconds, once the index is up to date. */
   void work() throws InterruptedException, ExecutionException, TimeoutException {
     if (!sends) {
       return;
@@ -116,7 +116,7 @@ final class RuleAlertService {
             .toList());
   }
 
-  /** Records what was accepted; returns whether the message on its way was, within this time. */
+  /** Records what was accepted; returns whether the message in flight was, within this time. */
   @CanIgnoreReturnValue
   boolean settle(long seconds) throws InterruptedException, ExecutionException, TimeoutException {
     boolean accepted = false;

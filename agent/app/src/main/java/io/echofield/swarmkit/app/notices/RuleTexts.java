@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Words the alerts of rules. Pure. */
+/** Formats the alerts of rules. Pure. */
 final class RuleTexts {
   /** An alert that waited longer says when it happened. */
   private static final Duration SOON = Duration.ofMinutes(5);
@@ -41,7 +41,7 @@ final class RuleTexts {
       String when = at.isBefore(now.minus(SOON)) ? " (" + times.of(at, now) + ")" : "";
       text = cut(line(alerts.get(0), names), Notice.TEXT_CHARACTERS_MAX - when.length()) + when;
     }
-    // The same time at each try, so that services recognise a message that they have.
+    // The same time at each retry, so that services recognise duplicates.
     return new Notice(sender, text, "", at, false);
   }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Stores the incidents that nobody could be told of yet. One thread at a time. */
+/** Stores the incidents that could not be reported yet. One thread at a time. */
 final class WaitingFile {
   private final JsonListFile file;
 
@@ -29,7 +29,7 @@ final class WaitingFile {
     return file.read().stream().map(WaitingFile::read).flatMap(Optional::stream).toList();
   }
 
-  /** Returns how many incidents nobody was told of. Any thread. */
+  /** Returns how many incidents are unreported. Any thread. */
   long unsent() {
     return read().stream().filter(each -> !each.sent()).count();
   }

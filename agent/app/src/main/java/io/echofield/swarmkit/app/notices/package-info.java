@@ -1,2 +1,2 @@
-/** Sends messages to people, and keeps those that cannot leave yet. */
+/** Sends alerts and other notices, and queues those not delivered yet. */
 package io.echofield.swarmkit.app.notices;

@@ -6,14 +6,14 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
 
 /**
- * Somebody's word that a problem of a machine is known, and needs nobody for a while. A later one
- * on the same subject replaces it.
+ * An acknowledgement of a machine's problem, which silences it for a while. A later one on the same
+ * subject replaces it.
  *
  * @param about the subject: the name of a reading, {@link #MISSING}, {@link #task} or another word
- * @param level how bad it was; the word does not cover anything worse
- * @param untilMillis 0: the word was taken back
+ * @param level how bad it was; nothing worse is covered
+ * @param untilMillis 0: it was withdrawn
  * @param note for people, or empty
- * @param by the node where it was said
+ * @param by the node where it was made
  */
 public record Acknowledgement(
     String about, HealthState level, long untilMillis, String note, Author by, HybridTime at) {

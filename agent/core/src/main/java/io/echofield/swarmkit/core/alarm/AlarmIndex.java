@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Follows what the ledger has about messages to people (see {@link AlarmTasks}). On the node's
- * thread; each call takes some milliseconds at most.
+ * Indexes the ledger's records about alerts (see {@link AlarmTasks}). On the node's thread; each
+ * call takes some milliseconds at most.
  */
 public final class AlarmIndex {
   /** Incidents that ended longer ago are forgotten. */
@@ -40,7 +40,7 @@ public final class AlarmIndex {
   /** Tasks that one call lists. */
   private static final int PAGE_TASKS = 2_000;
 
-  /** With more new entries than this, the lists of tasks tell sooner what has changed. */
+  /** With more new entries than this, the lists of tasks show sooner what has changed. */
   private static final int ENTRIES_MAX = 500;
 
   /** Tasks that one call reads. */
@@ -59,7 +59,7 @@ public final class AlarmIndex {
   private final SortedMap<Author, SortedMap<String, Acknowledgement>> known = new TreeMap<>();
   private final NavigableSet<TaskKey> unfinished = new TreeSet<>();
 
-  // The book changes only once all changed tasks are read, so that nobody sees a part of it.
+  // The index changes only once all changed tasks are read, so that no partial update is visible.
   private final Deque<TaskKey> unread = new ArrayDeque<>();
   private final List<TaskView> read = new ArrayList<>();
 
@@ -122,7 +122,7 @@ public final class AlarmIndex {
   private void findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
-    // After a fault of the store, there may also be fewer entries than before.
+    // After a failure of the store, there may also be fewer entries than before.
     if (arrival > newest || rosterVersion != node.roster().version()) {
       arrival = -1;
     }
@@ -239,12 +239,12 @@ public final class AlarmIndex {
     return incident.isOver() && nowWallMillis - incident.overMillis() > KEPT_MILLIS;
   }
 
-  /** Returns all incidents that people were told of, also those that ended lately. */
+  /** Returns all reported incidents, also those that ended recently. */
   public Collection<Incident> incidents() {
     return Collections.unmodifiableCollection(incidents.values());
   }
 
-  /** Returns when people were last told that a machine is back; 0 if they were not. */
+  /** Returns when the last all-clear for a machine was sent; 0 if none was. */
   public long backMillis(Author machine) {
     return incidents.values().stream()
         .mapToLong(each -> each.machines().getOrDefault(machine, 0L))
@@ -293,7 +293,7 @@ public final class AlarmIndex {
             .count();
   }
 
-  /** Returns the nodes that can send messages to people, in the order of key IDs. */
+  /** Returns the nodes that can send alerts, in the order of key IDs. */
   public List<Author> speakers() {
     return speakers.entrySet().stream()
         .filter(each -> each.getValue().sends())
@@ -301,14 +301,14 @@ public final class AlarmIndex {
         .toList();
   }
 
-  /** Returns whether a node has said that it can or cannot send messages; empty if neither. */
+  /** Returns whether a node has declared that it can or cannot send alerts; empty if neither. */
   Optional<Boolean> speaks(Author author) {
     return Optional.ofNullable(speakers.get(author)).map(Speaks::sends);
   }
 
   /**
-   * Returns the machine that stands for several in the order of turns and in numbers: the first by
-   * key ID, those that can send messages last. Two of these that miss the same machines may miss
+   * Returns the machine that stands for several in the sender order and incident numbers: the first
+   * by key ID, those that can send alerts last. Two of these that miss the same machines may miss
    * each other too.
    */
   Author first(Collection<Author> machines) {
@@ -338,7 +338,7 @@ public final class AlarmIndex {
         .filter(each -> each.state() == Announcement.State.AWAY);
   }
 
-  /** Returns the words about a machine's problems whose time is not over. */
+  /** Returns the unexpired acknowledgements of a machine's problems. */
   public List<Acknowledgement> known(Author machine, long nowWallMillis) {
     return known.getOrDefault(machine, Collections.emptySortedMap()).values().stream()
         .filter(word -> nowWallMillis < word.untilMillis())
@@ -346,8 +346,8 @@ public final class AlarmIndex {
   }
 
   /**
-   * Returns the word that a problem is known, if it holds now and the problem is no worse. If a
-   * machine was heard after the word that it is missing, its next silence is another one.
+   * Returns a problem's acknowledgement, if it applies now and the problem is no worse. If a
+   * machine was reachable after its absence was acknowledged, its next silence is a new one.
    */
   public Optional<Acknowledgement> known(
       SwarmNode node, Author machine, String about, HealthState level, long nowWallMillis) {

@@ -20,15 +20,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes and reads what the ledger has about messages to people: finished tasks, because every
- * released version forwards these. The first parameter by name is what lists of tasks show. Pure.
+ * Writes and reads the ledger's records about alerts: finished tasks, because every released
+ * version forwards these. The first parameter by name is what lists of tasks show. Pure.
  *
  * <ul>
- *   <li>{@link #NOTICES}: whether its creator can send messages to people.
+ *   <li>{@link #NOTICES}: whether its creator can send alerts.
  *   <li>{@link #ALARM}: an incident that was reported. Its notes say which machines joined it,
- *       which are back, and when people were told again that it lasts.
+ *       which are back, and when reminders were sent.
  *   <li>{@link #PRESENCE}: whether a machine is expected to be there, or that one of its problems
- *       is {@link Acknowledgement}. Versions that do not know a value of {@code is} ignore the
+ *       has an {@link Acknowledgement}. Versions that do not know a value of {@code is} ignore the
  *       task.
  * </ul>
  */
@@ -73,9 +73,7 @@ public final class AlarmTasks {
     return withReason(facts(machine, state.word(), untilMillis, 0), reason);
   }
 
-  /**
-   * Returns the record that a problem is {@link Acknowledgement}; {@code until}: 0 takes that back.
-   */
+  /** Returns the record of an {@link Acknowledgement}; {@code until}: 0 withdraws it. */
   public static Command known(
       Author machine, String about, HealthState level, long untilMillis, String reason) {
     SortedMap<String, String> facts = facts(machine, KNOWN, untilMillis, 0);
@@ -108,7 +106,7 @@ public final class AlarmTasks {
   /**
    * Returns the record of a reported incident with its first machines.
    *
-   * @param over whether people were also told that these are back
+   * @param over whether the alert also said that these are back
    */
   static Command alarm(
       String number,
@@ -146,7 +144,7 @@ public final class AlarmTasks {
   }
 
   /**
-   * Returns the record that people were told of a return.
+   * Returns the record of an all-clear.
    *
    * @param shutDown those of the machines that were shut down since: only this node may know
    */
@@ -237,7 +235,7 @@ public final class AlarmTasks {
         told = remark.hlc();
       }
     }
-    // The note by which a machine joined may still be on its way.
+    // The note by which a machine joined may still be in transit.
     shutDown.removeIf(each -> !machines.containsKey(each));
     return Optional.of(
         new Incident(

@@ -25,14 +25,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides what this node tells people about the machines of its swarm.
+ * Decides which alerts this node sends about the machines of its swarm.
  *
- * <p>One incident is one message, whoever sends it: each is recorded in the ledger, and all nodes
- * that can send messages take turns (see {@link SenderOrder}). What nobody could send yet waits.
- * Call all methods on the node's thread; {@link #look} every few seconds.
+ * <p>One incident is one alert, whichever node sends it: each is recorded in the ledger, and all
+ * nodes that can send alerts take turns (see {@link SenderOrder}). Unsent alerts stay pending. Call
+ * all methods on the node's thread; {@link #look} every few seconds.
  */
 public final class AlarmWatch {
-  /** For this long people are told of a task that failed. */
+  /** A failed task is reported for this long. */
   private static final long FAILED_MILLIS = 86_400_000;
 
   // fixed
@@ -63,9 +63,10 @@ public final class AlarmWatch {
    * Returns what to do now.
    *
    * @param broken whether a link has been down for longer than a moment
-   * @param waitsForBroker whether this node's own broker is starting, so that it hears nobody there
-   * @param openSinceMono since when messages can leave this node; empty if they cannot, or if
-   *     nobody knows
+   * @param waitsForBroker whether this node's own broker is starting, so that no peer is reachable
+   *     there
+   * @param openSinceMono since when this node can send alerts; empty if it cannot, or if that is
+   *     unknown
    */
   public AlertPlan look(
       SwarmNode node,
@@ -169,8 +170,8 @@ public final class AlarmWatch {
   /**
    * Call when a message was accepted.
    *
-   * @param text as people read it
-   * @return its record, to write immediately: others repeat the message if they do not see it.
+   * @param text as it was sent
+   * @return its record, to write immediately: others resend the message if they do not see it.
    *     Until {@link #recorded} is called, it is also part of {@link AlertPlan#records}
    */
   public Command sent(Alert statement, String text) {
@@ -214,17 +215,17 @@ public final class AlarmWatch {
     records.remove(record);
   }
 
-  /** Returns the incidents that nobody has reported yet, for the next process. */
+  /** Returns the incidents not reported yet, for the next process. */
   public List<PendingIncident> waiting() {
     return unreported.waiting();
   }
 
-  /** Takes the last links of machines as an earlier process knew them. Call before a look. */
+  /** Restores the last links of machines as an earlier process knew them. Call before polling. */
   public void recall(Map<Author, LinkName> lastLinks) {
     links.recall(lastLinks);
   }
 
-  /** Returns what the ledger has about messages to people. */
+  /** Returns the index of the ledger's alert records. */
   public AlarmIndex book() {
     return book;
   }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Something that people should be told now.
+ * An alert that is due now.
  *
- * @param alarm the incident's record; empty if people were told nothing of it yet
+ * @param alarm the incident's record; empty if it is not reported yet
  * @param number the same in all messages about one incident
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
@@ -33,9 +33,9 @@ public record Alert(
     int times) {
   /** What the message is for. */
   public enum Stage {
-    /** People do not know of the incident, which may be over already. */
+    /** The first alert about the incident, which may be over already. */
     BEGUN,
-    /** They know, and nothing changed for a day. */
+    /** A reminder: nothing changed for a day. */
     LASTS,
     /** Machines are back. */
     BACK
@@ -46,7 +46,7 @@ public record Alert(
     others = List.copyOf(others);
   }
 
-  /** Returns what tells this statement from others. */
+  /** Returns the key that identifies this alert. */
   public String key() {
     return number + " " + stage;
   }

@@ -7,12 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What this node has to do about messages to people.
+ * What this node has to do about alerts.
  *
- * @param statements to tell people now; report each success with {@link AlarmWatch#sent}
+ * @param statements the alerts to send now; report each success with {@link AlarmWatch#sent}
  * @param records to write into the ledger; report each success with {@link AlarmWatch#recorded}
- * @param waits whether something may have to be told soon, so that the caller should find out
- *     whether a message could leave
+ * @param waits whether an alert may be due soon, so that the caller should probe the destinations
  */
 public record AlertPlan(List<Alert> statements, SortedMap<String, Command> records, boolean waits) {
   static final AlertPlan NOTHING = new AlertPlan(List.of(), new TreeMap<>(), false);

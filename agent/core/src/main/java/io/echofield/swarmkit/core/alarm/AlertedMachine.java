@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A machine in a message to people.
+ * A machine in an alert.
  *
  * @param id its key ID; if only its name is known, a number that all nodes compute from that
  * @param session the run of its agent; 0 if unknown
  * @param report its last health report
- * @param faults the readings that the message is about, with their last critical values
+ * @param faults the readings that the alert is about, with their last critical values
  * @param flaps whether one of these is fine now and then
- * @param stalled the task that the message is about, or the stalled repair of one of these readings
+ * @param stalled the task that the alert is about, or the stalled repair of one of these readings
  */
 public record AlertedMachine(
     Author id,

@@ -20,13 +20,13 @@ import java.util.TreeSet;
  * Tracks each critical reading of each machine, also across the moments in which it is fine.
  *
  * <p>Each has a leaky bucket that fills while the reading is critical and drains a quarter as fast
- * while it is not. A steady fault fills it in {@code silent_after}, one that is present half of the
- * time in under three times that, and one below a fifth of the time never.
+ * while it is not. A steady failure fills it in {@code silent_after}, one that is present half of
+ * the time in under three times that, and one below a fifth of the time never.
  */
 final class CriticalReadings {
   private static final long DRAIN_PARTS = 4;
 
-  /** How long the end of a fault is remembered for its all-clear. */
+  /** How long the end of a failure is remembered for its all-clear. */
   private static final long KEPT_MILLIS = 8 * 86_400_000L;
 
   /** Stands in for the reading if a critical report names none. */
@@ -74,7 +74,7 @@ final class CriticalReadings {
     this.fullMillis = fullMillis;
   }
 
-  /** Takes the newest reports. The faults of a missing machine stay as they are. */
+  /** Takes the newest reports. The critical readings of a missing machine stay as they are. */
   void follow(List<PeerView> views, Now now, long stepMillis) {
     SortedSet<Author> known = new TreeSet<>();
     for (PeerView view : views) {
@@ -129,7 +129,7 @@ final class CriticalReadings {
     return critical;
   }
 
-  /** Returns the active faults of a machine, by name. */
+  /** Returns the active failures of a machine, by name. */
   List<Fault> of(Author machine) {
     return faults.getOrDefault(machine, Collections.emptySortedMap()).values().stream()
         .filter(Fault::isActive)

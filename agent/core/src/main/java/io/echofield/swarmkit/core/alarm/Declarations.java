@@ -13,8 +13,8 @@ public final class Declarations {
   /**
    * Returns what the ledger lacks; empty while the ledger is not read yet.
    *
-   * @param sends whether this node can send messages to people
-   * @param comesAndGoes whether nobody needs to know when it falls silent
+   * @param sends whether this node can send alerts
+   * @param comesAndGoes whether its silence should raise no alert
    */
   public Optional<List<Command>> missing(SwarmNode node, boolean sends, boolean comesAndGoes) {
     if (!book.follow(node)) {

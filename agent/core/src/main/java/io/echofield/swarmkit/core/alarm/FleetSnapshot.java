@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param views all machines, by ID
  * @param troubles what needs an alert, now or soon, by machine
- * @param paused machines on which people work; they raise no alerts meanwhile
+ * @param paused machines in maintenance; they raise no alerts meanwhile
  */
 record FleetSnapshot(
     SwarmNode node,
@@ -44,10 +44,10 @@ record FleetSnapshot(
     return new FleetSnapshot(node, now, byId, ill, paused, returns, readings);
   }
 
-  /** Returns the troubles of a machine that keep an incident open. */
+  /** Returns the problems of a machine that keep an incident open. */
   private List<Trouble> troubles(Author machine, Kind kind, String subject) {
     return troubles.getOrDefault(machine, List.of()).stream()
-        // Nobody knows whether a machine that is missing still needs help.
+        // It is unknown whether a missing machine still needs help.
         .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))
         .toList();
   }
@@ -81,7 +81,7 @@ record FleetSnapshot(
         .map(back -> back > sinceMillis ? back : now.wallMillis());
   }
 
-  /** Whether a machine seems to be there again, but this is not certain yet. */
+  /** Whether a machine seems reachable again, but this is not certain yet. */
   boolean seemsBack(Author machine, Kind kind, String subject) {
     return !lasts(machine, kind, subject)
         && Optional.ofNullable(views.get(machine))

@@ -9,19 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An incident that a node has reported to people, as the ledger has it.
+ * An incident that a node has reported, as the ledger has it.
  *
  * @param task the finished task that records it
  * @param reporter the node that reported it
- * @param number what people see in each message about it
+ * @param number shown in each alert about it
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
  * @param offered the stalled repair for which the alert gave a command, or empty
  * @param sinceMillis when it began
  * @param reportedMillis when the first alert was sent
- * @param toldMillis when people were last told that it lasts
- * @param machines all that it concerns, with the time when people were told that each is back; 0 if
- *     they were not
+ * @param toldMillis when the last alert or reminder was sent
+ * @param machines all that it concerns, with the time of each one's all-clear; 0 if none was sent
  * @param shutDown those of them that had been shut down properly by then
  */
 public record Incident(
@@ -46,7 +45,7 @@ public record Incident(
     return subject.isEmpty() ? List.of() : List.of(subject.split(" ", -1));
   }
 
-  /** Whether its alert was about this trouble, if it was about that machine. */
+  /** Whether its alert was about this problem, if it was about that machine. */
   boolean covers(Trouble trouble) {
     if (kind == Kind.CRITICAL && trouble.kind() == Kind.STUCK) {
       return offered.equals(trouble.subject());
@@ -75,12 +74,12 @@ public record Incident(
     return !machines.containsValue(0L);
   }
 
-  /** Returns when people were told that the last machine is back. */
+  /** Returns when the all-clear for the last machine was sent. */
   long overMillis() {
     return machines.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** Whether people know of a machine that fell silent at this time. */
+  /** Whether it covers a machine that fell silent at this time. */
   public boolean tells(Author machine, long sinceMillis) {
     Long back = machines.get(machine);
     return back != null && (back == 0 || back >= sinceMillis);

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.alarm;
 
 import java.util.Locale;
 
-/** Why people should know about a machine. */
+/** Why a machine needs an alert. */
 public enum Kind {
   /** Nothing is received from it. */
   SILENT,
@@ -21,7 +21,7 @@ public enum Kind {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether two kinds are one trouble. */
+  /** Whether two kinds are one problem. */
   boolean isLike(Kind other) {
     return this == other || (isAbsence() && other.isAbsence());
   }

@@ -17,7 +17,7 @@ public final class LastLinks {
   private final SortedMap<Author, LinkName> links = new TreeMap<>();
   private final NavigableSet<LinkName> radios = new TreeSet<>();
 
-  /** Takes what an earlier process knew. Call before anything else. */
+  /** Restores what an earlier process knew. Call before anything else. */
   public void recall(Map<Author, LinkName> earlier) {
     links.putAll(earlier);
   }
@@ -27,7 +27,7 @@ public final class LastLinks {
     return new TreeMap<>(links);
   }
 
-  /** Takes note of the machines that are reachable now. */
+  /** Records the machines that are reachable now. */
   public void follow(SwarmNode node) {
     for (LinkView link : node.links()) {
       if (node.isRadio(link.name())) {

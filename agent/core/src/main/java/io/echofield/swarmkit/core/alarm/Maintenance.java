@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads from a machine's health report whether people work on it. Pure. */
+/** Reads from a machine's health report whether it is in maintenance. Pure. */
 public final class Maintenance {
   /** {@link HealthReport#PAUSE}; the reading of a paused service ends like it. */
   public static final String PAUSE = HealthReport.PAUSE;
@@ -21,7 +21,7 @@ public final class Maintenance {
     return report.readings().stream().filter(each -> each.name().equals(PAUSE)).findFirst();
   }
 
-  /** Whether a service of the machine is paused, so that its fault does not show. */
+  /** Whether a service of the machine is paused, so that its failure does not show. */
   static boolean hidesFault(PeerView view) {
     return view.peer().flatMap(Peer::report).map(HealthReport::readings).orElse(List.of()).stream()
         .anyMatch(each -> each.name().endsWith("_" + PAUSE));

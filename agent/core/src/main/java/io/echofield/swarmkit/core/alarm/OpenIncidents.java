@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The incidents that people were told of: what they should hear about them later. */
+/** Finds the reminders and all-clears that are due for reported incidents. */
 final class OpenIncidents {
-  /** People are told again after this time that an incident lasts. */
+  /** An open incident gets a reminder after this time. */
   static final long AGAIN_MILLIS = 24 * 3_600_000L;
 
   /** A machine that often falls silent is back only after this time. */
   private static final long STEADY_MILLIS = 3_600_000;
 
-  /** From this number of incidents a day on, a machine comes and goes. */
+  /** From this number of incidents a day on, a machine is flapping. */
   static final int OFTEN = 4;
 
   private final AlarmIndex book;
@@ -114,7 +114,7 @@ final class OpenIncidents {
         || !patience.may(fleet, statement.key(), first, Optional.of(each.reporter()))) {
       return;
     } else if (own.isPresent()) {
-      // People here know it already.
+      // This node has reported it already.
       records.put("told " + each.task(), AlarmTasks.back(each.task(), back, List.of(), ""));
     } else {
       statements.add(statement);
@@ -128,7 +128,7 @@ final class OpenIncidents {
 
   /**
    * Returns this node's own report of an incident that another one reported too, because they could
-   * not reach each other. People here hear of its end from that one.
+   * not reach each other. The all-clear here refers to that one.
    */
   private Optional<Incident> own(Incident each, Author self) {
     return each.reporter().equals(self)

@@ -7,13 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An incident that nobody has reported to people yet, as far as this node knows.
+ * An incident that no node has reported yet, as far as this node knows.
  *
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
- * @param noticedMillis when this node found that people should know
+ * @param noticedMillis when this node found that an alert is needed
  * @param machines by key ID, with the time when each came back; 0 if it did not
- * @param sent whether a message went out here, but the ledger could not be written yet
+ * @param sent whether this node sent the alert, but the ledger could not be written yet
  */
 public record PendingIncident(
     String number,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The incidents that nobody has reported to people yet, as far as this node knows. */
+/** The incidents that no node has reported yet, as far as this node knows. */
 final class PendingIncidents {
   /** With more incidents than this, new ones wait until others are reported. */
   static final int WAITING_MAX = 1_000;
@@ -56,7 +56,7 @@ final class PendingIncidents {
       List<Alert> statements,
       SortedMap<String, Command> records) {
     for (PendingIncident each : waiting()) {
-      // What people were told does not change any more.
+      // An incident does not change once it is sent.
       Optional<PendingIncident> now =
           isTold(each) ? Optional.empty() : each.sent() ? Optional.of(each) : followed(each, fleet);
       now.ifPresentOrElse(after -> waiting.put(each.number(), after), () -> drop(each.number()));
@@ -65,7 +65,7 @@ final class PendingIncidents {
     for (PendingIncident each : waiting.values()) {
       Alert statement = statement(each, fleet);
       if (each.sent()) {
-        // An earlier process sent it, and ended before it could write that down.
+        // An earlier process sent it, and ended before it could record that.
         records.putIfAbsent(statement.key(), record(each));
       } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
           && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), book)
@@ -100,7 +100,7 @@ final class PendingIncidents {
         "");
   }
 
-  /** Whether people know of an incident, from whichever node. */
+  /** Whether any node has reported an incident. */
   private boolean isTold(PendingIncident each) {
     return book.incidents().stream()
         .filter(incident -> incident.kind().isLike(each.kind()))
@@ -124,7 +124,7 @@ final class PendingIncidents {
     };
   }
 
-  /** Returns the incident as it is now; empty if nobody needs to know of it any more. */
+  /** Returns the incident as it is now; empty if it no longer needs an alert. */
   private static Optional<PendingIncident> followed(PendingIncident each, FleetSnapshot fleet) {
     SortedMap<Author, Long> machines = new TreeMap<>();
     each.machines()
@@ -135,7 +135,7 @@ final class PendingIncidents {
               } else if (fleet.paused().contains(machine)) {
                 machines.put(machine, back);
               } else if (each.kind() == Kind.STUCK) {
-                // Somebody took care of it before anybody was told.
+                // Somebody took care of it before an alert was sent.
                 return;
               } else if (back > 0) {
                 machines.put(machine, back);
@@ -187,7 +187,7 @@ final class PendingIncidents {
     discoverAbsences(shutDown, new Absences(links, link -> false), records, now);
   }
 
-  /** Adds one incident for each cause. The troubles are of one kind. */
+  /** Adds one incident for each cause. The problems are of one kind. */
   private void discoverAbsences(
       List<Trouble> troubles, Absences absences, SortedMap<String, Command> records, long now) {
     SortedMap<Author, Trouble> byMachine = new TreeMap<>();
@@ -209,7 +209,7 @@ final class PendingIncidents {
     }
   }
 
-  /** Whether people know of a trouble, or will. */
+  /** Whether a problem is reported or pending. */
   private boolean isKnown(Trouble trouble) {
     return reported(trouble).isPresent()
         || waiting.values().stream()
@@ -224,7 +224,7 @@ final class PendingIncidents {
         .filter(
             incident ->
                 incident.isMissing(trouble.machine())
-                    // A task that has not changed since its alert is no news.
+                    // A task that has not changed since its alert needs no new one.
                     || (trouble.kind() == Kind.STUCK
                         && incident.reportedMillis() >= trouble.sinceMillis()))
         .findFirst();

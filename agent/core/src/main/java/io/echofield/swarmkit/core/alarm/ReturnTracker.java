@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Remembers since when each machine is there, as long as the process runs. */
+/** Remembers since when each machine is reachable, as long as the process runs. */
 final class ReturnTracker {
-  /** A machine that is there for this long is back. */
+  /** A machine that is reachable for this long is back. */
   static final long STEADY_MILLIS = 20_000;
 
   /**
@@ -42,7 +42,7 @@ final class ReturnTracker {
     for (PeerView view : views) {
       Author machine = AlertedMachine.idOf(view);
       if (fed.remove(machine) && !view.fed()) {
-        first.remove(machine); // from now on only its own messages count
+        first.remove(machine); // from now on only its own messages apply
       }
       if (view.state().isThere()) {
         view.peer()
@@ -60,9 +60,9 @@ final class ReturnTracker {
   }
 
   /**
-   * Returns since when a machine is there; empty if it is not, or if only one message came. When
-   * two brokers are joined again, each publishes the last message of every machine once more, also
-   * of those that are gone.
+   * Returns since when a machine is reachable; empty if it is not, or if only one message came.
+   * When two brokers are joined again, each publishes the last message of every machine once more,
+   * also of those that are gone.
    */
   Optional<Long> since(PeerView view) {
     long steadyMillis = view.fed() ? STEADY_FED_MILLIS : STEADY_MILLIS;

@@ -9,10 +9,10 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
 
 /**
- * What a rule of a machine has to say to people.
+ * An alert raised by a rule of a machine.
  *
  * @param task on which a note records that the alert was sent
- * @param text of a {@code notify}; of a repair the fault, as the rule names it
+ * @param text of a {@code notify}; of a repair the problem, as the rule names it
  * @param action that wrote the text, or that helped; may be empty
  * @param at when it happened, by the machine's clock
  */

@@ -18,10 +18,10 @@ import java.util.TreeSet;
 /**
  * Decides which alerts of rules this node sends.
  *
- * <p>Each goes out once, whoever sends it: the senders take turns, the rule's own machine first,
- * and a note in the ledger records it. The ledger is also the queue, so nothing else is stored.
- * Call all methods on one thread at a time, those with a node on the node's; {@link #due} every few
- * seconds.
+ * <p>Each is sent once, whichever node sends it: the senders take turns, the rule's own machine
+ * first, and a note in the ledger records it. The ledger is also the queue, so nothing else is
+ * stored. Call all methods on one thread at a time, those with a node on the node's; {@link #due}
+ * every few seconds.
  */
 public final class RuleWatch {
   /** A backlog has arrived when no part of it came for this long. */
@@ -55,6 +55,8 @@ public final class RuleWatch {
   private record Found(long mono, boolean late) {}
 
   /**
+   * Creates a watch.
+   *
    * @param causes of the alerts that this node sends
    * @param book names the other senders; the caller keeps it up to date
    */
@@ -78,7 +80,7 @@ public final class RuleWatch {
     patience.at(node, now, openSinceMono);
     resumedMono = stoodStill(now) && !node.roster().open() ? now.monoMillis() : resumedMono;
     looked = Optional.of(now);
-    // Another sender may have stepped in meanwhile, and its record is on its way.
+    // Another sender may have taken over meanwhile, and its record is in transit.
     if (!catchUp(node) || now.monoMillis() - resumedMono < QUIET_MILLIS) {
       return List.of();
     }
@@ -157,12 +159,12 @@ public final class RuleWatch {
             Optional.of(alert.machine()));
   }
 
-  /** Whether an alert waits for its turn, so that the caller should find out if it could leave. */
+  /** Whether an alert waits for its turn, so that the caller should probe the destinations. */
   public boolean waits() {
     return patience.asked();
   }
 
-  /** Returns how many alerts no node had sent at the last look, without those sent since. */
+  /** Returns how many alerts no node had sent at the last poll, without those sent since. */
   public int unsent() {
     return (int) found.keySet().stream().filter(key -> !sent.contains(key)).count();
   }
@@ -173,7 +175,7 @@ public final class RuleWatch {
     records.addAll(UnsentAlerts.records(alerts));
   }
 
-  /** Returns what to write into the ledger: others repeat an alert if they do not see it. */
+  /** Returns what to write into the ledger: others resend an alert if they do not see it. */
   public List<Command> records() {
     return List.copyOf(records);
   }

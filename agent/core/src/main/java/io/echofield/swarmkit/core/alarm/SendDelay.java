@@ -12,20 +12,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decides when this node may send a message that another one may send too. */
+/** Decides when this node may send an alert that another node may send too. */
 final class SendDelay {
   /**
-   * After its own start, and when messages can leave again, a node waits this long for records of
-   * other nodes, if there are any. When a link comes up, it brings news within this time.
+   * After its own start, and when it can send again, a node waits this long for records of other
+   * nodes, if there are any. When a link comes up, records arrive within this time.
    */
   static final long SETTLE_MILLIS = 60_000;
 
-  /** Links that come and go delay a message no longer than this. */
+  /** Flapping links delay an alert no longer than this. */
   private static final long SETTLE_MILLIS_MAX = 5 * SETTLE_MILLIS;
 
   private final SenderOrder order;
 
-  /** When each statement was due first. */
+  /** When each alert was due first. */
   private final SortedMap<String, Long> dueMono = new TreeMap<>();
 
   private final NavigableSet<LinkName> up = new TreeSet<>();
@@ -42,7 +42,7 @@ final class SendDelay {
     this.order = order;
   }
 
-  /** Call before each look. */
+  /** Call before each poll. */
   void at(SwarmNode node, Now time, OptionalLong openSince) {
     for (LinkView link : node.links()) {
       if (!link.up()) {
@@ -57,15 +57,15 @@ final class SendDelay {
     asked = false;
   }
 
-  /** Whether {@link #may} has said no since {@link #at}. */
+  /** Whether {@link #may} has returned false since {@link #at}. */
   boolean asked() {
     return asked;
   }
 
   /**
-   * Whether this node may send a message now.
+   * Whether this node may send an alert now.
    *
-   * @param key of the statement
+   * @param key of the alert
    * @param machine the first one of the incident, by ID
    * @param reporter the node that reported the incident; empty if none did
    */
@@ -73,7 +73,7 @@ final class SendDelay {
     return may(fleet.node(), key, machine, reporter);
   }
 
-  /** The same for a message that needs no view of the machines. */
+  /** The same for an alert that needs no view of the machines. */
   boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
     long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
     long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
@@ -93,7 +93,7 @@ final class SendDelay {
     return may;
   }
 
-  /** Forgets a statement that is no longer due. */
+  /** Forgets an alert that is no longer due. */
   void drop(String key) {
     dueMono.remove(key);
   }

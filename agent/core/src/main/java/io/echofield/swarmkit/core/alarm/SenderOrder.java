@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which node sends a message to people. All rank an incident alike; each next node sends
- * only if no record of the ones before it came in time.
+ * Decides which node sends an alert. All rank an incident alike; each next node sends only if no
+ * record of the ones before it came in time.
  */
 final class SenderOrder {
   /** How long the next node waits for a record. */
@@ -32,7 +32,7 @@ final class SenderOrder {
    * Returns how long this node waits for others; 0 if it is the first.
    *
    * @param machine the first machine of the incident, by key ID
-   * @param reporter the node that told people of the incident: it goes first
+   * @param reporter the node that reported the incident: it goes first
    */
   long waitMillis(
       SwarmNode node, AlertedMachine machine, Optional<Author> reporter, long nowWallMillis) {
@@ -53,7 +53,7 @@ final class SenderOrder {
     return wait;
   }
 
-  /** Whether another node that can send messages is reachable. */
+  /** Whether another node that can send alerts is reachable. */
   boolean hasOthers(SwarmNode node, long nowWallMillis) {
     List<Author> speakers = book.speakers();
     return speakers.stream()

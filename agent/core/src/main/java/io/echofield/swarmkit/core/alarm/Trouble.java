@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Optional;
 
 /**
- * One thing about a machine that needs an alert, now or soon.
+ * One problem of a machine that needs an alert, now or soon.
  *
  * @param sinceMillis since when, by this node's wall clock
  * @param lasts whether it has lasted long enough for an alert
@@ -46,7 +46,7 @@ record Trouble(
         };
   }
 
-  /** Whether somebody said that it is {@link Acknowledgement}, so that no alert is sent. */
+  /** Whether it has an {@link Acknowledgement}, so that no alert is sent. */
   boolean isAcknowledged(SwarmNode node, AlarmIndex book, long nowWallMillis) {
     String about =
         switch (kind) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the machines that people should know about. On the node's thread. */
+/** Finds the machines that need an alert. On the node's thread. */
 final class TroubleFinder {
   /** A machine that restarts is expected back within this time. */
   static final long RESTART_MILLIS = 15 * 60_000;
@@ -23,7 +23,7 @@ final class TroubleFinder {
   /** Machines behind others may report this rarely, by radio. */
   private static final long FAR_MILLIS = 60 * 60_000;
 
-  /** How many times the usual pause between its reports a machine may be silent. */
+  /** How many times the usual interval between its reports a machine may be silent. */
   private static final long PAUSES = 4;
 
   /** The alert that a machine is back may be sent just after it has left again. */
@@ -39,7 +39,7 @@ final class TroubleFinder {
   /** How often each machine behind others reports. */
   private final SortedMap<Author, Rhythm> rhythms = new TreeMap<>();
 
-  /** When a machine last reported, and its last two pauses; 0 if unknown. */
+  /** When a machine last reported, and its last two intervals; 0 if unknown. */
   private record Rhythm(long heardMillis, long pauseMillis, long pauseBeforeMillis) {
     Rhythm next(Rhythm news) {
       long pause = news.heardMillis - heardMillis;
@@ -150,7 +150,7 @@ final class TroubleFinder {
   }
 
   /**
-   * Returns the machines on which people work, if they gave a time when that ends.
+   * Returns the machines in maintenance, if that has an end time.
    *
    * @param all whether the whole swarm is paused
    */
@@ -166,7 +166,7 @@ final class TroubleFinder {
         .toList();
   }
 
-  /** Says whether a machine is still trying to change a reading. */
+  /** Reports whether a machine is still trying to change a reading. */
   @FunctionalInterface
   interface Repairing {
     boolean tries(Author machine, String reading);
@@ -175,10 +175,10 @@ final class TroubleFinder {
   private Optional<Trouble> missing(PeerView view, Now now) {
     Author id = AlertedMachine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
-    // Another node may have received something later, if its clock can be believed.
+    // Another node may have received something later, if its clock can be trusted.
     long back = book.backMillis(id);
     long heard = back > now.wallMillis() ? here : Math.max(here, back);
-    // An absence is over when the machine was there at its end or later.
+    // An absence is over when the machine was reachable at its end or later.
     Optional<Announcement> away =
         book.away(id)
             .filter(each -> now.wallMillis() < each.untilMillis() || here < each.untilMillis());
@@ -221,7 +221,7 @@ final class TroubleFinder {
         Optional.empty());
   }
 
-  /** Takes note of how rarely a machine reports that is reachable only through others. */
+  /** Records how rarely a machine reports that is reachable only through others. */
   private void follow(PeerView view) {
     view.peer()
         .filter(peer -> view.via().isPresent())

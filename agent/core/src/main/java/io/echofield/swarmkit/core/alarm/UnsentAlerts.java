@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Follows which alerts of rules the ledger has that no node has sent. On the node's thread; each
- * call takes some milliseconds at most.
+ * Tracks the rule alerts in the ledger that no node has sent. On the node's thread; each call takes
+ * some milliseconds at most.
  */
 final class UnsentAlerts {
   private static final String SENT = "alert sent";
@@ -45,7 +45,7 @@ final class UnsentAlerts {
   /** Tasks that one call reads. */
   private static final int STEP_TASKS = 200;
 
-  /** A repair is no news after this time, nor a text from so long before this node could send. */
+  /** A repair is stale after this time, nor a text from so long before this node could send. */
   private static final long NEWS_MILLIS = 86_400_000;
 
   /** An entry that arrives this late is part of a backlog. */
@@ -176,7 +176,7 @@ final class UnsentAlerts {
     }
   }
 
-  /** In an open swarm, anybody could write a text for people, or claim to have sent one. */
+  /** In an open swarm, anybody could write an alert, or claim to have sent one. */
   private static boolean trusts(SwarmNode node, Author author) {
     return !node.roster().open() || author.equals(node.self());
   }

@@ -11,13 +11,13 @@ import java.util.TreeMap;
  * waiting for its own broker, their silence means nothing. All times are monotonic.
  */
 final class WatchedTime {
-  /** The usual time between two looks. */
+  /** The usual time between two polls. */
   private static final long LOOK_MILLIS = 5_000;
 
-  /** A longer time between two looks, or a step of the wall clock, is a stall. */
+  /** A longer time between two polls, or a step of the wall clock, is a stall. */
   private static final long STALL_MILLIS = 12_000;
 
-  /** After a stall, links need this long to reconnect and bring the news. */
+  /** After a stall, links need this long to reconnect and catch up. */
   private static final long RECOVERY_MILLIS = 75_000;
 
   /** Stalls that follow each other delay an alert no longer than this. */
@@ -39,7 +39,7 @@ final class WatchedTime {
   private long recoveryMillis;
   private long heldMillis;
 
-  /** Call before each look. */
+  /** Call before each poll. */
   void look(Now now, boolean waitsForBroker) {
     Now before = last.orElse(now);
     startedMono = last.isEmpty() ? now.monoMillis() : startedMono;
@@ -68,7 +68,7 @@ final class WatchedTime {
     }
   }
 
-  /** Returns how much of the time since the last look was observed. */
+  /** Returns how much of the time since the last poll was observed. */
   long stepMillis() {
     return stepMillis;
   }

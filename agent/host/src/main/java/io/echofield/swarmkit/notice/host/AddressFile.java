@@ -22,7 +22,7 @@ public final class AddressFile {
   private AddressFile() {}
 
   /**
-   * An address and its place.
+   * An address and its position.
    *
    * @param line from 1
    */

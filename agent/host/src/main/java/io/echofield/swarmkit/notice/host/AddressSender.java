@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /**
- * A way to a server. If its address stands in a file, each notice goes to the one that is there.
+ * A sender to a server. If its address is in a file, each notice goes to the file's current one.
  */
 record AddressSender(
     Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies)

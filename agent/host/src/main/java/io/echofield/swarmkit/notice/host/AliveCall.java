@@ -20,7 +20,7 @@ public final class AliveCall {
     this.web = new Web(Tls.system(), new ClientProxies(proxies));
   }
 
-  /** Returns what people know the service by, without any secret. */
+  /** Returns the service's display name, without any secret. */
   public static String name(String url) {
     try {
       return AddressSender.address(url).name();

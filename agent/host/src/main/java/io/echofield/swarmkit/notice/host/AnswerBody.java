@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a web service says in the body of its answer. Many report errors only there, with status
- * 200. Only the outer fields of JSON are judged, since inner ones often repeat the message. Pure.
+ * The body of a web service's response. Many report errors only there, with status 200. Only the
+ * outer fields of JSON are evaluated, since inner ones often repeat the message. Pure.
  */
 final class AnswerBody {
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** Fields in which services explain themselves, best first. */
+  /** Fields in which services explain errors, best first. */
   private static final List<String> REASONS =
       List.of(
           "description",
@@ -59,7 +59,7 @@ final class AnswerBody {
   private static final Pattern FINE = pattern("(ok|success|sent|queued|accepted)(ful\\w*)?\\b.*");
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
-  /** Where answers have one result for each message or receiver. */
+  /** Where responses have one result for each message or recipient. */
   private static final Pattern RESULT = Pattern.compile("((?:messages/)?[0-9]+/).*");
 
   private static final Pattern FAILED_TEXT =
@@ -117,7 +117,7 @@ final class AnswerBody {
     return fields;
   }
 
-  /** Whether the service says that it did not take the message. */
+  /** Whether the service says that it did not accept the message. */
   boolean isError() {
     if (!isJson()) {
       return FAILED_TEXT.matcher(text).matches();
@@ -198,12 +198,12 @@ final class AnswerBody {
             .findFirst();
   }
 
-  /** Whether the error passes without a person, as far as the words show. */
+  /** Whether the error is transient, as far as its text shows. */
   boolean isPassing() {
     return PASSING.matcher(code().orElse("") + " " + reason()).find();
   }
 
-  /** Whether this is a page for browsers. */
+  /** Whether this is an HTML page. */
   boolean isPage() {
     return PAGE.matcher(text).matches();
   }
@@ -213,7 +213,7 @@ final class AnswerBody {
     return isPage() && text.contains("<title>Uptime Kuma</title>");
   }
 
-  /** Returns how long Telegram, Discord or Matrix wants no request; zero if it does not say. */
+  /** Returns the retry delay that Telegram, Discord or Matrix asks for; zero if none. */
   Duration retryAfter() {
     return Stream.concat(
             present("", List.of("parameters/retryafter", "retryafter")).map(RetryAfter::seconds),

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Ends a call at its deadline. Asking the name service has no limit of its own, and reading from a
- * mail server has one for each line only.
+ * Ends a call at its deadline. A DNS lookup has no timeout of its own, and reading from a mail
+ * server has one for each line only.
  */
 final class CallDeadline {
   private CallDeadline() {}

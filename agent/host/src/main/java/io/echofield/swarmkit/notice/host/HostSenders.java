@@ -12,7 +12,7 @@ import io.echofield.swarmkit.notice.NoticeSenders;
 import io.echofield.swarmkit.notice.NoticeText;
 import io.echofield.swarmkit.notice.TopicPublisher;
 
-/** The ways that lead from this machine. Any thread. */
+/** Creates this machine's senders. Any thread. */
 public final class HostSenders implements NoticeSenders {
   private final TopicPublisher publisher;
   private final Web web;
@@ -20,8 +20,10 @@ public final class HostSenders implements NoticeSenders {
   private final ClientProxies proxies;
 
   /**
+   * Creates the senders.
+   *
    * @param publisher for destinations that are topics
-   * @param proxies may stand between this machine and web services; mails go directly
+   * @param proxies for web services; mails go directly
    */
   public HostSenders(TopicPublisher publisher, Proxies proxies) {
     this(publisher, proxies, Tls.system());

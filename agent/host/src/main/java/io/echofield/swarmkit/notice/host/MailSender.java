@@ -26,14 +26,14 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Gives mails to a mail server.
+ * Submits mails to a mail server.
  *
- * @param receiver the only one who gets them; empty: all of the address
+ * @param receiver the only recipient; empty: all of the address
  */
 record MailSender(Tls tls, String receiver) implements DeliveryService {
   private static final int WORDS_CHARACTERS_MAX = 240;
 
-  /** Postfix and others refuse a name only when they are given the receivers. */
+  /** Postfix and others refuse a name only when they are given the recipients. */
   private static final Pattern ABOUT_NAME =
       Pattern.compile("\\b(helo|ehlo|fqdn)\\b|qualified host", Pattern.CASE_INSENSITIVE);
 
@@ -141,7 +141,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     return Session.getInstance(settings);
   }
 
-  /** Returns the result of a mail that at least one receiver gets. */
+  /** Returns the result of a mail that at least one recipient gets. */
   private static String accepted(SmtpDialogue dialogue, Address to, List<String> receivers)
       throws DeliveryException {
     List<Reply> replies = dialogue.receivers();
@@ -172,7 +172,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
         worst.get().isPermanent());
   }
 
-  /** Returns why nobody gets the mail; a temporary reason if one receiver may get it later. */
+  /** Returns why nobody gets the mail; a temporary reason if one recipient may get it later. */
   private static Optional<Reply> refusal(SmtpDialogue dialogue, int receivers) {
     List<Reply> replies = dialogue.receivers();
     boolean all = replies.size() == receivers && replies.stream().allMatch(Reply::isRefusal);

@@ -29,7 +29,7 @@ final class NoticeMail extends MimeMessage {
     this.id = id;
   }
 
-  /** A mail without receivers. */
+  /** A mail without recipients. */
   static MimeMessage of(Session session, Notice notice, String from) throws MessagingException {
     String domain = from.substring(from.indexOf('@') + 1);
     // Mailboxes show only one of two mails with the same ID.
@@ -37,7 +37,7 @@ final class NoticeMail extends MimeMessage {
     mail.setFrom(address(from, notice.node()));
     mail.fill(notice);
     if (!notice.incident().isEmpty()) {
-      // So that all mails about an incident stand together.
+      // So that all mails about an incident form a thread.
       mail.setHeader(
           "References",
           "<" + notice.incident().replaceAll("[^A-Za-z0-9.-]", "-") + ".incident@" + domain + ">");
@@ -45,7 +45,7 @@ final class NoticeMail extends MimeMessage {
     return mail;
   }
 
-  /** The text of a mail for a program like sendmail, which adds sender, receivers and ID. */
+  /** The text of a mail for a program like sendmail, which adds sender, recipients and ID. */
   static String text(Notice notice) {
     try {
       NoticeMail mail = new NoticeMail(Session.getInstance(new Properties()), "");

@@ -19,7 +19,7 @@ final class OwnName {
 
   private OwnName() {}
 
-  /** Returns the host name, with its domain if the name service knows one. */
+  /** Returns the host name, with its domain if DNS knows one. */
   static Optional<String> find() {
     try {
       String host = FileText.read(HOST_NAME, BYTES_MAX).strip();
@@ -48,7 +48,7 @@ final class OwnName {
         .filter(name -> !name.matches("localhost(\\..*)?|[0-9.]+"));
   }
 
-  /** Returns what stands in place of a name: {@code [192.0.2.7]}. Source: RFC 5321, 4.1.3. */
+  /** Returns an address literal: {@code [192.0.2.7]}. Source: RFC 5321, 4.1.3. */
   static String literal(InetAddress own) {
     String text = own.getHostAddress().replaceFirst("%.*", "");
     return "[" + (own instanceof Inet6Address ? "IPv6:" : "") + text + "]";

@@ -17,7 +17,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Tells whether a server can be reached, and why not. */
+/** Checks whether a server can be reached, and why not. */
 final class Reachable {
   /** Enough for a satellite link, or a modem that has to wake up. */
   static final int CONNECT_MILLIS_MAX = 30_000;

@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads how long a service wants no request; zero if it does not say. Source: RFC 9110, 10.2.3. */
+/**
+ * Reads the retry delay that a service asks for; zero if there is none. Source: RFC 9110, 10.2.3.
+ */
 final class RetryAfter {
   /** A mistaken service must not silence a destination for longer. */
   private static final Duration MAX = Duration.ofDays(1);

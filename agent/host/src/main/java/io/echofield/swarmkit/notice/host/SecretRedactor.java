@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The parts of an address that no message may show. Servers repeat them: a page that is not found,
- * or a receiver that is refused.
+ * or a recipient that is refused.
  */
 final class SecretRedactor {
   /** Names in addresses, which servers use in their answers too. */
@@ -91,7 +91,7 @@ final class SecretRedactor {
     }
   }
 
-  /** Returns a server's words as one line, with dots in place of secrets and mail addresses. */
+  /** Returns a server's response as one line, with dots in place of secrets and mail addresses. */
   String hide(String answer, int charactersMax) {
     String words = answer;
     for (String secret : secrets) {

@@ -122,12 +122,12 @@ final class SmtpDialogue extends SMTPTransport {
     return receipt;
   }
 
-  /** Returns the reply that ended the dialogue, other than those about receivers. */
+  /** Returns the reply that ended the dialogue, other than those about recipients. */
   Optional<Reply> refusal() {
     return refusal;
   }
 
-  /** Returns the replies about the receivers, in their order. */
+  /** Returns the replies about the recipients, in their order. */
   List<Reply> receivers() {
     return List.copyOf(receivers);
   }

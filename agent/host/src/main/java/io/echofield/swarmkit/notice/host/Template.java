@@ -19,11 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text with places for the parts of a notice, such as {@code {text}}. Each part is escaped for
- * where it stands. Pure.
+ * A string with placeholders for the parts of a notice, such as {@code {text}}. Each part is
+ * escaped for where it stands. Pure.
  */
 public final class Template {
-  /** The kind of text around a place. */
+  /** The kind of text around a placeholder. */
   enum Form {
     JSON("application/json"),
     URL("application/x-www-form-urlencoded"),
@@ -62,7 +62,7 @@ public final class Template {
 
   private static final Pattern PLACE = Pattern.compile("\\{([a-z]+)}");
 
-  /** What is meant as a place, also {@code {Text}} and Zabbix's {@code {ALERT.MESSAGE}}. */
+  /** What is meant as a placeholder, also {@code {Text}} and Zabbix's {@code {ALERT.MESSAGE}}. */
   private static final Pattern LIKE_PLACE = Pattern.compile("\\{([A-Za-z_.]+)}");
 
   private static final Pattern TEXT_PLACE = Pattern.compile("\\{(?:text|markdown|html)}");
@@ -84,11 +84,11 @@ public final class Template {
   /** Browsers encode these too. */
   private static final Pattern NOT_IN_URLS = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]");
 
-  /** Shows a place that has no quotes around it, among others. */
+  /** Detects an unquoted placeholder, among others. */
   private static final Notice SAMPLE =
       new Notice("base", "a \"quoted\" \\ text", "a-1", Instant.EPOCH, true);
 
-  /** For URLs without places. */
+  /** For URLs without placeholders. */
   static final Notice EMPTY = new Notice("", "", "", Instant.EPOCH, false);
 
   private Template() {}
@@ -246,7 +246,7 @@ public final class Template {
     return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 
-  /** A blank is %20 everywhere, but a plus only in options. */
+  /** A space is %20 everywhere, but a plus only in the query. */
   private static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }

@@ -10,11 +10,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 
-/** Takes the beginning of an answer, which may never end. */
+/** Reads the start of a response, which may never end. */
 final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
   static final int BYTES_MAX = 8_192;
 
-  /** After this time, the status and what has arrived of the body are the answer. */
+  /** After this time, the status and what has arrived of the body are the response. */
   private static final long SECONDS_MAX = 60;
 
   private final CompletableFuture<String> text = new CompletableFuture<>();
@@ -53,7 +53,7 @@ final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
     }
   }
 
-  /** A broken answer was one: its status counts. */
+  /** A truncated response still has a valid status. */
   @Override
   public void onError(Throwable cause) {
     onComplete();

@@ -31,7 +31,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class Web {
   private static final Duration CONNECT_MAX = Duration.ofMillis(Reachable.CONNECT_MILLIS_MAX);
 
-  /** HTTP sets no limit. Gateways answer when they have sent the message, as mail servers do. */
+  /** HTTP sets no timeout. Gateways answer when they have sent the message, as mail servers do. */
   private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
 
   private static final int WORDS_CHARACTERS_MAX = 110;
@@ -39,7 +39,7 @@ final class Web {
   /** A proxy passed the request on and got no answer in time; 524 is Cloudflare's status. */
   private static final Set<Integer> UNANSWERED = Set.of(504, 524);
 
-  /** Refusals that pass: a slow request, and too many of them. */
+  /** Transient errors: request timeout and rate limit. */
   private static final Set<Integer> PASSING = Set.of(408, 425, 429);
 
   private final Tls tls;
@@ -68,7 +68,7 @@ final class Web {
    * @param service whose name stands in all messages
    * @param body empty: none
    * @return the status and a few words
-   * @throws DeliveryException if the answer is no success
+   * @throws DeliveryException if the response is no success
    */
   String call(Address service, URI target, String method, Map<String, String> headers, String body)
       throws DeliveryException {
@@ -105,7 +105,7 @@ final class Web {
     Optional<LoginPage> login =
         LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
     if (login.isPresent()) {
-      // The way works again after the login. The page's path may have secrets.
+      // The destination works again after the login. The page's path may have secrets.
       throw new DeliveryException(
           LoginPage.REASON
               + " and does not let this node through to "
@@ -136,7 +136,7 @@ final class Web {
     }
   }
 
-  /** Returns the status and a few words of an answer that is a success. */
+  /** Returns the status and a few words of a successful response. */
   private static String judged(HttpResponse<String> answer, Address service, SecretRedactor secrets)
       throws DeliveryException {
     int status = answer.statusCode();
@@ -185,7 +185,7 @@ final class Web {
   private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
     URI target = request.uri();
     ProxyException refusal;
-    AtomicInteger said = new AtomicInteger(); // also if the answer breaks off behind its status
+    AtomicInteger said = new AtomicInteger(); // also if the response breaks off after its status
     try {
       Optional<ProxyServer> by = proxies.find(target);
       if (by.isEmpty()) {

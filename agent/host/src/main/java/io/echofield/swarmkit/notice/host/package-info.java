@@ -1,2 +1,2 @@
-/** The ways to people: mail, ntfy, Telegram, webhooks, MQTT topics and programs. */
+/** The senders: mail, ntfy, Telegram, webhooks, MQTT topics and programs. */
 package io.echofield.swarmkit.notice.host;
