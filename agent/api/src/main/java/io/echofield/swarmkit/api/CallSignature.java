@@ -73,7 +73,7 @@ public record CallSignature(String name, List<Argument> arguments, String answer
     }
   }
 
-  /** Returns the forms of all calls that an agent answers. */
+  /** Returns the signatures of all calls that an agent answers. */
   public static Stream<CallSignature> all() {
     return Stream.concat(SupportedCalls.ALL.stream(), CommandCalls.ALL.stream());
   }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Remembers since when each machine, bad reading and link has its state, and on which link each
+ * Records since when each machine, bad reading and link has its state, and on which link each
  * machine was last reachable. What is {@link Kept} lets a later process continue. On the node's
  * thread.
  */
@@ -37,7 +37,7 @@ public final class FleetHistory {
   private static final long STEP_MILLIS_MIN = 5_000;
 
   /**
-   * A time in which a machine or link has one state.
+   * A period in which a machine or link has one state.
    *
    * @param watched whether this node saw it begin
    */
@@ -53,10 +53,10 @@ public final class FleetHistory {
   private final LastLinks links = new LastLinks();
   private final AlarmIndex book = new AlarmIndex();
 
-  /** Spells of an earlier process that nothing has contradicted yet. */
+  /** Periods of an earlier process that nothing has contradicted yet. */
   private final SortedMap<String, Spell> earlier = new TreeMap<>();
 
-  /** The machines that were there at the last look, by news of this process. */
+  /** The machines that were reachable at the last snapshot, as seen by this process. */
   private final Set<String> heard = new TreeSet<>();
 
   private SortedMap<String, Spell> spells = new TreeMap<>();
@@ -66,14 +66,14 @@ public final class FleetHistory {
   private long startedMillis;
   private long clockOffsetMillis;
 
-  /** Continues with what an earlier process kept. */
+  /** Restores what an earlier process stored. */
   void recall(Kept kept) {
     earlier.putAll(kept.spells());
     earlier.values().removeIf(spell -> !WallTime.isPossible(spell.sinceMillis()));
     links.recall(kept.lastLinks());
   }
 
-  /** Looks, and returns what to keep if a state has changed since the last glance. */
+  /** Takes a snapshot; returns what to store if a state changed since the last call. */
   Optional<Kept> glance(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     List<PeerView> unused = look(node, statuses, nowMillis);
     if (!changed) {
@@ -87,7 +87,7 @@ public final class FleetHistory {
     return Optional.of(new Kept(all, last));
   }
 
-  /** Takes note of all states, and returns the other nodes, each with its true beginning. */
+  /** Records all states, and returns the other nodes, each with its true beginning. */
   List<PeerView> look(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     startedMillis = nowMillis - node.uptimeSeconds() * 1_000;
     boolean settled = nowMillis - startedMillis > START_MILLIS;
@@ -99,7 +99,7 @@ public final class FleetHistory {
     List<PeerView> views = new ArrayList<>();
     for (PeerView view : node.board().views(nowMillis)) {
       String key = AlertedMachine.idOf(view).toString();
-      // The stored report of a machine is no news, and neither is its silence after a start.
+      // The stored report of a machine proves nothing, and neither does its silence after a start.
       boolean isNews = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
       boolean isThere = view.state().isThere();
       if (isThere) {
@@ -122,7 +122,7 @@ public final class FleetHistory {
     }
     for (LinkStatus link : statuses) {
       boolean works = link.state() == LinkStatus.State.UP || link.state() == LinkStatus.State.AWAY;
-      // A link that tries again is still down.
+      // A link that retries is still down.
       Spell now =
           lasting(key(link), new Spell(works ? "up" : "down", link.sinceWallMillis(), true));
       seen.add(
@@ -149,7 +149,7 @@ public final class FleetHistory {
     return views;
   }
 
-  /** Takes note of a machine's bad readings, and returns their names and states. */
+  /** Records a machine's bad readings, and returns their names and states. */
   private List<String> readings(
       String machine, HealthReport report, boolean watched, long nowMillis) {
     List<String> bad = new ArrayList<>();
@@ -168,7 +168,7 @@ public final class FleetHistory {
     return bad;
   }
 
-  /** Returns the last spell if its state is the same. */
+  /** Returns the last period if its state is the same. */
   private Spell lasting(String key, Spell fresh) {
     Spell last = before.get(key);
     return last != null && last.state().equals(fresh.state()) ? last : fresh;
@@ -185,10 +185,10 @@ public final class FleetHistory {
   }
 
   /**
-   * Keeps and returns the present spell.
+   * Stores and returns the present period.
    *
-   * @param now as this process sees it; {@code watched} counts only if the state is new
-   * @param isNews whether the state is certain enough to end a spell of an earlier process
+   * @param now as this process sees it; {@code watched} applies only if the state is new
+   * @param isNews whether the state is certain enough to end a period of an earlier process
    */
   private Spell note(String key, Spell now, boolean isNews) {
     Spell old = earlier.get(key);
@@ -211,12 +211,12 @@ public final class FleetHistory {
     return "link " + link.name();
   }
 
-  /** Returns the present spell of a machine; this node has none before its first report. */
+  /** Returns the present period of a machine; this node has none before its first report. */
   Optional<Spell> of(Author machine) {
     return Optional.ofNullable(spells.get(machine.toString()));
   }
 
-  /** Returns the present spell of a bad reading. */
+  /** Returns the present period of a bad reading. */
   Optional<Spell> of(Author machine, Reading reading) {
     return Optional.ofNullable(spells.get(machine + " " + reading.name()));
   }
@@ -231,7 +231,7 @@ public final class FleetHistory {
     return startedMillis;
   }
 
-  /** Returns which machines are expected to be away, and which problems are known. */
+  /** Returns which machines are expected to be away, and which problems are acknowledged. */
   AlarmIndex book() {
     return book;
   }

@@ -59,7 +59,7 @@ final class MisspeltArguments {
   }
 
   /**
-   * Judges the arguments.
+   * Validates the arguments.
    *
    * @param ignore takes an argument that earlier releases ignored too, and the reason
    * @throws CallRefusal for the first mistake, unless the task is {@code unchecked}

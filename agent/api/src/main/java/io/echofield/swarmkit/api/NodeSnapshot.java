@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node sees at one moment, for one answer. Used on the node's thread.
+ * A node's state at one moment, for one answer. Used on the node's thread.
  *
  * @param links those that run
  * @param peers all other nodes in the order of names
@@ -28,7 +28,7 @@ record NodeSnapshot(
     NodeNames names,
     long nowMillis) {
 
-  /** Looks, and lets the memory take note. */
+  /** Takes a snapshot and records state changes in the fleet history. */
   static NodeSnapshot of(
       SwarmNode node, AgentInfo info, List<LinkStatus> links, FleetHistory memory, long nowMillis) {
     boolean unused = memory.book().follow(node);
@@ -40,7 +40,7 @@ record NodeSnapshot(
     return memory.book();
   }
 
-  /** Returns the word that a problem is known, if it holds and the problem is no worse. */
+  /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
   Optional<Acknowledgement> known(Problem.Machine machine, String about, HealthState level) {
     return book().known(node, machine.id(), about, level, nowMillis);
   }

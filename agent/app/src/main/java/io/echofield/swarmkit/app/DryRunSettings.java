@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What the configuration says about rules and actions that only report what they would do. */
+/** The dry-run settings of rules and actions. */
 public final class DryRunSettings implements DryRuns {
   private final Settings settings;
 

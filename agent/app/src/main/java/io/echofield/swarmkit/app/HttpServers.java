@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Where an agent answers commands, browsers and Prometheus. Any thread. */
+/** An agent's HTTP servers for commands, browsers and Prometheus. Any thread. */
 public final class HttpServers implements AutoCloseable {
   private final Path dataDir;
   private final ApiServer server;
@@ -36,7 +36,7 @@ public final class HttpServers implements AutoCloseable {
   }
 
   /**
-   * Begins to answer.
+   * Starts the servers.
    *
    * @throws AgentException if an address is taken, or the secrets cannot be written; nothing
    *     listens then
@@ -81,7 +81,7 @@ public final class HttpServers implements AutoCloseable {
     return page;
   }
 
-  /** Makes a new link to the page; the earlier ones open nothing any more. */
+  /** Creates a new link to the dashboard; the earlier ones stop working. */
   public void renewPage() {
     page.keyIs(ReaderKey.random(new SecureRandom()));
     keep();
@@ -110,14 +110,14 @@ public final class HttpServers implements AutoCloseable {
     }
   }
 
-  /** A free port is the last one again if it can be, so that open pages go on. */
+  /** Reuses the last port if possible, so that open dashboards keep working. */
   private static ApiServer listen(HostPort http, int last, AgentCalls api, ApiToken token)
       throws IOException {
     if (http.port() == 0 && last != 0) {
       try {
         return ApiServer.start(http.host(), last, api, token.hex());
       } catch (BindException e) {
-        // Somebody else has it by now.
+        // Another process has it by now.
       }
     }
     return ApiServer.start(http.host(), http.port(), api, token.hex());
@@ -135,7 +135,7 @@ public final class HttpServers implements AutoCloseable {
     }
   }
 
-  /** Open pages end first: an answer to one of them would never end by itself. */
+  /** Open dashboards are closed first: their event streams never end. */
   @Override
   public void close() {
     page.close();

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What keeps the link of the web page the same after a restart.
+ * What keeps the link of the dashboard the same after a restart.
  *
  * @param port where the agent listened last; 0 if it never did
  */
@@ -27,7 +27,8 @@ record SavedPageLink(ReaderKey key, int port) {
         return new SavedPageLink(ReaderKey.of(lines.get(0)), port(lines.get(1)));
       }
     } catch (IOException e) {
-      // The first start of this node, or a file that was damaged: then the page has a new link.
+      // The first start of this node, or a file that was damaged: then the dashboard has a new
+      // link.
     }
     return new SavedPageLink(ReaderKey.random(new SecureRandom()), 0);
   }
@@ -36,7 +37,7 @@ record SavedPageLink(ReaderKey key, int port) {
     return text.matches("[0-9]{1,5}") ? Integer.parseInt(text) % 65_536 : 0;
   }
 
-  /** On a full disk the link holds until the next restart. */
+  /** On a full disk the link is valid until the next restart. */
   void write(Path dataDir) {
     try {
       PrivateText.write(new NodeFolders(dataDir).page(), key.text() + "\n" + port + "\n");

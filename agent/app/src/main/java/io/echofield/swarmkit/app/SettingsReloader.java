@@ -52,7 +52,7 @@ final class SettingsReloader {
   }
 
   /**
-   * Makes the new parts and exchanges them.
+   * Creates the new parts and swaps them in.
    *
    * @return false if nothing was changed, because an action runs
    * @throws RuntimeException if the parts cannot be made; the node is as before then

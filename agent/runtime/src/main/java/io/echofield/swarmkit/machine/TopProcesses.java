@@ -20,11 +20,11 @@ public final class TopProcesses {
   /**
    * The resources that one process uses.
    *
-   * @param cpuPercent of one processor, measured over a moment
+   * @param cpuPercent of one CPU, measured over a moment
    */
   public record Usage(long pid, String name, long memoryBytes, double cpuPercent) {}
 
-  /** Returns the processes that use most memory, then the others that use most processor time. */
+  /** Returns the processes that use most memory, then the others that use most CPU time. */
   public static List<Usage> now(int most) throws InterruptedException {
     Map<Long, Long> before = new TreeMap<>();
     for (long pid : ProcessTable.pids()) {

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.remedy;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What makes single rules and actions only report what they would do. Any thread. */
+/** Decides which rules and actions are dry runs. Any thread. */
 public interface DryRuns {
   /** All rules have the mode of their node, and no action needs a confirmation. */
   DryRuns NONE =

@@ -10,10 +10,10 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Checks the rights of other users to files.
+ * Checks the file permissions of other users.
  *
- * <p>FAT, exFAT and mostly NTFS store no rights: all files have those of the mount, and {@code
- * chmod} changes nothing, often without an error.
+ * <p>FAT, exFAT and mostly NTFS store none: all files have those of the mount, and {@code chmod}
+ * changes nothing, often without an error.
  */
 public final class UnixPermissions {
   private static final Set<PosixFilePermission> OF_OTHERS =
@@ -25,14 +25,14 @@ public final class UnixPermissions {
 
   private UnixPermissions() {}
 
-  /** Whether the file system of this path knows rights; FAT on Linux claims to. */
+  /** Whether the file system of this path has permissions; FAT on Linux claims to. */
   public static boolean areKnown(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
   /**
-   * Returns what a new file or folder beside this path is created with; nothing where rights are
-   * not known.
+   * Returns what a new file or folder beside this path is created with; nothing where permissions
+   * are unsupported.
    *
    * @param rights like {@code rw-------}
    */
@@ -44,7 +44,7 @@ public final class UnixPermissions {
         : new FileAttribute<?>[0];
   }
 
-  /** Whether other users have any right to a file or folder. */
+  /** Whether other users have any access to a file or folder. */
   static boolean isOpen(Path path) throws IOException {
     return Files.getPosixFilePermissions(path).stream().anyMatch(OF_OTHERS::contains);
   }
@@ -68,7 +68,7 @@ public final class UnixPermissions {
     }
   }
 
-  /** Whether others can read this folder because its file system stores no rights. */
+  /** Whether others can read this folder because its file system stores no permissions. */
   public static boolean areMissing(Path folder) throws IOException {
     return areKnown(folder) && isOpen(folder) && !areKept(folder);
   }

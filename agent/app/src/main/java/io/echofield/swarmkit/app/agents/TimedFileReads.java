@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Reads files with a time limit: a dead network share may never answer. Any thread. */
+/** Reads files with a timeout: a dead network share may never answer. Any thread. */
 public final class TimedFileReads {
   /**
    * Less than the ten seconds that a sleeping disk may need: the user may know a better node to

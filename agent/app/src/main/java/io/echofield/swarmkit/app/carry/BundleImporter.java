@@ -195,7 +195,7 @@ public final class BundleImporter {
     return entries.get();
   }
 
-  /** Opens a file, but never a symbolic link that somebody planted on the medium. */
+  /** Opens a file, but never a symbolic link that was planted on the medium. */
   private static InputStream open(Path file) throws IOException {
     return new BufferedInputStream(
         Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);

@@ -50,7 +50,8 @@ final class BundleIndex {
 
   /**
    * Own files up to this size are read completely when their medium returns, since no other node
-   * can write them again; a slow stick needs some 10 s. Of larger ones only the end is compared.
+   * can write them again; a slow USB drive needs some 10 s. Of larger ones only the end is
+   * compared.
    */
   private static final long CHECKED_BYTES_MAX = 256L * 1024 * 1024;
 
@@ -142,7 +143,7 @@ final class BundleIndex {
           first.reason());
     }
     if (bytes > 0) {
-      // The new entries may name the authors of refused files: the next look tries them again.
+      // The new entries may name the authors of refused files: the next scan tries them again.
       files.values().removeIf(known -> known.content().is(Quality.REFUSED));
     }
     return bytes;
@@ -192,7 +193,7 @@ final class BundleIndex {
     try {
       return taker.check(file, false).extent().whole();
     } catch (IOException e) {
-      return false; // the next step reports the fault
+      return false; // the next step reports the error
     }
   }
 

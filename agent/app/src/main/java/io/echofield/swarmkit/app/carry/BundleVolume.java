@@ -24,7 +24,7 @@ final class BundleVolume implements AutoCloseable {
 
   /**
    * Data is forced to the medium after this many bytes. The system accepts data faster than a slow
-   * stick, and closing the file would take minutes.
+   * USB drive, and closing the file would take minutes.
    */
   private static final long FORCED_BYTES = 16L * 1024 * 1024;
 

@@ -83,7 +83,7 @@ public final class EventLogger implements AutoCloseable {
     try {
       Optional<FleetHistory.Kept> changed = api.glance();
       changed.ifPresent(causes::write);
-      // The overview costs far more than a glance, so it is made only to describe a change.
+      // The overview costs far more than a snapshot, so it is made only to describe a change.
       undescribed |= changed.isPresent();
       List<FleetEvent> found = new ArrayList<>();
       if (undescribed) {
@@ -95,7 +95,7 @@ public final class EventLogger implements AutoCloseable {
       found.addAll(repairs.next());
       add(found);
     } catch (RuntimeException e) {
-      // The store is down or the node has stopped: the next look finds the events.
+      // The store is down or the node has stopped: the next poll finds the events.
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An event, as people read it.
+ * An event, for display.
  *
  * @param id a number that increases, also across restarts
  * @param wallMillis by this node's clock

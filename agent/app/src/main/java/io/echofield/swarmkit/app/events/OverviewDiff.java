@@ -80,7 +80,7 @@ final class OverviewDiff {
       String text = "%s is well again after %s.".formatted(name, span);
       return Optional.of(FleetEvent.of(now, "ok", List.of(name), text, true));
     }
-    // A node that has just started has not heard its peers yet, so they did not return.
+    // A node that has just started has not reached its peers yet, so they did not return.
     return before.seen()
         ? Optional.of(
             FleetEvent.of(

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Sends and receives messages about past health, answers requests for this node's own, and passes
- * on those of others. All that others can make it send is limited. One thread.
+ * Sends and receives messages about past health, answers requests for this node's own, and forwards
+ * those of others. All that others can make it send is rate-limited. One thread.
  */
 final class HistoryMessenger {
   /** Leaves room for the other fields of a message. */
@@ -45,7 +45,7 @@ final class HistoryMessenger {
   /** Reading the history counts like sending this much, so that empty answers are limited too. */
   private static final int READ_BYTES = 2_048;
 
-  /** For this long an answer is on its way to all that ask on its link. */
+  /** For this long an answer is in transit to all that ask on its link. */
   private static final long ANSWERED_MILLIS = 1_500;
 
   /** Senders whose messages are incomplete; the oldest one is dropped and requested again. */
@@ -79,7 +79,7 @@ final class HistoryMessenger {
   }
 
   /**
-   * Takes a frame, and answers or passes on the message that it completes.
+   * Takes a frame, and answers or forwards the message that it completes.
    *
    * @param wished whether this node waits for the history of a node
    * @return a verified reply about such a node, whoever asked for it
@@ -145,7 +145,7 @@ final class HistoryMessenger {
                         .isPresent());
   }
 
-  /** Passes a message on; returns why it cannot, if so. */
+  /** Forwards a message; returns why it cannot, if so. */
   private Optional<Kind> pass(Signed signed, int hops, long nowMono) throws IOException {
     return hops > HistoryWire.HOPS_MAX
         ? Optional.of(Kind.UNREACHABLE)

@@ -18,7 +18,9 @@ public abstract class SampleStore {
   /** Passes on all samples in the order of time. Only from {@link #read}. */
   abstract void forEach(Consumer<Sample> use) throws IOException;
 
-  /** Returns the longest usual pause between two cycles of one process, given this node's own. */
+  /**
+   * Returns the longest usual interval between two cycles of one process, given this node's own.
+   */
   long pauseMillis(long ownMillis) {
     return ownMillis;
   }

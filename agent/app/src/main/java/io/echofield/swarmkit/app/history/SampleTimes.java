@@ -14,7 +14,7 @@ final class SampleTimes {
 
   private final SortedMap<Long, Long> starts = new TreeMap<>();
 
-  /** Learns from a sample; takes all samples before the first question. */
+  /** Learns from a sample; takes all samples before the first query. */
   void learn(Sample sample) {
     if (WallTime.isPossible(sample.toMillis())) {
       starts.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class OrderRegistry implements Supplier<Orders> {
   private static final Logger LOG = LoggerFactory.getLogger(OrderRegistry.class);
 
-  /** One reading serves so long: a node asks once for each of thousands of waiting tasks. */
+  /** A listing is cached this long: a node asks once for each of thousands of waiting tasks. */
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Settings settings;

@@ -91,7 +91,7 @@ public final class LedgerMaintenance {
    * one.
    *
    * @param overOthers whether to replace a file that is not a snapshot
-   * @throws AgentException also if the ledger has faults
+   * @throws AgentException also if the ledger is damaged
    */
   public Snapshot snapshot(Path file, boolean overOthers, Progress progress) throws AgentException {
     return new LedgerCopies(files, folder, identity, progress).snapshot(file, overOthers);
@@ -104,7 +104,7 @@ public final class LedgerMaintenance {
    * @param overOthers whether to replace a file that is not a bundle
    * @param volumeBytesMax the size limit of each file
    * @param arrivals which entries; empty: all
-   * @throws AgentException if a file cannot be written, or the ledger has faults
+   * @throws AgentException if a file cannot be written, or the ledger is damaged
    */
   public BundleFiles.Written export(
       Path file,
@@ -179,7 +179,7 @@ public final class LedgerMaintenance {
     try (StoreView view = StoreView.open(folder, codec, progress)) {
       return view.restored().logs().stream().mapToLong(LogState::count).sum();
     } catch (UncheckedIOException | StoreException e) {
-      return -1; // the next step reports the fault
+      return -1; // the next step reports the error
     }
   }
 

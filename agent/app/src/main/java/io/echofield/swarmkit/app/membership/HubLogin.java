@@ -26,7 +26,7 @@ public final class HubLogin implements HubCredentials {
         identity.signer(), identity.swarm().swarmId().bytes(), identity.keys()::currentSwarmKey);
   }
 
-  /** Returns the passport of a machine that does not know yet which swarm it will join. */
+  /** Returns the credentials of a machine that does not know yet which swarm it will join. */
   public static HubLogin guest(Ed25519Signer self, Bytes accountKey) {
     return new HubLogin(self, Bytes.EMPTY, () -> accountKey);
   }

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers browsers: the page's files to everybody, and read-only documents to requests with the
- * reader's key. The key is in a header that no other web page can send, so neither a foreign page
- * nor a form can read anything here.
+ * Answers browsers: the dashboard's files to everybody, and read-only documents to requests with
+ * the reader's key. The key is in a header that no other web page can send, so neither a foreign
+ * page nor a form can read anything here.
  */
 final class PageHandler implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PageHandler.class);
@@ -159,7 +159,7 @@ final class PageHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  /** Continues on its own thread, since it lasts as long as the page is open. */
+  /** Continues on its own thread, since it lasts as long as the dashboard is open. */
   private void news(HttpExchange exchange) throws IOException {
     Optional<SseBroadcaster.Reader> reader = news.admit();
     if (reader.isEmpty()) {
@@ -183,7 +183,7 @@ final class PageHandler implements HttpHandler, AutoCloseable {
         OutputStream out = open(exchange)) {
       news.send(reader, out, last);
     } catch (IOException e) {
-      // the page was closed
+      // the dashboard was closed
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

@@ -17,19 +17,19 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends events to open pages as server-sent events. Each page occupies a thread, so their number is
- * limited. A further one gets the place of the oldest, which comes back if it is still open: a
- * phone that left the network would keep its place for a quarter of an hour.
+ * Sends events to open dashboards as server-sent events. Each occupies a thread, so their number is
+ * limited. A further one gets the slot of the oldest, which reconnects if it is still open: a phone
+ * that left the network would keep its slot for a quarter of an hour.
  */
 final class SseBroadcaster implements AutoCloseable {
   static final int READERS_MAX = 16;
 
   private static final long LOOK_MILLIS = 1_000;
 
-  /** More pages than places take turns, but not faster than this. */
+  /** More dashboards than slots take turns, but not faster than this. */
   private static final long STAY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
-  /** After this many looks without a change, a page is told to update anyway, since ages grow. */
+  /** After this many polls without a change, a dashboard is refreshed anyway, since ages grow. */
   private static final int LOOKS_UNCHANGED_MAX = 15;
 
   private static final int EVENTS_MAX = 200;
@@ -58,14 +58,14 @@ final class SseBroadcaster implements AutoCloseable {
     this.stayNanosMin = stayNanosMin;
   }
 
-  /** An open page. */
+  /** An open dashboard. */
   static final class Reader {
     private final long sinceNanos = System.nanoTime();
     private volatile boolean replaced;
   }
 
   /**
-   * Reserves a place for a page, which must {@link #leave} it later; returns empty if all were
+   * Reserves a slot for a dashboard, which must {@link #leave} it later; returns empty if all were
    * taken within the last minute.
    */
   Optional<Reader> admit() {
@@ -94,10 +94,10 @@ final class SseBroadcaster implements AutoCloseable {
   }
 
   /**
-   * Sends events to one page until it is closed.
+   * Sends events to one dashboard until it is closed.
    *
    * @param last the number of the last event that it knows; -1 if none
-   * @throws IOException once the page is gone
+   * @throws IOException once it is gone
    */
   void send(Reader reader, OutputStream out, long last) throws IOException, InterruptedException {
     long newest = newest();
@@ -149,8 +149,7 @@ final class SseBroadcaster implements AutoCloseable {
   }
 
   /**
-   * Returns a number that changes when the pages would show something new. All pages share one
-   * look.
+   * Returns a number that changes when the dashboards would show something new. All share one poll.
    */
   private synchronized int state() {
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -312,7 +312,7 @@ public final class SettingsResolver {
     return links;
   }
 
-  /** What to know of a budget that cannot last. */
+  /** Warns of a budget that cannot last. */
   private static Optional<String> tight(LinkSetting link) {
     return link.tariff()
         .filter(tariff -> tariff.hasBudget() && tariff.monthBytesMax() < Tariff.ALIVE_MONTH_BYTES)

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * shared. If that fails, they are tried one at a time, so that only the cause is refused.
  *
  * @param texts what the node runs with in this step, the last one on top
- * @param suspects those of them against which a failure counts
+ * @param suspects those of them that are blamed for a failure
  */
 record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
   /** As {@link Share#LAYERS}. */

@@ -191,7 +191,7 @@ public final class SharedSettingsService implements AutoCloseable {
     onTrial = true;
     boolean used = use(trial);
     inForce = used ? texts : inForce;
-    // Throws if the node has ended by a fault, so that the trial counts as failed.
+    // Throws if the node has ended with an error, so that the trial counts as failed.
     awaitCycle();
     if (used) {
       trial.suspects().forEach(text -> tries.remove(text.id()));

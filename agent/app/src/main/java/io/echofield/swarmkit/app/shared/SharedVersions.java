@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The shared settings that a ledger announces. Equal ledgers give equal books.
+ * The shared settings that a ledger announces. Equal ledgers give equal results.
  *
  * @param shares those of operators, the newest first. What a removed operator shared before its
  *     removal stays, like its other work

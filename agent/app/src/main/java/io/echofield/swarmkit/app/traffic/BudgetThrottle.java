@@ -5,12 +5,12 @@ package io.echofield.swarmkit.app.traffic;
  * month.
  *
  * <p>Only the periodic messages become rarer; tasks are sent as always. So the forecast is the
- * worst case, and a link returns to its usual pace step by step.
+ * worst case, and a link returns to its usual rate step by step.
  */
 final class BudgetThrottle {
   /**
-   * The pauses are at most this many times as long: more saves little, since the connection itself
-   * costs as much as ever.
+   * The intervals are at most this many times as long: more saves little, since the connection
+   * itself costs as much as ever.
    */
   static final int SLOWEST = 4;
 
@@ -23,11 +23,12 @@ final class BudgetThrottle {
   private BudgetThrottle() {}
 
   /**
-   * Returns how many times as long the pauses should be, 1 = as usual.
+   * Returns how many times as long the intervals should be, 1 = as usual.
    *
    * @param slower what it is now
    * @param leftBytes of the month's budget
-   * @param forecastBytes what the link would move until the end of the month with the usual pauses
+   * @param forecastBytes what the link would transfer until the end of the month with the usual
+   *     intervals
    */
   static int next(int slower, long leftBytes, double forecastBytes) {
     if (leftBytes <= 0) {

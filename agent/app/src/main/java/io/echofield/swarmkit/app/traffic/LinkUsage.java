@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one link moved on each day. One thread at a time.
+ * One link's traffic on each day. One thread at a time.
  *
  * <p>The clock may be wrong. A day's amount stays with its date, so a clock that is wrong for a
  * while hides a month but never deletes one. What was counted in the last 24 hours moves along when
@@ -52,7 +52,7 @@ final class LinkUsage {
     this.begun = begun;
   }
 
-  /** Continues an account of an earlier process. */
+  /** Restores the usage from an earlier process. */
   LinkUsage(ZoneId zone, long begunWallMillis, Map<LocalDate, Amount> days) {
     this(zone, new Now(begunWallMillis, LONG_AGO_MILLIS));
     this.days.putAll(days);
@@ -66,7 +66,7 @@ final class LinkUsage {
     return Collections.unmodifiableSortedMap(days);
   }
 
-  /** Counts an amount that was moved just now. */
+  /** Counts bytes that were transferred just now. */
   void add(Now now, Amount amount) {
     LocalDate today = day(now.wallMillis());
     fresh.removeIf(each -> now.monoMillis() - each.at.monoMillis() > FRESH_MILLIS);
@@ -148,7 +148,7 @@ final class LinkUsage {
     return since(month.atDay(1), month.atEndOfMonth()).bytes();
   }
 
-  /** Returns what was moved yesterday and today. */
+  /** Returns the traffic of yesterday and today. */
   Amount lately(Now now) {
     LocalDate today = day(now.wallMillis());
     return since(today.minusDays(1), today);

@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the accounts in a JSON file, which is replaced as a whole. Damage costs only the counts of
- * the links that cannot be read. One thread at a time.
+ * Stores the usage of links in a JSON file, which is replaced as a whole. Damage costs only the
+ * counts of the links that cannot be read. One thread at a time.
  */
 final class TrafficFile {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficFile.class);
 
-  /** All accounts are smaller, each with all its days. */
+  /** The usage of all links is smaller, with all its days. */
   private static final int BYTES_MAX = 1 << 20;
 
-  /** No link moves more in a day. */
+  /** No link transfers more in a day. */
   private static final long DAY_BYTES_MAX = 1L << 50;
 
   private static final String BEGUN = "begun";
@@ -94,7 +94,7 @@ final class TrafficFile {
     return number;
   }
 
-  /** Returns whether the file has the accounts now; the first failure is logged. */
+  /** Returns whether the file has the usage now; the first failure is logged. */
   boolean write(Map<LinkName, Kept> accounts) {
     Map<String, Object> document = new LinkedHashMap<>();
     accounts.forEach((link, kept) -> document.put(link.text(), document(kept)));

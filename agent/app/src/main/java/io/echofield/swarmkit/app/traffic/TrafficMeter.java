@@ -22,11 +22,11 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The accounts of all links, and how much each one slows down. Knows no clock. Any thread. */
+/** The usage of all links, and how much each one slows down. Knows no clock. Any thread. */
 final class TrafficMeter {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficMeter.class);
 
-  /** More links than a node has; the accounts of removed links stay until there are so many. */
+  /** More links than a node has; the usage of removed links stays until there are so many. */
   static final int LINKS_MAX = 64;
 
   /** A link becomes faster at most this often. It becomes slower at once. */
@@ -38,7 +38,7 @@ final class TrafficMeter {
    * What a file keeps of a link.
    *
    * @param begunWallMillis when counting began
-   * @param slower how many times as long the node's pauses are
+   * @param slower how many times as long the node's intervals are
    */
   record Kept(long begunWallMillis, int slower, SortedMap<LocalDate, Amount> days) {
     Kept {
@@ -51,7 +51,7 @@ final class TrafficMeter {
     int slower;
     long changedMono;
 
-    /** What the link had moved when it was last counted. */
+    /** The link's traffic when it was last counted. */
     long seenBytes;
 
     Line(LinkUsage account, int slower, long monoMillis) {
@@ -71,7 +71,7 @@ final class TrafficMeter {
   private long steadySinceMono;
 
   /**
-   * Continues the accounts of a file.
+   * Restores the usage from a file.
    *
    * @param tariffs of the links on which each byte costs money
    */
@@ -94,7 +94,7 @@ final class TrafficMeter {
         link, any -> new Line(new LinkUsage(zone, now), 1, now.monoMillis()));
   }
 
-  /** Counts what the links moved since the last call. */
+  /** Counts the links' traffic since the last call. */
   synchronized void count(Now now, Collection<LinkStatus> links) {
     followClock(now);
     for (LinkStatus link : links) {
@@ -135,9 +135,9 @@ final class TrafficMeter {
   }
 
   /**
-   * Adapts the pace of the links to their budgets.
+   * Throttles the links to their budgets.
    *
-   * @return how many times as long the pauses of each link with a budget are
+   * @return how many times as long the intervals of each link with a budget are
    */
   synchronized SortedMap<LinkName, Integer> pauses(Now now) {
     SortedMap<LinkName, Integer> pauses = new TreeMap<>();
@@ -155,7 +155,7 @@ final class TrafficMeter {
   private void adapt(Now now, LinkName link, Line line, long budget) {
     long used = line.account.monthBytes(now);
     if (!WallTime.isPossible(now.wallMillis())) {
-      return; // nobody knows which month it is
+      return; // the month is unknown
     }
     double usualPerMilli =
         (double) line.account.lately(now).usual()
@@ -194,7 +194,7 @@ final class TrafficMeter {
     return YearMonth.from(Instant.ofEpochMilli(now.wallMillis()).atZone(zone));
   }
 
-  /** Returns what a link moved; empty if that is not counted. */
+  /** Returns a link's traffic; empty if that is not counted. */
   synchronized Optional<DataUse> use(Now now, LinkName link) {
     return Optional.ofNullable(lines.get(link))
         .map(

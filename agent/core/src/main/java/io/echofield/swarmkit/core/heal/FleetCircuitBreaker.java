@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds disruptive actions back while most other nodes are unwell too: the cause then lies
- * elsewhere, and a restart here would only add to the trouble.
+ * Blocks disruptive actions while most other nodes are unhealthy too: the cause then lies
+ * elsewhere, and a restart here would only add to the problem.
  *
- * <p>A node is unwell if it reports a critical state or the same trouble. Unreachable nodes do not
- * count. Pure.
+ * <p>A node is unhealthy if it reports a critical state or the same problem. Unreachable nodes are
+ * ignored. Pure.
  */
 public final class FleetCircuitBreaker {
   /**
-   * A node that fell silent at most this long before a trouble began may have gone by the same
+   * A node that fell silent at most this long before a problem began may have gone by the same
    * cause.
    */
   private static final long TOGETHER_MILLIS = 300_000;
@@ -38,11 +38,11 @@ public final class FleetCircuitBreaker {
   }
 
   /**
-   * Returns why an action is held back; empty if it is not.
+   * Returns why an action is blocked; empty if it is not.
    *
    * @param reachable reports of the nodes that are reachable
-   * @param troubleMillis how long this node has had the trouble. A node that was well before, and
-   *     has sent nothing since, may have it too.
+   * @param troubleMillis how long this node has had the problem. A node that was healthy before,
+   *     and has sent nothing since, may have it too.
    */
   public static Optional<Reason> held(
       List<AgedReport> reachable, String trouble, long troubleMillis) {
@@ -58,7 +58,7 @@ public final class FleetCircuitBreaker {
   }
 
   /**
-   * Returns why an action is held back after all others became silent; empty if it is not.
+   * Returns why an action is blocked after all others became silent; empty if it is not.
    *
    * @param remembered the last reports of nodes that did not shut down
    */
@@ -72,7 +72,7 @@ public final class FleetCircuitBreaker {
         : Optional.empty();
   }
 
-  /** Whether a node was still well after the trouble began here. */
+  /** Whether a node was still healthy after the problem began here. */
   private static boolean vouches(AgedReport last, String trouble, long troubleMillis) {
     return !unwell(last.report(), trouble) && last.ageMillis() <= troubleMillis;
   }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.heal;
 import io.echofield.swarmkit.core.time.Backoff;
 import java.util.random.RandomGenerator;
 
-/** Computes how long to wait before an action that did not help is tried again. */
+/** Computes the backoff before an action that did not help is retried. */
 final class RetryBackoff {
   /** After more failures in a row than this, the next attempt waits for an hour or longer. */
   static final int QUICK = 2;

@@ -8,7 +8,7 @@ import java.util.List;
  * How often a peer sends something, from which follows when its silence is suspicious.
  *
  * @param wallMillis when it was last reachable
- * @param pauses between its last messages, the newest first; 0 if there were fewer
+ * @param pauses intervals between its last messages, the newest first; 0 if there were fewer
  * @param radio whether the last message came by radio, where long silences are normal
  * @param promisedMillis time within which the next message comes; 0 if the peer does not say
  */
@@ -16,10 +16,10 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
   /** No peer becomes suspect earlier, because machines are busy at times. */
   private static final long QUIET_MILLIS_MIN = 60_000;
 
-  /** How many times its usual pause a peer may be silent. */
+  /** How many times its usual interval a peer may be silent. */
   private static final long PAUSES = 6;
 
-  /** Of three pauses the middle one is usual: a beacon may be early, and an outage may be over. */
+  /** Of three intervals the median is usual: a beacon may be early, and an outage may be over. */
   private static final int REMEMBERED = 3;
 
   private static final long PAUSE_MILLIS_MAX = 600_000;
@@ -41,7 +41,7 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
     return new BeaconInterval(step.moved(wallMillis), pauses, radio, promisedMillis);
   }
 
-  /** Returns the longest silence after which the peer's next message may still be on its way. */
+  /** Returns the longest silence after which the peer's next message may still be in transit. */
   long patienceMillis() {
     return HealthBoard.patienceMillis(promisedMillis);
   }
@@ -51,7 +51,7 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
     if (promisedMillis > 0) {
       return !radio && quietMillis > Math.max(QUIET_MILLIS_MIN, patienceMillis());
     }
-    // Of fewer pauses the longest counts.
+    // Of fewer intervals the longest applies.
     int place = pauses.contains(0L) ? REMEMBERED - 1 : REMEMBERED / 2;
     long usual = pauses.stream().sorted().skip(place).findFirst().orElseThrow();
     return !radio && quietMillis > Math.max(QUIET_MILLIS_MIN, PAUSES * usual);

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * is to claim a task, count it for as long as its last report is valid: {@link #isPresent}.
  */
 final class FailureDetector {
-  /** A message that the transport retained counts as new for this many beacon intervals. */
+  /** A message that the transport retained is fresh for this many beacon intervals. */
   private static final int FRESH_BEACONS = 6;
 
   /** How long a member that reports every change may be silent, in maximum ages. */
@@ -36,7 +36,7 @@ final class FailureDetector {
    * Reads the board's own maps.
    *
    * @param live the peers that were reachable since this process started
-   * @param retained how long a retained message of a peer counts as new, if not as usual
+   * @param retained how long a retained message of a peer is fresh, if not as usual
    */
   FailureDetector(
       long maxAgeMillis,
@@ -53,7 +53,7 @@ final class FailureDetector {
     this.labels = labels;
   }
 
-  /** Returns the state that people see, with its reason. */
+  /** Returns the state for display, with its reason. */
   PeerView view(KnownPeer known, long now) {
     return view(known, now, true, MEMBERS_MAX);
   }
@@ -114,7 +114,7 @@ final class FailureDetector {
     return as(state, reason(report), known.stateSince(), known);
   }
 
-  /** Returns how long nothing may come about a peer that is there. */
+  /** Returns the silence timeout of a reachable peer. */
   private long patienceMillis(KnownPeer known) {
     BeaconInterval rhythm = live.get(known.peer().author());
     if (known.fed()) {

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.node;
 
 /**
- * Requires a new health cycle before a node acts that was held back: the trouble may have ended
+ * Requires a new health cycle before a node acts that was held back: the problem may have ended
  * together with what held the node back. Times are monotonic. One thread.
  */
 final class FreshCycleGate {

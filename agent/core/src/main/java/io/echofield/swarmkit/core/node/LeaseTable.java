@@ -113,7 +113,7 @@ final class LeaseTable {
     return held.computeIfPresent(key, (k, h) -> h.times(h.claimedMono(), mono));
   }
 
-  /** Ends a lease for good, even if a clock steps back. */
+  /** Ends a lease permanently, even if a clock steps back. */
   void expire(TaskKey key) {
     held.computeIfPresent(
         key, (k, h) -> h.renewed(new Now(h.renewed().wallMillis(), Long.MIN_VALUE / 2)));

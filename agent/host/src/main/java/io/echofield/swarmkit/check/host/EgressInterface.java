@@ -12,7 +12,7 @@ import java.util.Optional;
 final class EgressInterface {
   private EgressInterface() {}
 
-  /** Returns the addresses of a host. Blocks as long as the name service takes. */
+  /** Returns the addresses of a host. Blocks as long as DNS takes. */
   static InetAddress[] resolve(String host) throws IOException {
     try {
       return InetAddress.getAllByName(host);

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.core.health.HealthState;
 
 /**
- * Judges successive values of one reading. A bad reading becomes better only after it has passed
- * the threshold by a tenth of the distance between both thresholds, so that a value close to a
- * threshold does not change its state in every cycle.
+ * Classifies successive values of one reading. A bad reading becomes better only after it has
+ * passed the threshold by a tenth of the distance between both thresholds, so that a value close to
+ * a threshold does not change its state in every cycle.
  */
 final class Hysteresis {
   private static final int MARGIN_PART = 10;
@@ -23,12 +23,12 @@ final class Hysteresis {
     this.badWhenHigh = badWhenHigh;
   }
 
-  /** Returns a judge for readings that are bad when high. */
+  /** Returns a hysteresis for readings that are bad when high. */
   static Hysteresis high(Limit limit) {
     return new Hysteresis(limit, true);
   }
 
-  /** Returns a judge for readings that are bad when low. */
+  /** Returns a hysteresis for readings that are bad when low. */
   static Hysteresis low(Limit limit) {
     return new Hysteresis(limit, false);
   }

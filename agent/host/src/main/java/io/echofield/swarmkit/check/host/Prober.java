@@ -15,13 +15,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /**
- * One way to find out whether a target answers. It may hang in the name service of the machine; it
- * is not started again before it has returned.
+ * One probe of whether a target answers. It may hang in a DNS lookup; it is not started again
+ * before it has returned.
  */
 final class Prober {
   /**
-   * Ports that routers and servers often have open, or refuse: web, name service, secure shell. One
-   * answer is enough.
+   * Ports that routers and servers often have open, or refuse: web, DNS, SSH. One answer is enough.
    */
   private static final List<Integer> USUAL_PORTS = List.of(443, 80, 53, 22);
 
@@ -60,7 +59,7 @@ final class Prober {
     void ask(long deadlineNanos) throws IOException, InterruptedException;
   }
 
-  /** How an attempt went. */
+  /** The outcome of an attempt. */
   enum Attempt {
     ASKED,
     /** It could not be made, and others may tell instead. */
@@ -72,7 +71,7 @@ final class Prober {
   /**
    * The result of one attempt.
    *
-   * @param fault a reason for people; empty if the target answered
+   * @param fault a reason to display; empty if the target answered
    */
   record Answer(Prober asker, String fault, Attempt attempt) {}
 
@@ -84,7 +83,7 @@ final class Prober {
     return target;
   }
 
-  /** Returns all ways to reach one target. */
+  /** Returns all probers for one target. */
   static List<Prober> of(Target target) {
     return switch (target.kind()) {
       case NAME -> List.of(new Prober(target, deadline -> EgressInterface.resolve(target.host())));
@@ -146,7 +145,7 @@ final class Prober {
     }
   }
 
-  /** This user may not ask, and silence on the ports alone does not show that a target is gone. */
+  /** This user may not ping, and silence on the ports alone does not show that a target is gone. */
   private static final class BlindException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -160,7 +159,7 @@ final class Prober {
   }
 
   /**
-   * Asks on a thread of its own.
+   * Probes on a thread of its own.
    *
    * @return the thread, to be interrupted when the answer is no longer needed
    */

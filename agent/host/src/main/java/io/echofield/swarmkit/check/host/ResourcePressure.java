@@ -10,23 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Recognises a machine that is so short of processor time or memory that its services answer late,
- * although they work. A restart would only add to the work.
+ * Recognises a machine that is so short of CPU time or memory that its services answer late,
+ * although they work. A restart would only add to the load.
  *
  * <p>Source: Documentation/accounting/psi.rst of the kernel, proc(5). Kernels without pressure
- * information, as on a Raspberry Pi, at least count programs and page faults.
+ * information, as on a Raspberry Pi, at least count processes and page faults.
  */
 final class ResourcePressure {
-  /** With fewer programs for each processor, one gets its turn soon. */
+  /** With fewer processes per CPU, one gets its turn soon. */
   private static final long RUNNING_PER_PROCESSOR = 4;
 
-  /** Part of the time in which a program had to wait for a processor. */
+  /** Part of the time in which a process had to wait for a CPU. */
   private static final double CPU_PART = 0.5;
 
   /** The same for memory that had to be read from the disk again. */
   private static final double MEMORY_PART = 0.2;
 
-  /** So many reads of such memory in a second keep a memory card busy. */
+  /** So many major page faults per second keep an SD card busy. */
   private static final double FAULTS_PER_SECOND = 200;
 
   /** A service that uses this part of the machine is itself the cause: a restart helps. */
@@ -34,7 +34,7 @@ final class ResourcePressure {
 
   private static final Pattern TOTAL = Pattern.compile("(?m)^some .*\\btotal=([0-9]{1,18})$");
 
-  /** Not the load itself, which contains programs that wait for a dead disk. */
+  /** Not the load itself, which includes processes that wait for a dead disk. */
   private static final Pattern RUNNING = Pattern.compile("^\\S+ \\S+ \\S+ ([0-9]{1,9})/");
 
   private static final Pattern FAULTS = Pattern.compile("(?m)^pgmajfault ([0-9]{1,18})$");
@@ -51,11 +51,11 @@ final class ResourcePressure {
   /**
    * What the kernel had counted at one moment.
    *
-   * @param cpuMicros time in which programs waited for a processor; empty if it is not counted
+   * @param cpuMicros time in which processes waited for a CPU; empty if it is not counted
    * @param memoryMicros the same for memory
-   * @param faults times that memory was read from the disk
-   * @param running programs that run or wait for a processor, without this one
-   * @param ownMillis processor time of the service
+   * @param faults major page faults
+   * @param running processes that run or wait for a CPU, without this one
+   * @param ownMillis CPU time of the service
    */
   record Mark(
       long nanos,
@@ -65,7 +65,7 @@ final class ResourcePressure {
       long running,
       long ownMillis) {}
 
-  /** Returns the counts of now, to compare later ones with them. */
+  /** Returns the current counters, to compare later ones with them. */
   Mark mark(Service service) {
     return new Mark(
         System.nanoTime(),

@@ -75,7 +75,7 @@ final class ScheduledCheck implements DetailedCheck {
   }
 
   /**
-   * Whether the last result may be used again. A fault is checked in every cycle, because a rule
+   * Whether the last result may be used again. A failure is checked in every cycle, because a rule
    * waits for several in a row before it acts.
    */
   private boolean isFresh() {
@@ -115,7 +115,7 @@ final class ScheduledCheck implements DetailedCheck {
       return Stream.concat(now.readings().stream(), now.details().stream())
           .anyMatch(reading -> is(reading, "_up", 0) || isAway(reading));
     } catch (CheckException e) {
-      return false; // unknown, so the dependent check is judged on its own
+      return false; // unknown, so the dependent check is evaluated on its own
     }
   }
 

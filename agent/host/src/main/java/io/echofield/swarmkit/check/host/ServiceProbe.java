@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** How a check recognises that a service does its work. */
 public interface ServiceProbe {
-  /** Returns the proof as it is written in the configuration. */
+  /** Returns the probe as it is written in the configuration. */
   String text();
 
   /** The service has a process; nothing else is checked. */
@@ -28,7 +28,7 @@ public interface ServiceProbe {
    * The service writes to a file at least once in this time.
    *
    * @param file absolute. If there is no such file, {@code *} and {@code ?} stand for other
-   *     characters, and the newest file that matches counts
+   *     characters, and the newest file that matches applies
    */
   record WrittenFile(Path file, long withinMillis) implements ServiceProbe {
     @Override

@@ -84,7 +84,7 @@ final class ServiceProber {
     }
   }
 
-  /** A missing disk is no fault of the service, and a restart would not bring it back. */
+  /** A missing disk is not the service's failure, and a restart would not bring it back. */
   private void requireDisk(long deadlineNanos) throws IOException, InterruptedException {
     try {
       Optional<FolderDisk.Missing> missing =

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import java.util.Optional;
 
-/** Port: decides whom a hub serves. Any thread; never blocks for long. */
+/** Port: decides which callers a hub serves. Any thread; never blocks for long. */
 public interface HubAuthenticator {
   /** How a caller is served. */
   enum Rank {
@@ -13,7 +13,7 @@ public interface HubAuthenticator {
     GUEST
   }
 
-  /** Checks the proof of a caller; returns empty for a stranger. */
+  /** Checks the proof of a caller; returns empty for an unknown one. */
   Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof);
 
   /** Whether a connected caller is still allowed; called every second. */

@@ -37,7 +37,7 @@ final class HubExchange {
 
   /**
    * Sends a zero byte, which callers skip before the answer. It shows proxies on the way that the
-   * connection lives.
+   * connection is alive.
    */
   synchronized void pulse() {
     if (ended) {

@@ -39,7 +39,7 @@ import javax.net.ssl.SSLContext;
  * Reads the HTTP calls to a hub and writes its answers.
  *
  * <p>A call that waits for frames occupies no thread. One that is transferred slowly occupies one
- * until its time limit, unless others need it; see {@link CallThreads}.
+ * until its timeout, unless others need it; see {@link CallThreads}.
  */
 final class HubHttpHandler {
   /** How long a connection stays open between two calls. */
@@ -71,7 +71,7 @@ final class HubHttpHandler {
   private final ScheduledExecutorService watch = Daemons.timer("http-hub");
 
   /**
-   * Creates a door without a server.
+   * Creates a handler without a server.
    *
    * @param welcome receives each new caller
    * @param catchUp receives a caller that now wants to receive these channels too
@@ -136,7 +136,7 @@ final class HubHttpHandler {
     }
   }
 
-  /** Answers a person with a browser, or a link with a wrong path. */
+  /** Answers a browser, or a link with a wrong path. */
   private static void refuse(HttpExchange exchange) throws IOException {
     byte[] text = FOR_PEOPLE.getBytes(StandardCharsets.US_ASCII);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=us-ascii");

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link.http;
 
 /**
- * Learns how long a call may wait at the hub. Many proxies end silent calls after 30 or 60 s, and
- * some mobile networks forget them. If the hub can send a byte now and then, the call waits longer.
+ * Learns the timeout of long polls at the hub. Many proxies end silent calls after 30 or 60 s, and
+ * some cellular networks drop them. If the hub can send a byte now and then, the call waits longer.
  *
  * <p>Lasts from connection to connection, as the network does. One thread.
  */
@@ -10,7 +10,7 @@ final class LongPollTimeout {
   static final int SECONDS_MIN = 2;
   private static final int UNLIMITED = 255;
 
-  /** The hub looks once a second, and networks add some delay. */
+  /** The hub checks once a second, and networks add some delay. */
   private static final long MARGIN_MILLIS_MIN = 2_500;
 
   /** Time after which a longer wait is tried again; doubles each time that it fails. */
@@ -99,7 +99,7 @@ final class LongPollTimeout {
     boolean again = Math.abs(millis - suspectMillis) <= millis / 5;
     suspectMillis = again ? 0 : millis;
     if (again) {
-      // A call that was never answered does not tell when the network forgot it, and trying that
+      // A call that was never answered does not tell when the network dropped it, and trying that
       // again would delay what the hub has to send by minutes.
       boolean forgotten = millis >= seconds() * 1_000L;
       trialMillis = forgotten ? TRIAL_MILLIS_MAX : trialMillis;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The retained frames of a hub: the newest one of each place, in memory.
+ * The retained frames of a hub: the newest one per author, channel and slot, in memory.
  *
  * <p>At most {@value #BYTES_MAX} bytes. Beyond that the oldest tail segments are dropped first,
  * because nodes can fetch their entries after comparing digests. Any thread.

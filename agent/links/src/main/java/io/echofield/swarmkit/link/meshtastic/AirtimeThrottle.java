@@ -4,11 +4,11 @@ import io.echofield.swarmkit.core.sync.AirShare;
 import java.util.OptionalInt;
 
 /**
- * Decides how much of its channel a node takes, from what its radio reports each minute. All nodes
+ * Decides how much of its channel a node uses, from what its radio reports each minute. All nodes
  * hear the same channel, so any number of them share it without settings.
  *
  * @param dutyPercent of an hour in which the region lets a radio send; 100 if it sets no limit
- * @param sharePercent of the channel that the node takes while there is room
+ * @param sharePercent of the channel that the node uses while there is room
  * @param slower how many times as slowly it sends now
  */
 public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePercent, int slower) {
@@ -28,7 +28,10 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   private static final int SLOWER_MAX = 8;
   private static final int MICROS_A_PERCENT = 10_000;
 
-  /** Returns the pace before the first report; a wish never exceeds half of the duty cycle. */
+  /**
+   * Returns the throttle before the first report; the configured share never exceeds half of the
+   * duty cycle.
+   */
   public static AirtimeThrottle of(Modem modem, double dutyPercent, OptionalInt wishedPercent) {
     double share =
         wishedPercent.isPresent()
@@ -38,7 +41,7 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   }
 
   /**
-   * Returns the pace after a report of the radio.
+   * Returns the throttle after a report of the radio.
    *
    * @param busyPercent of the last minute in which anyone sent
    * @param sentPercent of the last hour in which this radio sent

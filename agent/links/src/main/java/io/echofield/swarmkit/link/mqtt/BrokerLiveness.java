@@ -8,11 +8,11 @@ package io.echofield.swarmkit.link.mqtt;
  * answer, with a keep-alive of 10 s.
  */
 final class BrokerLiveness {
-  /** A line of 9,600 bit/s sends this much. */
+  /** A link of 9,600 bit/s sends this much. */
   private static final int BYTES_PER_MILLI = 1;
 
   /**
-   * Factor between the slowest answer so far and the patience: on a line that lost packets, one
+   * Factor between the slowest answer so far and the timeout: on a link that lost packets, one
    * answer took a quarter of the longest wait.
    */
   private static final int SLOWEST_TIMES = 4;
@@ -32,7 +32,7 @@ final class BrokerLiveness {
     this.lookedMillis = monoMillis;
   }
 
-  /** Returns the keep-alive that gives this patience on a line that answers quickly. */
+  /** Returns the keep-alive that gives this timeout on a link that answers quickly. */
   static long keepAliveMillis(long patienceMillis) {
     return patienceMillis * 5 / 4;
   }
@@ -54,7 +54,7 @@ final class BrokerLiveness {
    * called at least every second.
    *
    * @param bytesInFlight size of the publishes without an answer
-   * @param keepAliveMillis the patience is 0.8 times this, and up to twice this on slow lines
+   * @param keepAliveMillis the timeout is 0.8 times this, and up to twice this on slow links
    */
   synchronized boolean isGone(long bytesInFlight, long keepAliveMillis, long monoMillis) {
     long passed = Math.min(monoMillis - lookedMillis, LOOK_MILLIS_MAX);

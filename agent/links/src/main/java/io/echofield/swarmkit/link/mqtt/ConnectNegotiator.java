@@ -80,8 +80,10 @@ final class ConnectNegotiator {
   }
 
   /**
+   * Creates a negotiator.
+   *
    * @param name of the link, for the log
-   * @param traffic counts what the connections move
+   * @param traffic counts the connections' bytes
    */
   ConnectNegotiator(String name, MqttLinkSettings.Broker broker, Guest guest, Traffic traffic) {
     this.name = name;

@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * Counts what one connection moves, above TLS and below WebSocket, and measures for how long it was
+ * Counts one connection's traffic, above TLS and below WebSocket, and measures for how long it was
  * idle: nothing was sent or received. Any thread; times are monotonic milliseconds.
  */
 final class ConnectionActivity {
@@ -63,7 +63,7 @@ final class ConnectionActivity {
 
   /**
    * Returns the longest idle time since something arrived. The wait for an answer does not count:
-   * the line was in use before it.
+   * the connection was in use before it.
    */
   synchronized long unprovenMillis(long monoMillis) {
     return asked ? unprovenMillis : monoMillis - movedMillis;
@@ -103,7 +103,7 @@ final class ConnectionActivity {
 
       @Override
       public void write(byte[] source, int offset, int length) throws IOException {
-        // First, so that an answer never counts as earlier than its question.
+        // First, so that a response is never timed before its request.
         sent(LinkThread.monoMillis());
         traffic.written(length);
         out.write(source, offset, length);

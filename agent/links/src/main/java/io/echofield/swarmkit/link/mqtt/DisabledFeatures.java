@@ -19,7 +19,7 @@ final class DisabledFeatures {
   /** Smaller packets are not suspected. */
   static final int SUSPECT_BYTES_MIN = 1_024;
 
-  /** A bad line also closes connections, so a guessed limit is tried again after this time. */
+  /** A bad network also closes connections, so a guessed limit is tried again after this time. */
   static final long GUESS_MILLIS = 86_400_000;
 
   private static final long NOT_YET = Long.MAX_VALUE;
@@ -52,7 +52,7 @@ final class DisabledFeatures {
     return Math.min(packetBytesMax, guessedBytesMax);
   }
 
-  /** Reports that the link makes a new connection, for which an old guess no longer holds. */
+  /** Reports that the link makes a new connection, for which an old guess no longer applies. */
   void reconnects(long monoMillis) {
     if (monoMillis >= guessEndMillis) {
       guessedBytesMax = Integer.MAX_VALUE;

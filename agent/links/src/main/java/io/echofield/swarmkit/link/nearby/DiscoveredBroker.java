@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param host its name on the local network, {@code [a-z0-9-]{1,32}}
  * @param addresses IP addresses on the local network, at least one
  * @param port 1 to 65,535
- * @param claim that it belongs to a node; empty for other brokers
+ * @param claim the TXT record that links it to a node; empty for other brokers
  */
 public record DiscoveredBroker(
     String key, String host, List<String> addresses, int port, Optional<TxtRecord> claim) {

@@ -15,9 +15,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What a node's embedded broker states about itself in the TXT record of its announcement.
+ * What a node's embedded broker states about itself in the TXT record of its advertisement.
  *
- * <p>Anyone can repeat a claim, but the pin binds it to a key that only the broker has.
+ * <p>Anyone can repeat a record, but the pin binds it to a key that only the broker has.
  *
  * @param pin SHA-256 of the broker's public key, 32 bytes; empty if it listens without TLS
  * @param proof 32 bytes, computed with a key of the swarm over pin, port and node
@@ -30,7 +30,7 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
   /** 32 bytes in URL-safe Base64, each value in one form only. */
   private static final Pattern HASH = Pattern.compile("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]");
 
-  /** Creates a claim with a proof by {@code key}, the key for the swarm's frames. */
+  /** Creates a record with a proof by {@code key}, the key for the swarm's frames. */
   public static TxtRecord of(NodeId node, Bytes pin, int port, Bytes key) {
     return new TxtRecord(node, pin, proof(node, pin, port, key));
   }

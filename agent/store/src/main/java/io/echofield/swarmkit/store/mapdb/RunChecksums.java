@@ -21,7 +21,7 @@ record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
     crcs = List.copyOf(crcs);
   }
 
-  /** Computes the seal of a file. */
+  /** Computes the checksums of a file. */
   static RunChecksums of(DiskFile file, BatchRange span) throws IOException {
     List<Integer> crcs = new ArrayList<>();
     long bytes = file.length();
@@ -45,7 +45,7 @@ record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
     return text + CheckedText.line(text.toString());
   }
 
-  /** Parses a seal; empty if the text is not exactly what {@link #text} writes. */
+  /** Parses checksums; empty if the text is not exactly what {@link #text} writes. */
   static Optional<RunChecksums> parse(String text) {
     List<String> lines = text.lines().toList();
     try {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 final class StoreWarnings implements Consumer<String> {
-  /** Older notices are only in the log. */
+  /** Older warnings are only in the log. */
   static final int NOTICES_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 
 /** The part of {@code doctor} that checks an agent's settings. */
 final class SettingsDiagnosis {
-  /** Flags that choose a node but do not change how it works. */
+  /** Options that choose a node but do not change how it works. */
   private static final Set<String> NAMING = Set.of("--node-id", "--data-dir");
 
   private SettingsDiagnosis() {}
 
   /**
-   * Shows the file and flags of a running agent. Reads the file again, because a fault added since
-   * the start would prevent the next one.
+   * Shows the file and options of a running agent. Reads the file again, because an error added
+   * since the start would prevent the next one.
    *
    * @param answer the agent's answer to {@code config.show}
    */

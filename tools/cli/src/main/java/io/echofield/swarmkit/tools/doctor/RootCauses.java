@@ -21,8 +21,8 @@ public final class RootCauses {
   private RootCauses() {}
 
   /**
-   * Returns the same exams, with each consequence of an earlier fault reduced to a note without
-   * advice.
+   * Returns the same diagnoses, with each consequence of an earlier failure reduced to a note
+   * without advice.
    */
   public static List<Diagnosis> first(List<Diagnosis> exams) {
     List<Diagnosis> judged = new ArrayList<>();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The line of one client to a {@link WiredBroker}.
+ * The connection of one client to a {@link WiredBroker}.
  *
  * @param name of the client, and of its network interface
- * @param broker the broker's address on this line; no other client uses it
+ * @param broker the broker's address on this connection; no other client uses it
  */
 public record ClientLine(String name, String broker) {
   /** The kernel also counts this part of each packet, which exists on Ethernet only. */

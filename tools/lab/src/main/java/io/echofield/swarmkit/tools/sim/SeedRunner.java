@@ -83,7 +83,7 @@ public final class SeedRunner {
     this(runner, scenarios, SHRUNK_MAX);
   }
 
-  /** Creates a campaign that shortens this many failures, which takes minutes each. */
+  /** Creates a runner that shortens this many failures, which takes minutes each. */
   public SeedRunner(SimRun runner, LongFunction<Scenario> scenarios, int shrunkMax) {
     this.runner = runner;
     this.scenarios = scenarios;

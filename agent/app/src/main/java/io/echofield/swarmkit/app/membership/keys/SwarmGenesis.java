@@ -30,7 +30,7 @@ public final class SwarmGenesis {
   private final Function<SwarmId, EntryCodec> codecs;
 
   /**
-   * Creates a ceremony.
+   * Creates the generator.
    *
    * @param random a {@link java.security.SecureRandom} outside tests
    * @param codecs the codec of a swarm

@@ -51,10 +51,10 @@ public final class RosterResender {
   /** Most messages that wait for the node's thread; further ones are dropped and sent again. */
   static final int MESSAGES_MAX = 32;
 
-  /** Pause after the first unreadable frame, because the roster may already be on its way. */
+  /** Delay after the first unreadable frame, because the roster may already be in transit. */
   static final long FIRST_PAUSE_MILLIS = 1_000;
 
-  /** Pause between two requests, doubled after each. */
+  /** Backoff between two requests, doubled after each. */
   static final long PAUSE_MILLIS = 10_000;
 
   static final long PAUSE_MILLIS_MAX = 600_000;
@@ -62,10 +62,12 @@ public final class RosterResender {
   /** Longest wait before an answer, so that mostly one member sends it. */
   static final long ANSWER_WAIT_MILLIS = 1_000;
 
-  /** Pause between two answers on one link, shorter than that between two requests of a member. */
+  /**
+   * Interval between two answers on one link, shorter than that between two requests of a member.
+   */
   static final long ANSWER_PAUSE_MILLIS = 8_000;
 
-  /** How long this node listens for an answer; it covers the pause between two answers. */
+  /** How long this node listens for an answer; it covers the interval between two answers. */
   private static final long AWAIT_MILLIS = 30_000;
 
   /** Most requests remembered, so that a repeated copy gets no answer. */

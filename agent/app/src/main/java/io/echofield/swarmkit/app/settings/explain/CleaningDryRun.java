@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Lets the handler that cleans folders say what it would delete at this moment. Deletes nothing,
- * and uses only the rights of this user.
+ * Runs the cleaning handler as a dry run, to report what it would delete now. Deletes nothing, and
+ * uses only the permissions of this user.
  */
 public final class CleaningDryRun {
   /** For all folders together; a disk may be slow, or hang. */
@@ -40,7 +40,7 @@ public final class CleaningDryRun {
   private final long deadlineNanos = System.nanoTime() + NANOS_MAX;
   private final Map<ActionName, Optional<Told>> told = new TreeMap<>();
 
-  /** Looks at nothing yet; the time limit begins now. */
+  /** Reads nothing yet; the timeout starts now. */
   public CleaningDryRun(Settings settings) {
     this.settings = settings;
   }

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds what keeps notices from leaving this machine: files with addresses, and programs. */
+/** Finds what prevents this machine from sending notices: files with addresses, and programs. */
 final class NoticePreflight {
   private static final Pattern LOGIN_HEADER = Pattern.compile("(?i)authorization|.*(token|key)");
 
-  /** Host and path of Discord, unless it plays Slack, and of workflows in Teams. */
+  /** Host and path of Discord, unless it emulates Slack, and of workflows in Teams. */
   private static final Pattern NEEDS_TEMPLATE =
       Pattern.compile(
           "discord(app)?\\.com/api/webhooks/[^/]+/[^/]+|.*\\.environment\\.api\\.powerplatform\\.com/.*");

@@ -47,7 +47,7 @@ public final class Preflight {
   private final Path sys;
 
   /**
-   * Looks at nothing yet.
+   * Checks nothing yet.
    *
    * @param isUnprotected whether a folder lies where no file can be private
    * @param sys {@code /sys}

@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds programs that this user cannot run, and actions for which it lacks the rights. */
+/** Finds programs that this user cannot run, and actions for which it lacks the permissions. */
 final class ProgramPreflight {
   /** Parameters of actions that name a program. */
   private static final List<String> PROGRAMS = List.of("command", "program", "mail");
 
-  /** Programs of mailers that work only with the rights of their own file. */
+  /** Programs of mailers that work only with the privileges of their own file. */
   private static final Path POSTDROP = Path.of("/usr/sbin/postdrop");
 
   private static final List<String> MANAGERS = List.of("systemctl", "service", "invoke-rc.d");

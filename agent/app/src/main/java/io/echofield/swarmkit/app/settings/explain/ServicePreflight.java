@@ -146,7 +146,7 @@ final class ServicePreflight {
     T ask() throws IOException, InterruptedException;
   }
 
-  /** Returns empty if the manager of the services gives no answer, so that nobody knows. */
+  /** Returns empty if the service manager does not answer, so that the result is unknown. */
   private static <T> Optional<T> answer(Question<T> question) {
     try {
       return Optional.of(question.ask());
