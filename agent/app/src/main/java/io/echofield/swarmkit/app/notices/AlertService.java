@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.node.Command;
 import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
@@ -64,6 +65,7 @@ public final class AlertService implements AutoCloseable {
   private final NoticeSetting settings;
   private final String node;
   private final NodeDriver driver;
+  private final Clocks clocks = new Clocks();
   private final BooleanSupplier waitsForBroker;
   private final NoticeDispatcher dispatcher;
   private final NoticeTimes times = new NoticeTimes();
@@ -203,9 +205,7 @@ public final class AlertService implements AutoCloseable {
     AlertPlan plan =
         askUntilReady(
             swarmNode ->
-                watch.catchUp(swarmNode)
-                    ? Optional.of(look(swarmNode, Instant.now(), open))
-                    : Optional.empty());
+                watch.catchUp(swarmNode) ? Optional.of(look(swarmNode, open)) : Optional.empty());
     Instant now = Instant.now();
     file.write(watch.waiting());
     for (var record : plan.records().entrySet()) {
@@ -220,20 +220,21 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  private AlertPlan look(SwarmNode swarmNode, Instant now, OptionalLong openNanos) {
+  private AlertPlan look(SwarmNode swarmNode, OptionalLong openNanos) {
+    // Not the time of the node's last event, which advances in jumps that look like stalls.
+    Now now = clocks.get();
     long nanos = System.nanoTime();
-    long mono = TimeUnit.NANOSECONDS.toMillis(nanos);
+    long mono = now.monoMillis();
     OptionalLong openMono =
         openNanos.isPresent()
             ? OptionalLong.of(mono - TimeUnit.NANOSECONDS.toMillis(nanos - openNanos.getAsLong()))
             : openNanos;
     return watch.look(
         swarmNode,
-        link -> isBroken(link, now.toEpochMilli()),
+        link -> isBroken(link, now.wallMillis()),
         waitsForBroker.getAsBoolean(),
         openMono,
-        // If the clock was set a moment ago, the node does not know yet.
-        new Now(swarmNode.now().wallMillis(), mono));
+        now);
   }
 
   private boolean isBroken(LinkName name, long nowMillis) {

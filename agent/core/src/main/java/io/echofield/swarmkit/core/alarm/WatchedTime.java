@@ -47,15 +47,15 @@ final class WatchedTime {
     nowMono = now.monoMillis();
     long gap = nowMono - before.monoMillis();
     boolean froze = gap > STALL_MILLIS;
-    // The monotonic clock stops while a machine is suspended.
-    boolean slept = now.wallMillis() - before.wallMillis() - gap > STALL_MILLIS;
+    // The node notices within a minute that the clock was set; until then its times are wrong.
+    boolean stepped = Math.abs(now.wallMillis() - before.wallMillis() - gap) > STALL_MILLIS;
     brokerMillis = waitsForBroker ? brokerMillis + gap : 0;
     boolean deaf = waitsForBroker && brokerMillis <= BROKER_MILLIS_MAX;
     stepMillis = froze ? LOOK_MILLIS : gap;
     if (deaf || froze) {
       stall(before.monoMillis() + (deaf ? 0 : LOOK_MILLIS));
     }
-    recoveryMillis = deaf || froze || slept ? RECOVERY_MILLIS : Math.max(0, recoveryMillis - gap);
+    recoveryMillis = deaf || froze || stepped ? RECOVERY_MILLIS : Math.max(0, recoveryMillis - gap);
     heldMillis = recoveryMillis == 0 || deaf ? 0 : heldMillis + stepMillis;
   }
 
