@@ -120,10 +120,12 @@ remediation:
 # Where messages for people go when a machine falls silent, needs help or is back: one address or a list. Everybody on this
 # machine can read this file, so write secret addresses into another one and give file:/PATH. silent_after: how long a
 # machine is silent before that is a message. alive: a URL that this node calls while all is well.
+# shutdowns: whether a machine that shuts down and stays away is an alert; agent stop never is.
 # rules: whether the text of a rule's notify is an alert. repairs: whether a repair that helped is one.
 #notices:
 #  to: "ntfy://ntfy.example.org/north-sea"
 #  silent_after: 10m
+#  shutdowns: true
 #  rules: true
 #  repairs: false
 #  alive: "https://uptime.example.org/api/push/KEY"

@@ -128,7 +128,7 @@ class SettingsFaultsTest {
             """,
             "2:1: unknown key `interval`; it belongs below `health` or `sync`",
             "3:1: unknown key `checks`; it belongs below `health`",
-            "4:1: unknown key `rules`; it belongs below `remediation`",
+            "4:1: unknown key `rules`; it belongs below `notices` or `remediation`",
             "5:1: unknown key `mode`; it belongs below `remediation`"),
         bad(
             "keys that stand too far left or right",
