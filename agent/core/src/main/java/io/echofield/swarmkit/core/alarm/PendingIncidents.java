@@ -167,7 +167,8 @@ final class PendingIncidents {
       for (Trouble trouble : ofMachine) {
         if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), book, now)) {
           continue;
-        } else if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
+        }
+        if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
           (trouble.kind() == Kind.SILENT ? silent : shutDown).add(trouble);
         } else if (trouble.kind() == Kind.CRITICAL && !isKnown(trouble)) {
           readings.add(trouble);

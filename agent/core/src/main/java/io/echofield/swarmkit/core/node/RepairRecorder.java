@@ -217,7 +217,7 @@ final class RepairRecorder {
   /** A trouble that returns soon after its repair is the same fault, of which people know. */
   private void carryAlerts(TaskView earlier, TaskKey task, Episode episode, LedgerWriter writer) {
     episode.rule().steps().stream()
-        .filter(node.settings.healing().alerts()::containsKey)
+        .filter(step -> node.settings.healing().alerts().containsKey(step))
         .filter(step -> RepairNote.hasRun(earlier, step))
         .forEach(step -> note(task, RepairNote.ranBefore(step), writer));
   }

@@ -76,7 +76,7 @@ public final class NotifyHandler implements RemediationHandler {
   /** Returns the text of an action that names no address; empty if it names one. */
   public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
     return Optional.ofNullable(parameters.get("text"))
-        .filter(text -> WAYS.stream().noneMatch(parameters::containsKey));
+        .filter(text -> WAYS.stream().noneMatch(key -> parameters.containsKey(key)));
   }
 
   @Override

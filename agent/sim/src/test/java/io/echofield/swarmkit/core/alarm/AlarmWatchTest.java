@@ -457,7 +457,7 @@ class AlarmWatchTest {
   void anAnnouncementIsNotLostBehindManyNewerOnes() {
     record("", AlarmTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
     swarm.run(1_000);
-    swarm.nodes().stream().filter(node -> node != base).forEach(VirtualNode::crash);
+    swarm.nodes().stream().filter(node -> !node.equals(base)).forEach(VirtualNode::crash);
     for (int i = 0; i < 2_100; i++) {
       record("", AlarmTasks.presence(base.author(), Announcement.State.STAYS, 0, 1));
     }

@@ -52,7 +52,7 @@ final class AlarmIncidents {
   /** Runs the first incidents, and returns a table of them with all messages. */
   List<String> run(int count) throws Exception {
     Map<String, Step> all = new LinkedHashMap<>();
-    all.put("a mast is shut down", this::shutDown);
+    all.put("a mast is stopped as planned", this::shutDown);
     all.put("a mast is killed", this::killed);
     all.put("three masts and the van lose power", this::power);
     all.put("the link of three masts fails", this::link);
@@ -100,7 +100,7 @@ final class AlarmIncidents {
   }
 
   private void shutDown() throws Exception {
-    swarm.node("mast-2").stop();
+    swarm.stop("mast-2");
   }
 
   private void killed() throws Exception {

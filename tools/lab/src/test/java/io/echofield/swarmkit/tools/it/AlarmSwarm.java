@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.id.Author;
@@ -112,6 +114,12 @@ final class AlarmSwarm implements AutoCloseable {
 
   Lab.Node node(String name) {
     return nodes.get(name);
+  }
+
+  /** Stops an agent by its command, which declares the absence. */
+  void stop(String name) throws Exception {
+    Lab.Result stopped = lab.run("agent", "stop", "-n", name);
+    assertThat(stopped.exit()).as("%s", stopped).isZero();
   }
 
   /** Ends these nodes at the same time, as by a power cut. */
