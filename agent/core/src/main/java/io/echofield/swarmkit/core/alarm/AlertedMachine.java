@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.StalledTask;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,8 +57,12 @@ public record AlertedMachine(
   }
 
   AlertedMachine with(List<Trouble> troubles) {
+    // The reading whose repair is offered comes first.
     List<CriticalReadings.Fault> all =
-        troubles.stream().flatMap(each -> each.fault().stream()).toList();
+        troubles.stream()
+            .sorted(Comparator.comparing(each -> each.stalled().isEmpty()))
+            .flatMap(each -> each.fault().stream())
+            .toList();
     return new AlertedMachine(
         id,
         session,

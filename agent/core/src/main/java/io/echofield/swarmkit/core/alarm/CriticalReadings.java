@@ -43,6 +43,8 @@ final class CriticalReadings {
    *
    * @param reading its last critical value
    * @param inherited whether it was critical when this process first saw the machine
+   * @param healthyMillis how long it had been fine since an earlier fault; 0 if that is unknown, or
+   *     less than {@code silent_after}
    * @param filledMillis the level of its bucket
    * @param fineMono since when it is not critical; empty while it is
    * @param flaps whether it has come back after such a moment
@@ -51,17 +53,30 @@ final class CriticalReadings {
       Reading reading,
       long sinceMono,
       boolean inherited,
+      long healthyMillis,
       long filledMillis,
       OptionalLong fineMono,
       boolean flaps) {
     Fault critical(Reading value, long filled) {
       return new Fault(
-          value, sinceMono, inherited, filled, OptionalLong.empty(), flaps || fineMono.isPresent());
+          value,
+          sinceMono,
+          inherited,
+          healthyMillis,
+          filled,
+          OptionalLong.empty(),
+          flaps || fineMono.isPresent());
     }
 
     Fault fine(long nowMono, long filled) {
       return new Fault(
-          reading, sinceMono, inherited, filled, OptionalLong.of(fineMono.orElse(nowMono)), flaps);
+          reading,
+          sinceMono,
+          inherited,
+          healthyMillis,
+          filled,
+          OptionalLong.of(fineMono.orElse(nowMono)),
+          flaps);
     }
 
     /** Whether it is critical now, or is expected to be so again. */
@@ -107,8 +122,12 @@ final class CriticalReadings {
     own.values().removeIf(fault -> isOver(fault, mono));
     long age = first ? Math.max(0, now.wallMillis() - view.sinceWallMillis()) : 0;
     critical.forEach(
-        (name, value) ->
-            own.put(name, new Fault(value, mono - age, first, 0, OptionalLong.empty(), false)));
+        (name, value) -> {
+          long fine = mono - endedMono.getOrDefault(key(machine, name), mono);
+          long healthy = fine >= fullMillis ? fine : 0;
+          own.put(
+              name, new Fault(value, mono - age, first, healthy, 0, OptionalLong.empty(), false));
+        });
   }
 
   private boolean isOver(Fault fault, long nowMono) {

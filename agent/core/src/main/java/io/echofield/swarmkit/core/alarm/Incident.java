@@ -55,7 +55,15 @@ public record Incident(
         subject.isEmpty()
             && trouble.fault().filter(fault -> !fault.inherited()).isPresent()
             && trouble.sinceMillis() > reportedMillis;
-    return trouble.belongsTo(kind, subject) && !later;
+    // Another reading may keep the incident open while this one recovers and fails again.
+    long healthy = trouble.fault().map(CriticalReadings.Fault::healthyMillis).orElse(0L);
+    boolean relapse = isShared() && healthy > 0 && trouble.sinceMillis() - healthy > reportedMillis;
+    return trouble.belongsTo(kind, subject) && !later && !relapse;
+  }
+
+  /** Whether it is about several readings. */
+  boolean isShared() {
+    return kind == Kind.CRITICAL && readings(subject).size() > 1;
   }
 
   /** Returns the machines of which no end was reported yet. */

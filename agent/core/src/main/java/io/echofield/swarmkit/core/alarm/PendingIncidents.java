@@ -114,12 +114,17 @@ final class PendingIncidents {
   private static boolean isAbout(Incident incident, PendingIncident each) {
     return switch (each.kind()) {
       case STUCK -> incident.subject().equals(each.subject());
-      case CRITICAL ->
-          incident.subject().isEmpty()
-              ? incident.reportedMillis() >= each.sinceMillis()
-              : each.subject().isEmpty()
-                  || !Collections.disjoint(
-                      Incident.readings(incident.subject()), Incident.readings(each.subject()));
+      case CRITICAL -> {
+        boolean later = each.sinceMillis() > incident.reportedMillis();
+        if (incident.subject().isEmpty() || each.subject().isEmpty()) {
+          yield !incident.subject().isEmpty() || !later;
+        }
+        boolean relapse =
+            later && incident.isShared() && !incident.subject().equals(each.subject());
+        yield !relapse
+            && !Collections.disjoint(
+                Incident.readings(incident.subject()), Incident.readings(each.subject()));
+      }
       case SILENT, OFF, SHUTDOWN, LATE -> true;
     };
   }

@@ -325,6 +325,32 @@ class AlarmWatchTest {
   }
 
   @Test
+  void aReadingThatSharedAnAlertIsNewsWhenItFailsAgain() {
+    reads("camera_up", "pump_up");
+    run(15);
+    reads("camera_up");
+    run(15);
+    reads("camera_up", "pump_up");
+    run(60);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up pump_up", "BEGUN pump_up");
+  }
+
+  @Test
+  void aMachineThatWentDownWithTheSenderIsReportedAfterTheSendersStart() {
+    base.crash();
+    terminate(List.of(mast));
+    distant.get(0).crash();
+    swarm.run(15_000);
+    base.start();
+    watch = new AlarmWatch(AlarmSettings.USUAL, List.of());
+    run(11);
+
+    assertThat(told)
+        .containsExactlyInAnyOrder("BEGUN SHUTDOWN  [mast] []", "BEGUN SILENT  [hut-1] []");
+  }
+
+  @Test
   void aFaultThatPausesNowAndThenIsOneAlert() {
     for (int i = 0; i < 30; i++) {
       reads("pump_up");

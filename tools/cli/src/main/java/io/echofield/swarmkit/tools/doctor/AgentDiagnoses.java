@@ -35,7 +35,8 @@ public final class AgentDiagnoses {
     }
     exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
     exams.addAll(links(answers.getOrDefault("link.list", none)));
-    exams.add(overdue(status).orElseGet(() -> peers(answers.getOrDefault("node.list", none))));
+    exams.add(peers(answers.getOrDefault("node.list", none)));
+    overdue(status).ifPresent(exams::add);
     exams.add(health(answers.getOrDefault("health.show", none)));
     return exams;
   }
@@ -124,7 +125,10 @@ public final class AgentDiagnoses {
         .map(
             problem ->
                 Diagnosis.fix(
-                    "peers", problem.text("what"), problem.text("next"), problem.text("command")));
+                    "overdue",
+                    problem.text("what"),
+                    problem.text("next"),
+                    problem.text("command")));
   }
 
   private static Diagnosis peers(Doc answer) {

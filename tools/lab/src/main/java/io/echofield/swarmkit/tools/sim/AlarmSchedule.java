@@ -321,7 +321,7 @@ public final class AlarmSchedule {
     for (Station other : stations) {
       long before = other.alerted.getOrDefault(check, -1L);
       // A sender that does not know a machine closes its incidents without an all-clear.
-      if (before >= 0
+      if (before >= fault.map(FaultyChecks.Fault::sinceMillis).orElse(0L)
           && about.leftMillis < before - METERED_MILLIS
           && isSteady(sender, other, before - 60_000)
           && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
