@@ -10,6 +10,8 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,21 @@ class PageIT {
             });
     link = base.ask("page.link", Map.of()).text("link");
     browser = new PageBrowser(folder);
+  }
+
+  /** A machine that sends nothing for a minute is suspect, and these send only when told. */
+  @BeforeEach
+  void hearAllAgain() throws IOException {
+    Instant sent = Instant.now().minusSeconds(2);
+    tellAll();
+    await("all are heard again", Lab.START_MAX).until(() -> heardSince(sent) >= MACHINES);
+  }
+
+  private long heardSince(Instant time) {
+    long seconds = Duration.between(time, Instant.now()).toSeconds();
+    return base.ask("overview", Map.of()).docs("nodes").stream()
+        .filter(node -> node.number("age_s") <= seconds)
+        .count();
   }
 
   @BeforeEach
