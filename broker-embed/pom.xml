@@ -33,9 +33,13 @@
       </exclusions>
     </dependency>
     <!--
-      The broker asks for older versions of these. Named here, the versions that are tested with it also reach
+      The broker asks for other versions of these. Named here, the versions that are tested with it also reach
       projects that depend on this module: they do not inherit what the parent pins.
     -->
+    <dependency>
+      <groupId>org.eclipse.collections</groupId>
+      <artifactId>eclipse-collections</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
