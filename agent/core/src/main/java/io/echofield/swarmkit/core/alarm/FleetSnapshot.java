@@ -95,6 +95,20 @@ record FleetSnapshot(
         && machine(machine).report().filter(HealthReport::isUnplannedStop).isPresent();
   }
 
+  /**
+   * Whether a missing machine only seems to be there, because this node has heard nothing of it
+   * since the alert. A metered node keeps an old report for 25 minutes.
+   */
+  boolean isOutdated(Author machine, Incident incident) {
+    return incident.kind().isAbsence()
+        && incident.reportedMillis() <= now.wallMillis()
+        && Optional.ofNullable(views.get(machine))
+            .filter(view -> view.state().isThere())
+            .flatMap(PeerView::peer)
+            .filter(peer -> peer.heardWallMillis() < incident.reportedMillis())
+            .isPresent();
+  }
+
   private static Optional<Long> left(PeerView view, long sinceMillis) {
     return view.peer()
         .filter(Peer::hasLeft)

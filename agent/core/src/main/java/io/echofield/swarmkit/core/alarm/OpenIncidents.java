@@ -50,7 +50,9 @@ final class OpenIncidents {
     long until = 0;
     for (Author machine : each.left()) {
       Optional<Long> time =
-          fleet.backMillis(machine, each.kind(), each.subject(), each.sinceMillis());
+          fleet
+              .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+              .filter(any -> !fleet.isOutdated(machine, each));
       if (time.isPresent()) {
         back.add(machine);
         until = Math.max(until, time.get());
