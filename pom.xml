@@ -50,6 +50,7 @@
     <mapdb.version>3.1.0</mapdb.version>
     <lz4.version>1.14.1</lz4.version>
     <kotlin.version>1.9.25</kotlin.version>
+    <jetbrains-annotations.version>13.0</jetbrains-annotations.version>
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -230,6 +231,12 @@
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
         <version>${kotlin.version}</version>
+      </dependency>
+      <!-- The version that Kotlin brings and that is shipped; libraries of tests ask for another. -->
+      <dependency>
+        <groupId>org.jetbrains</groupId>
+        <artifactId>annotations</artifactId>
+        <version>${jetbrains-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.collections</groupId>

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.Services;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
@@ -60,7 +62,8 @@ class UnitStatesIT extends InLab {
                 lab.folder().toString(),
                 lab.folder().resolve(UNITS).toString(),
                 System.getProperty("java.home") + "/bin/java"));
-    for (Class<?> owner : List.of(Services.class, UnitStates.class)) {
+    for (Class<?> owner :
+        List.of(Reading.class, Services.class, LocalService.class, UnitStates.class)) {
       command.add(copied(owner).toString());
     }
     Lab.Result result = lab.runProgram(Lab.asRoot(command));
