@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.home;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.DueRepairs;
@@ -41,7 +42,15 @@ public final class HomeDevices {
   /** Numbers in the health document that get no sensor. */
   private static final Set<String> NO_READINGS =
       Set.of(
-          DueRepairs.READING, "v", "score", "outbox", "peers", "tasks_open", "uptime_s", "session");
+          DueRepairs.READING,
+          HealthReport.UNPLANNED_STOP,
+          "v",
+          "score",
+          "outbox",
+          "peers",
+          "tasks_open",
+          "uptime_s",
+          "session");
 
   // fixed
   private final String deviceBeginning;

@@ -37,8 +37,10 @@ public record HealthReport(
    */
   public static final String PAUSE = "pause";
 
-  /** Marks the shutdown notice of a node that nobody told to stop. */
-  private static final Reading UNPLANNED = new Reading("unplanned_stop", 1_000, HealthState.OK);
+  /** Name of the reading that marks the shutdown notice of a node that nobody told to stop. */
+  public static final String UNPLANNED_STOP = "unplanned_stop";
+
+  private static final Reading UNPLANNED = new Reading(UNPLANNED_STOP, 1_000, HealthState.OK);
 
   private static final long MINUTE_MILLIS = 60_000;
 
