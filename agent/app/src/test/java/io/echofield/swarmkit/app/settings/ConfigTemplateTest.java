@@ -113,8 +113,6 @@ class ConfigTemplateTest {
             "sync.lease",
             "broker.in_process",
             "notices.to",
-            "notices.repairs",
-            "notices.rules",
             "notices.shutdowns",
             "notices.silent_after",
             "notices.rules",
