@@ -318,10 +318,14 @@ public final class AlarmSchedule {
     } else if (now - began < SILENT_AFTER_MILLIS / 4 * 3 - SLICE_MILLIS) {
       violate(sender, "reported " + name + " too early");
     }
+    // The rare reports of a metered node may all fall into the pauses of a flapping reading.
+    boolean mayLookRecovered =
+        laterMillis(sender, about) > 0 && fault.filter(FaultyChecks.Fault::flaps).isPresent();
     for (Station other : stations) {
       long before = other.alerted.getOrDefault(check, -1L);
       // A sender that does not know a machine closes its incidents without an all-clear.
       if (before >= fault.map(FaultyChecks.Fault::sinceMillis).orElse(0L)
+          && !mayLookRecovered
           && about.leftMillis < before - METERED_MILLIS
           && isSteady(sender, other, before - 60_000)
           && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
