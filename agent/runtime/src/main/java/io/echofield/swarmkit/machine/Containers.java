@@ -145,8 +145,7 @@ final class Containers implements ServiceManager {
   }
 
   private static Service runs(String name, ProcessTable.Stat main) {
-    return ProcessTable.service(
-        name, Service.Kind.CONTAINER, main, ProcessTable.family(main.pid()));
+    return Service.alive(name, Service.Kind.CONTAINER, main, ProcessTable.family(main.pid()));
   }
 
   private static Service state(String name, Service.Life life, String reason) {

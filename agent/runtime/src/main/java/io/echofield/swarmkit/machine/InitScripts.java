@@ -440,7 +440,7 @@ final class InitScripts implements ServiceManager {
 
   private static Service of(String name, ProcessTable.Stat main) {
     List<Long> pids = ProcessTable.family(main.pid());
-    return ProcessTable.service(name, Service.Kind.INIT_SCRIPT, main, pids);
+    return Service.alive(name, Service.Kind.INIT_SCRIPT, main, pids);
   }
 
   /** Whether another run of the script is starting or stopping something at the moment. */

@@ -197,18 +197,6 @@ final class ProcessTable {
     }
   }
 
-  /** Returns the state of a service whose main process is alive. */
-  static Service service(String name, Service.Kind kind, Stat main, List<Long> pids) {
-    boolean halted = main.state() == 'T';
-    return new Service(
-        name,
-        kind,
-        halted ? Service.Life.DOWN : Service.Life.RUNS,
-        pids,
-        ageMillis(main),
-        halted ? "its process " + main.pid() + " is halted by a signal" : "runs");
-  }
-
   static long ageMillis(Stat stat) {
     try {
       return Math.max(0, Uptime.millis() - stat.startTicks() * TICK_MILLIS);

@@ -73,4 +73,16 @@ public record Service(
     /** Its script does not report whether it runs: only its work can be checked. */
     UNSEEN
   }
+
+  /** Returns the state of a service whose main process is alive. */
+  static Service alive(String name, Kind kind, ProcessTable.Stat main, List<Long> pids) {
+    boolean halted = main.state() == 'T';
+    return new Service(
+        name,
+        kind,
+        halted ? Life.DOWN : Life.RUNS,
+        pids,
+        ProcessTable.ageMillis(main),
+        halted ? "its process " + main.pid() + " is halted by a signal" : "runs");
+  }
 }

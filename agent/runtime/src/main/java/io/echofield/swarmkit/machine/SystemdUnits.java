@@ -310,7 +310,7 @@ final class SystemdUnits implements ServiceManager {
     return ProcessTable.stats(pids).stream()
         .filter(stat -> !stat.isDead())
         .findFirst()
-        .map(main -> ProcessTable.service(name, Service.Kind.UNIT, main, pids))
+        .map(main -> Service.alive(name, Service.Kind.UNIT, main, pids))
         .orElseGet(() -> none(name));
   }
 

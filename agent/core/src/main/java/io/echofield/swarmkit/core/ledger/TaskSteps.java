@@ -9,6 +9,10 @@ import java.util.Optional;
  * <p>An empty result means that the step is not legal now. Pure.
  */
 public final class TaskSteps {
+  /** Why a task failed that was running when its node started. */
+  public static final String INTERRUPTED =
+      "interrupted: the node stopped while it ran, outcome unknown";
+
   private TaskSteps() {}
 
   /** Claims a free task, also after a failure while attempts are left. */

@@ -215,7 +215,7 @@ final class ClaimPlanner {
       case RUNNING ->
           mine
               ? new NextStep.Writes(
-                  TaskSteps.failed(task.gen(), task.term(), TaskRunner.INTERRUPTED))
+                  TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED))
               : respect(task, watch, handsFree, now);
       case DONE, CANCELLED -> new NextStep.Rests();
     };

@@ -43,8 +43,6 @@ final class TaskRunner {
    */
   static final long LOOK_AGAIN_MILLIS = 1_000;
 
-  static final String INTERRUPTED = "interrupted: the node stopped while it ran, outcome unknown";
-
   /** The reasons that {@link BacklogGate} gives. */
   private static final List<WaitCode> BACKLOG =
       List.of(

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
@@ -155,7 +156,7 @@ class LeaseTest {
     swarm.run(5_000);
     TaskView view = view(swarm.node(0), task);
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
-    assertThat(view.reason()).isEqualTo(TaskRunner.INTERRUPTED);
+    assertThat(view.reason()).isEqualTo(TaskSteps.INTERRUPTED);
     assertThat(runs(swarm, task)).isEqualTo(1);
   }
 

@@ -121,7 +121,7 @@ final class LaterJournals {
 
   /** Renames the files when all their entries are in the ledger. Nothing reads them any more. */
   void close() throws IOException {
-    String ending = RunChain.ending().replace(RunChain.QUARANTINED, MERGED);
+    String ending = RunChain.ending().replace(RunFiles.QUARANTINED, MERGED);
     for (NumberedFile file : files) {
       file.rename(folder, StoreFolder.name(file.path()).replace(ENDING, ending));
     }

@@ -24,11 +24,8 @@ import java.util.function.Consumer;
  * If neither exists any more, its batches are missing: a hole. One thread.
  */
 final class RunChain {
-  /** Part of the names of quarantined files. */
-  static final String QUARANTINED = ".corrupt-";
-
   private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("'" + QUARANTINED + "'yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
+      DateTimeFormatter.ofPattern("'" + RunFiles.QUARANTINED + "'yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
   private final StoreFolder folder;

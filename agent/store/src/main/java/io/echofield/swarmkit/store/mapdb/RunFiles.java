@@ -16,6 +16,9 @@ import java.util.Optional;
  * is complete.
  */
 record RunFiles(StoreFolder folder) {
+  /** Part of the names of quarantined files. */
+  static final String QUARANTINED = ".corrupt-";
+
   private static final String DATA = ".db";
   private static final String SEAL = ".seal";
 
@@ -100,7 +103,7 @@ record RunFiles(StoreFolder folder) {
   List<Path> quarantined() throws IOException {
     List<Path> quarantined = new ArrayList<>();
     for (Path file : disk().list(folder.runs(), "")) {
-      if (StoreFolder.name(file).contains(DATA + RunChain.QUARANTINED)) {
+      if (StoreFolder.name(file).contains(DATA + QUARANTINED)) {
         quarantined.add(file);
       }
     }
