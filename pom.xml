@@ -150,6 +150,11 @@
       </dependency>
       <dependency>
         <groupId>io.echofield.swarmkit</groupId>
+        <artifactId>echofield-features</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.echofield.swarmkit</groupId>
         <artifactId>echofield-broker-embed</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -28,6 +28,7 @@
     <module>links</module>
     <module>host</module>
     <module>api</module>
+    <module>features</module>
     <module>app</module>
   </modules>
 

@@ -36,6 +36,10 @@
       <artifactId>echofield-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.echofield.swarmkit</groupId>
+      <artifactId>echofield-features</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.inject</groupId>
       <artifactId>guice</artifactId>
       <exclusions>

@@ -28,6 +28,7 @@ class TestsInDocumentsTest {
           "agent/links",
           "agent/host",
           "agent/api",
+          "agent/features",
           "agent/app",
           "broker-embed",
           "tools/cli",

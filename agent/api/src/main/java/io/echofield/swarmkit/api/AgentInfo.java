@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param alarms when a missing machine needs a person
  * @param broker describes the embedded broker: {@code "127.0.0.1:1883 running"}; empty if there is
  *     none
- * @param problems returns what else is wrong with this node, each with a {@link ProblemCode}. Not
+ * @param problems returns what else is wrong with this node, each with a {@code ProblemCode}. Not
  *     called on the node's thread
  * @param dataUse returns what a link moved on the wire; empty if that is not counted. Never blocks
  */

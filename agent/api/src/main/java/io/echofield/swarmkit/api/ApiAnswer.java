@@ -28,7 +28,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
    *
    * @param reason why there is no answer
    */
-  static ApiAnswer unanswered(String call, String reason) {
+  public static ApiAnswer unanswered(String call, String reason) {
     boolean addsTask = call.equals("task.add");
     ApiAnswer answer =
         error(

@@ -21,19 +21,20 @@ public final class Documents {
     link.put("next", "echofield agent run");
   }
 
-  static String time(long wallMillis) {
+  public static String time(long wallMillis) {
     return Instant.ofEpochMilli(wallMillis).toString();
   }
 
   /** Adds {@code since}, unless the clock was not set then. */
-  static void putSince(Map<String, Object> document, long wallMillis) {
+  public static void putSince(Map<String, Object> document, long wallMillis) {
     if (WallTime.isPossible(wallMillis)) {
       document.put("since", time(wallMillis));
     }
   }
 
   /** Adds an age in seconds, unless the clock was not set at that time. */
-  static void putAge(Map<String, Object> row, String field, long wallMillis, long nowMillis) {
+  public static void putAge(
+      Map<String, Object> row, String field, long wallMillis, long nowMillis) {
     if (WallTime.isPossible(wallMillis)) {
       row.put(field, Math.max(0, (nowMillis - wallMillis) / 1_000));
     }

@@ -41,7 +41,7 @@ public final class Lookup {
    *
    * @throws CallRefusal if there is none, or more than one
    */
-  TaskView task(String typed) {
+  public TaskView task(String typed) {
     String prefix = typed.toLowerCase(Locale.ROOT);
     if (!TASK_PREFIX.matcher(prefix).matches()) {
       throw new IllegalArgumentException(
@@ -66,7 +66,7 @@ public final class Lookup {
   }
 
   /** Returns all nodes that this one knows, including itself and removed ones. */
-  Stream<Author> all() {
+  public Stream<Author> all() {
     SortedSet<Author> all = new TreeSet<>(node.roster().revoked().keySet());
     node.roster().members().forEach(member -> all.add(member.author()));
     node.board().peers().forEach(peer -> all.add(peer.author()));
@@ -75,7 +75,7 @@ public final class Lookup {
   }
 
   /** Returns the key IDs of all nodes that have this name or key. Capitals do not matter. */
-  Set<String> keys(String name) {
+  public Set<String> keys(String name) {
     return all()
         .filter(author -> node.nameOf(author).equalsIgnoreCase(name) || isKey(author, name))
         .map(Author::toString)

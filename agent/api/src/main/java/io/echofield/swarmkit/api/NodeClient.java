@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.node.Command;
-import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.StoreRefusedException;
 import java.util.List;
@@ -16,26 +16,26 @@ import java.util.function.Function;
  * Queries and commands the node of this process and waits for its answers. Any thread but the
  * node's own.
  */
-final class NodeClient {
-  static final String MAKE_SPACE = "free disk space, then try again";
+public final class NodeClient {
+  public static final String MAKE_SPACE = "free disk space, then try again";
   private static final String TRY_AGAIN =
       "check whether it was done, then try again: the node reopens its store automatically";
 
   /** Tasks that are read in one step: a few milliseconds of the node's thread. */
-  static final int SLICE_TASKS = 50;
+  public static final int SLICE_TASKS = 50;
 
   private final NodeDriver driver;
 
-  NodeClient(NodeDriver driver) {
+  public NodeClient(NodeDriver driver) {
     this.driver = driver;
   }
 
-  <T> T ask(Function<SwarmNode, T> question) {
+  public <T> T ask(Function<SwarmNode, T> question) {
     return NodeAnswers.await(driver.query(question));
   }
 
   /** Repeats a step until it returns true. The node does other work between the steps. */
-  void untilTrue(Function<SwarmNode, Boolean> step) {
+  public void untilTrue(Function<SwarmNode, Boolean> step) {
     boolean done = false;
     while (!done) {
       done = ask(step);
@@ -43,14 +43,14 @@ final class NodeClient {
   }
 
   /** Reads tasks a few at a time. The node does other work between the steps. */
-  <T> void inSlices(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
+  public <T> void inSlices(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
     for (int from = 0; from < tasks.size(); from += SLICE_TASKS) {
       List<T> slice = tasks.subList(from, Math.min(from + SLICE_TASKS, tasks.size()));
       run(node -> read.accept(node, slice));
     }
   }
 
-  void run(Consumer<SwarmNode> step) {
+  public void run(Consumer<SwarmNode> step) {
     ask(
         node -> {
           step.accept(node);
@@ -59,7 +59,7 @@ final class NodeClient {
   }
 
   /** Returns the answer to a command, with the ID of its task. */
-  ApiAnswer command(Command command, String verb) {
+  public ApiAnswer command(Command command, String verb) {
     Reply.Result result = NodeAnswers.await(driver.command(command));
     if (result instanceof Reply.Refused refused) {
       return ApiAnswer.error(exit(refused.kind()), refused.reason(), next(refused.kind()));
@@ -67,7 +67,7 @@ final class NodeClient {
     return accepted(verb, ((Reply.Accepted) result).task());
   }
 
-  static ApiAnswer accepted(String verb, Optional<TaskId> task) {
+  public static ApiAnswer accepted(String verb, Optional<TaskId> task) {
     return Documents.of(verb).with("id", task.map(TaskId::toString)).ok();
   }
 
@@ -90,7 +90,7 @@ final class NodeClient {
   }
 
   /** Returns the answer for a store that refused to read or write. */
-  static ApiAnswer refused(StoreRefusedException e) {
+  public static ApiAnswer refused(StoreRefusedException e) {
     return switch (e.reason()) {
       case NO_SPACE -> ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), MAKE_SPACE);
       case TOO_LARGE -> ApiAnswer.error(Exit.USAGE, e.getMessage(), "ask for less at once");

@@ -16,19 +16,19 @@ import java.util.stream.Stream;
  * Names nodes in answers: by name, and with the beginning of the key where several nodes have that
  * name. Called on the node's thread, for one answer.
  */
-final class NodeNames {
+public final class NodeNames {
   private final Author self;
   private final Function<Author, String> nameOf;
 
   /** How many known nodes have each name. */
   private final Map<String, Integer> same = new TreeMap<>();
 
-  NodeNames(SwarmNode node) {
+  public NodeNames(SwarmNode node) {
     this(node.self(), node.board().peers().stream().map(Peer::author).toList(), node::nameOf);
   }
 
   /** {@code nameOf}: returns the key ID of a node whose name is unknown. */
-  NodeNames(Author self, Collection<Author> peers, Function<Author, String> nameOf) {
+  public NodeNames(Author self, Collection<Author> peers, Function<Author, String> nameOf) {
     this.self = self;
     this.nameOf = nameOf;
     same.put(nameOf.apply(self), 1);
@@ -36,21 +36,21 @@ final class NodeNames {
   }
 
   /** Returns the names of the swarm's operators, in the order of the roster. */
-  static Stream<String> operators(SwarmNode node) {
+  public static Stream<String> operators(SwarmNode node) {
     return node.roster().members().stream()
         .filter(member -> member.may(Capability.OPERATOR))
         .map(member -> member.name().text());
   }
 
   /** Returns a node's name for a sentence. */
-  String of(Author author) {
+  public String of(Author author) {
     return nameOf.apply(author).equals(author.toString())
         ? "an unknown node (key " + author.brief() + "..)"
         : field(author);
   }
 
   /** Returns a node's name for a JSON field; a node without a known name has its key there. */
-  String field(Author author) {
+  public String field(Author author) {
     String name = nameOf.apply(author);
     return isUnique(author, name) ? name : name + " (key " + author.brief() + "..)";
   }
@@ -59,13 +59,13 @@ final class NodeNames {
    * Returns a node's name for a command that people copy into a shell: its key if the name is not
    * unique, or is not legal. Peers choose their names themselves, so one might contain a command.
    */
-  String typed(Author author) {
+  public String typed(Author author) {
     String name = nameOf.apply(author);
     return isUnique(author, name) && NodeId.isLegal(name) ? name : author.toString();
   }
 
   /** As {@link #typed(Author)}; a node that only the configuration names has no key yet. */
-  String typed(PeerView view) {
+  public String typed(PeerView view) {
     return view.author().map(this::typed).orElse(view.label());
   }
 

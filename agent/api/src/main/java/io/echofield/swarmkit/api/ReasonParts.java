@@ -6,17 +6,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the parts of the words for reasons of tasks, rules and problems. Pure. */
-final class ReasonParts {
+public final class ReasonParts {
   private ReasonParts() {}
 
   /** Returns the words for lists. */
-  static String brief(Reason reason) {
+  public static String brief(Reason reason) {
     String brief = Words.of(reason, "short");
     return brief.isEmpty() ? Words.of(reason) : brief;
   }
 
   /** Returns what to do, first about the reasons within this one; empty if nothing. */
-  static String next(Reason reason) {
+  public static String next(Reason reason) {
     Stream<Reason> within =
         Stream.of("cause", "waits").flatMap(name -> reason.cause(name).stream());
     return Stream.concat(within.map(ReasonParts::next), Stream.of(Words.of(reason, "next")))
@@ -25,14 +25,14 @@ final class ReasonParts {
   }
 
   /** Adds a reason as programs read it. */
-  static void put(Map<String, Object> document, Reason reason) {
+  public static void put(Map<String, Object> document, Reason reason) {
     document.put("code", reason.code().word());
     document.put("fields", Words.fields(reason));
     put(document, Words.COMMAND, reason.cause("waits").orElse(reason));
   }
 
   /** Adds a part of the words under its name, if the reason has it. */
-  static void put(Map<String, Object> document, String part, Reason reason) {
+  public static void put(Map<String, Object> document, String part, Reason reason) {
     String text = Words.of(reason, part);
     if (!text.isEmpty()) {
       document.put(part, text);

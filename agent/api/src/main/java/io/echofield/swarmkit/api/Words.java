@@ -35,7 +35,7 @@ public final class Words {
   private static final boolean SHOWS_CODES = "codes".equals(System.getenv("ECHOFIELD_WORDS"));
 
   /** The part that people copy; it is no sentence. */
-  static final String COMMAND = "command";
+  public static final String COMMAND = "command";
 
   private static final int NAMES_MAX = 12;
   private static final Pattern FIELD = Pattern.compile("\\{(\\w+)(?:\\|([^|}]*)\\|([^|}]*))?}");
@@ -58,7 +58,7 @@ public final class Words {
   }
 
   /** Returns the fields for JSON: times as in ISO 8601, spans in seconds. */
-  static Map<String, Object> fields(Reason reason) {
+  public static Map<String, Object> fields(Reason reason) {
     Map<String, Object> fields = new LinkedHashMap<>();
     reason.fields().forEach((name, value) -> fields.put(name, field(value)));
     return fields;

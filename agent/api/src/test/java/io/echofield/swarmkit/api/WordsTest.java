@@ -3,6 +3,8 @@ package io.echofield.swarmkit.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.api.problem.Phrase;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.io.IOException;
 import java.io.InputStream;

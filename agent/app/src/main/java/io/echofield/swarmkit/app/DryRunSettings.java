@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.Action;

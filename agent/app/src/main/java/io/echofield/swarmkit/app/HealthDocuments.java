@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.FarNode;
+import io.echofield.swarmkit.core.node.event.FarNode;
 import io.echofield.swarmkit.driver.HealthText;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.ApiServer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.app.events.EventFeed;
 import io.echofield.swarmkit.app.events.EventStreams;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.app.page.PageHost;
-import io.echofield.swarmkit.app.page.ReaderKey;
+import io.echofield.swarmkit.feature.dashboard.PageHost;
+import io.echofield.swarmkit.feature.dashboard.ReaderKey;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import java.io.IOException;

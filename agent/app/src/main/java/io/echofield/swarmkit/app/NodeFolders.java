@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.machine.FolderDisk;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

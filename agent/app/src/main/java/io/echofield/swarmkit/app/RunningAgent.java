@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.HttpAgentCalls;
+import io.echofield.swarmkit.api.call.HttpAgentCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.core.id.NodeId;

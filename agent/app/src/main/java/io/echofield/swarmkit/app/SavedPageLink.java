@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.app.agents.PrivateText;
-import io.echofield.swarmkit.app.page.ReaderKey;
+import io.echofield.swarmkit.feature.dashboard.ReaderKey;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.store.ContinuityKeeper;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
-import io.echofield.swarmkit.store.mapdb.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import jakarta.inject.Singleton;
 
 /** Binds the durable ledger and its continuity record. */

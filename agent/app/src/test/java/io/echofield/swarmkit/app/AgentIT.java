@@ -9,7 +9,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.fixtures.Mosquitto;
-import io.echofield.swarmkit.store.mapdb.FolderLock;
+import io.echofield.swarmkit.store.mapdb.disk.FolderLock;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.ProbePlugin;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
 
 /**
  * Port: examines the node after each batch, when everything so far is durable, and acts through the

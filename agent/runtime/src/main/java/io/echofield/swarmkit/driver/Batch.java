@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Continuity;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Outcome;
-import io.echofield.swarmkit.core.node.Reply;
-import io.echofield.swarmkit.core.node.Send;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Continuity;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.node.event.Send;
+import io.echofield.swarmkit.core.node.event.Write;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

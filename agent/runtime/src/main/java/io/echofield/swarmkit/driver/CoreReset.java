@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Restored;
+import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.store.StoreException;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.driver;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.FarNode;
+import io.echofield.swarmkit.core.node.event.FarNode;
 import java.util.Optional;
 
 /** Port: renders a node's health as JSON for operators and standard tools. Any thread. */

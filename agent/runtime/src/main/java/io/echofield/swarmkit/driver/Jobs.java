@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.util.function.Consumer;
 import java.util.function.Function;
 

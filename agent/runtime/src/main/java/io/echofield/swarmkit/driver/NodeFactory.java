@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.ledger.LedgerReader;
-import io.echofield.swarmkit.core.node.ContinuityFound;
-import io.echofield.swarmkit.core.node.Restored;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Restored;
 
 /** Builds the core from a store's content and the continuity record beside it. */
 public interface NodeFactory {

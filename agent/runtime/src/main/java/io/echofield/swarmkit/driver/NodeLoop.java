@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.driver;
 
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.util.function.Function;
 
 /** What an item of the inbox may do on the node's thread. */

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.ReadOnly;
-import io.echofield.swarmkit.core.node.Restored;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.store.NodeStore;

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.heal.ActionRun;
 import io.echofield.swarmkit.core.heal.EpisodeState;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.ledger.LogState;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import java.util.List;
 
 /**

@@ -27,7 +27,7 @@ public final class KernelFiles {
     return text(file, FILE_BYTES_MAX);
   }
 
-  static Optional<String> text(Path file, int bytesMax) {
+  public static Optional<String> text(Path file, int bytesMax) {
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(new String(in.readNBytes(bytesMax), StandardCharsets.UTF_8));
     } catch (IOException e) {
@@ -47,7 +47,7 @@ public final class KernelFiles {
   }
 
   /** Reads a table whose columns are separated by blanks. */
-  static List<String[]> rows(Path file) {
+  public static List<String[]> rows(Path file) {
     return whole(file).lines().map(line -> line.strip().split("\\s+")).toList();
   }
 

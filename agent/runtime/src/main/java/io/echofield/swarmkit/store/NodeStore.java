@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.store;
 
 import io.echofield.swarmkit.core.ledger.LedgerReader;
-import io.echofield.swarmkit.core.node.Restored;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import java.util.List;
 
 /** Port: stores everything durable of one node. One thread, except {@link #close}. */

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.wire.v1.Append;
 import io.echofield.swarmkit.wire.v1.Change;
 import io.echofield.swarmkit.wire.v1.Counter;

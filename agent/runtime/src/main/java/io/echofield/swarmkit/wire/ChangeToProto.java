@@ -2,7 +2,7 @@ package io.echofield.swarmkit.wire;
 
 import com.google.protobuf.ByteString;
 import io.echofield.swarmkit.core.id.EntryId;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.wire.v1.Append;
 import io.echofield.swarmkit.wire.v1.Change;
 import io.echofield.swarmkit.wire.v1.Counter;

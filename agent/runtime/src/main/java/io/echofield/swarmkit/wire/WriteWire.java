@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.wire.v1.Batch;
 import io.echofield.swarmkit.wire.v1.Change;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import org.junit.jupiter.api.Test;
 
 class ClocksTest {

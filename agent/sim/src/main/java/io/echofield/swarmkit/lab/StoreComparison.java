@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.Restored;
+import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Spec;
-import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.testkit;
 
-import io.echofield.swarmkit.core.node.Continuity;
-import io.echofield.swarmkit.core.node.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Continuity;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.store.ContinuityKeeper;
 import java.io.IOException;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import io.echofield.swarmkit.wire.WriteWire;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.net.InetAddress;

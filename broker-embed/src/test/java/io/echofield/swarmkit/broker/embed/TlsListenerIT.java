@@ -11,7 +11,7 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import java.net.InetAddress;
 import java.net.ServerSocket;

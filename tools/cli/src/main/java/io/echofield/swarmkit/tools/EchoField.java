@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
 import io.echofield.swarmkit.app.root.RootSetup;
-import io.echofield.swarmkit.tools.cli.CommandLineRun;
-import io.echofield.swarmkit.tools.cli.LogLines;
-import io.echofield.swarmkit.tools.cli.PlainRun;
+import io.echofield.swarmkit.tools.cli.agent.LogLines;
+import io.echofield.swarmkit.tools.cli.agent.PlainRun;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.security.OwnedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.app.agents;
 
 import io.echofield.swarmkit.app.membership.keys.Secrets;
+import io.echofield.swarmkit.security.OwnedText;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.ledger.ContinuityText;
 import io.echofield.swarmkit.app.ledger.MachineMarks;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

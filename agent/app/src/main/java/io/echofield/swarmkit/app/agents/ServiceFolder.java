@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.agents;
 
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

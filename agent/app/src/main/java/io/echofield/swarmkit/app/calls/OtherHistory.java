@@ -2,13 +2,13 @@ package io.echofield.swarmkit.app.calls;
 
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.app.AgentNode;
-import io.echofield.swarmkit.app.history.CopyReport;
-import io.echofield.swarmkit.app.history.HistoryCopy;
-import io.echofield.swarmkit.app.history.HistoryExchange;
-import io.echofield.swarmkit.app.history.HistoryGap;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.history.CopyReport;
+import io.echofield.swarmkit.feature.history.HistoryCopy;
+import io.echofield.swarmkit.feature.history.HistoryExchange;
+import io.echofield.swarmkit.feature.history.HistoryGap;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

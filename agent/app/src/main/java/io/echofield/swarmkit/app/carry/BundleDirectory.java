@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.link.drop.SharedPermissions;
 import io.echofield.swarmkit.store.FolderSync;
-import io.echofield.swarmkit.store.mapdb.Progress;
+import io.echofield.swarmkit.store.Progress;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.store.mapdb.Progress;
+import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.wire.BundleManifest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.security.Ed25519Verifier;
-import io.echofield.swarmkit.store.mapdb.Progress;
+import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.wire.BundleCheck;
 import io.echofield.swarmkit.wire.BundleHead;
 import io.echofield.swarmkit.wire.BundlePiece;

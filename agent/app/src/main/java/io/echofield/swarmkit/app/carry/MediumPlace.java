@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.carry;
 
-import io.echofield.swarmkit.machine.MountTable;
+import io.echofield.swarmkit.machine.mount.MountTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

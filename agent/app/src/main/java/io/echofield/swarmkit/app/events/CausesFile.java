@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app.events;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.api.FleetHistory.Kept;
-import io.echofield.swarmkit.api.FleetHistory.Spell;
-import io.echofield.swarmkit.app.agents.PrivateText;
+import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
+import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

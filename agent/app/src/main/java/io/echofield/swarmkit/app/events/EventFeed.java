@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.TaskChanges;
+import io.echofield.swarmkit.api.task.TaskChanges;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

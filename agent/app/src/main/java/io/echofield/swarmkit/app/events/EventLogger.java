@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.events;
 
-import io.echofield.swarmkit.api.AgentApi;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.FleetHistory;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.AgentApi;
+import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.app.jobs;
 
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.text.Reason;

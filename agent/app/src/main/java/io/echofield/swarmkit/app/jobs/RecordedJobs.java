@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.jobs;
 
-import io.echofield.swarmkit.app.history.HealthHistory;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.history.HealthHistory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 

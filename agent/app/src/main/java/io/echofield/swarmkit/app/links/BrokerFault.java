@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.machine.PortUser;
+import io.echofield.swarmkit.machine.network.PortUser;
 import java.util.Optional;
 
 /** Says why the node's own broker does not run. */

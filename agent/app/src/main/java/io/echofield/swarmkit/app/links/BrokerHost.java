@@ -24,7 +24,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
-import io.echofield.swarmkit.machine.PortUser;
+import io.echofield.swarmkit.machine.network.PortUser;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;

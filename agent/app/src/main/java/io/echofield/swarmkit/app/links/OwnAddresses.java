@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.machine.OwnNetworks;
+import io.echofield.swarmkit.machine.network.OwnNetworks;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

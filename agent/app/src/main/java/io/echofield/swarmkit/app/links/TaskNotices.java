@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.NodeAnswers;
-import io.echofield.swarmkit.api.TaskChanges;
+import io.echofield.swarmkit.api.task.TaskChanges;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;

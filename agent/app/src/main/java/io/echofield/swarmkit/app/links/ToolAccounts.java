@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.ToolRules;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

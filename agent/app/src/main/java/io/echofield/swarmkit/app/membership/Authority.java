@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  */
 public final class Authority {
   /** Capabilities of the member that created the swarm or took it over. */
-  static final List<Capability> OPERATOR =
+  public static final List<Capability> OPERATOR =
       List.of(Capability.R0, Capability.R1, Capability.R2, Capability.R3, Capability.OPERATOR);
 
   private static final List<Capability> MEMBER = List.of(Capability.R0, Capability.R1);
@@ -69,7 +69,7 @@ public final class Authority {
    *
    * @throws AgentException if this node was removed
    */
-  void requireMember() throws AgentException {
+  public void requireMember() throws AgentException {
     if (hasLeft()) {
       throw new AgentException(
           Exit.DENIED,
@@ -83,7 +83,7 @@ public final class Authority {
    *
    * @throws AgentException if this node does not have it, or is not a member
    */
-  Ed25519Signer signer() throws AgentException, KeyException {
+  public Ed25519Signer signer() throws AgentException, KeyException {
     requireMember();
     return kept()
         .orElseThrow(
@@ -96,7 +96,7 @@ public final class Authority {
   }
 
   /** Returns whether this node has the authority's key. */
-  boolean isHere() throws KeyException {
+  public boolean isHere() throws KeyException {
     return kept().isPresent();
   }
 
@@ -117,7 +117,7 @@ public final class Authority {
   }
 
   /** Returns the key of another machine that already has this name. */
-  Optional<String> takenBy(NodeId name, Author author) {
+  public Optional<String> takenBy(NodeId name, Author author) {
     return named(name)
         .filter(each -> !each.author().equals(author))
         .map(each -> each.author().toString());
@@ -133,12 +133,12 @@ public final class Authority {
    * @throws AgentException if this node has no authority
    * @throws KeyException if the ledger refuses writes
    */
-  void admit(NodeId name, Bytes publicKey) throws AgentException, KeyException {
+  public void admit(NodeId name, Bytes publicKey) throws AgentException, KeyException {
     enter(name, publicKey, MEMBER);
   }
 
   /** Makes a member an operator, durably. */
-  void promote(NodeId name, Bytes publicKey) throws AgentException, KeyException {
+  public void promote(NodeId name, Bytes publicKey) throws AgentException, KeyException {
     enter(name, publicKey, OPERATOR);
   }
 
@@ -162,13 +162,13 @@ public final class Authority {
    *
    * @return the version of the roster
    */
-  long remove(Author author) throws AgentException, KeyException {
+  public long remove(Author author) throws AgentException, KeyException {
     return change(
         node -> RosterChange.remove(new RosterItem.Revoke(author, node.ledger().headsOf(author))));
   }
 
   /** Changes the swarm's key and returns the new version of the roster. */
-  long rotate() throws AgentException, KeyException {
+  public long rotate() throws AgentException, KeyException {
     return change(node -> RosterChange.rotate());
   }
 

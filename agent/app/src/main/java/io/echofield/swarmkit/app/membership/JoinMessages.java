@@ -20,13 +20,13 @@ import java.util.Optional;
  * <p>The request is signed with the machine's key, over a domain string, the invitation's ID and
  * the public key. So nobody can register another machine's key.
  */
-final class JoinMessages {
+public final class JoinMessages {
   private static final Bytes DOMAIN =
       Bytes.copyOf("echofield join v1\0".getBytes(StandardCharsets.US_ASCII));
 
   private JoinMessages() {}
 
-  static EnrolMessage.JoinRequest request(
+  public static EnrolMessage.JoinRequest request(
       Invitation invitation,
       NodeId name,
       Optional<SwarmId> swarm,
@@ -76,7 +76,7 @@ final class JoinMessages {
    * Returns the inviting node's answer; empty if it is for another machine or request, or not
    * authentic.
    */
-  static Optional<EnrolMessage.Grant> grant(
+  public static Optional<EnrolMessage.Grant> grant(
       Invitation invitation,
       EnrolMessage.JoinRequest request,
       Signer self,

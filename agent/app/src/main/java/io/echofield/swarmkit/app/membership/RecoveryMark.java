@@ -3,20 +3,20 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.FileErrors;
-import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
 /** Marks in a keys folder that the swarm's recovery file was written. */
-final class RecoveryMark {
-  static final String NAME = "recovery.written";
+public final class RecoveryMark {
+  public static final String NAME = "recovery.written";
 
   private RecoveryMark() {}
 
-  static void set(Path keys) throws AgentException {
+  public static void set(Path keys) throws AgentException {
     Path file = keys.resolve(NAME);
     try {
       PrivateText.write(file, Instant.now() + "\n");
@@ -30,7 +30,7 @@ final class RecoveryMark {
   }
 
   /** Returns whether only this node can change the roster and no recovery file exists. */
-  static boolean isMissing(Path keys) {
+  public static boolean isMissing(Path keys) {
     return Files.exists(keys.resolve(NewSwarm.AUTHORITY_FILE))
         && Files.notExists(keys.resolve(NAME));
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.notices;
 
-import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.api.problem.ReadingReasons;
 import io.echofield.swarmkit.core.alarm.Alert;
 import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Incident;

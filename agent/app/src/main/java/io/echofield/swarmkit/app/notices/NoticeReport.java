@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.notices;
 
-import io.echofield.swarmkit.api.ProblemCode;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
 import java.util.Map;

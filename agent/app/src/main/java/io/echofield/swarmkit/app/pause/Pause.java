@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.pause;
 
 import io.echofield.swarmkit.api.PointInTime;
-import io.echofield.swarmkit.api.ReadingReasons;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.problem.ReadingReasons;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;

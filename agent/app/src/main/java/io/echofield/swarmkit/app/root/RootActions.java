@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.root;
 
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.root;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
 import java.io.InputStream;

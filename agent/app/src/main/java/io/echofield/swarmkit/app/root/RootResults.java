@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.Closeable;

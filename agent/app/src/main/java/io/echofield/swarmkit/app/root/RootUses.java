@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.settings;
 
-import io.echofield.swarmkit.core.node.NodeSettings;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 
 /** Limits that options and files share. A value beyond a limit is a fault. */
 public final class Bounds {

@@ -28,7 +28,7 @@ import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.NodeSettings;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;

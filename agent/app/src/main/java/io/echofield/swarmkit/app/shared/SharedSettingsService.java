@@ -1,16 +1,16 @@
 package io.echofield.swarmkit.app.shared;
 
 import io.echofield.swarmkit.api.NodeAnswers;
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.Plugins;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.node.Command;
-import io.echofield.swarmkit.core.node.Reply;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.traffic;
 
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.time.WallTime;
 import java.time.Duration;
 import java.time.Instant;

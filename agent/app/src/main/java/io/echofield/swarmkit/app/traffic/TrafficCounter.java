@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.traffic;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.traffic.TrafficMeter.Kept;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.DataUse;

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.app.traffic;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.app.traffic.TrafficMeter.Kept;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

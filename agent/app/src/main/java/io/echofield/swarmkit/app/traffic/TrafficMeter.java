@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.traffic;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.link.DataUse;

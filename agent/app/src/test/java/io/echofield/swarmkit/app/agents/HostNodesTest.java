@@ -10,7 +10,7 @@ import io.echofield.swarmkit.app.ledger.MachineMarks;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.Continuity;
+import io.echofield.swarmkit.core.node.event.Continuity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

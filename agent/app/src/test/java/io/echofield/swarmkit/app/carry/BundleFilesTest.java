@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.Ed25519Verifier;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.FleetHistory.Kept;
-import io.echofield.swarmkit.api.FleetHistory.Spell;
+import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
+import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.history;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.feature.history.HealthHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 /** Writes the history of a machine whose web server was down for an hour, a day before the end. */
 public final class PastDays {
   public static final long DAY = 86_400_000;
-  static final long HOUR = 3_600_000;
+  public static final long HOUR = 3_600_000;
   private static final long CYCLE = 60_000;
 
   private PastDays() {}
@@ -26,7 +27,7 @@ public final class PastDays {
     }
   }
 
-  static void feed(HealthHistory history, int days, long endMillis) throws IOException {
+  public static void feed(HealthHistory history, int days, long endMillis) throws IOException {
     Random random = new Random(7);
     for (long ago = days * DAY; ago > 0; ago -= CYCLE) {
       boolean down = ago <= DAY && ago > DAY - HOUR;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.broker.BrokerException;
-import io.echofield.swarmkit.machine.PortUser;
+import io.echofield.swarmkit.machine.network.PortUser;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.notices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.fixtures.WebStandIn;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.host.AliveCall;

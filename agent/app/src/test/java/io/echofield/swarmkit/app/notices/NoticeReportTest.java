@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.notices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

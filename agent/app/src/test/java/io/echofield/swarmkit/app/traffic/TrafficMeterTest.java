@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Tariff;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.Collection;

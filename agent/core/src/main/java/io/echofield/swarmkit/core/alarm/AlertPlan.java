@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.alarm;
 
-import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.event.Command;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

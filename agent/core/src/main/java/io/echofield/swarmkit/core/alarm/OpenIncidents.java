@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.event.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.alarm;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.core.node.Command;
+import io.echofield.swarmkit.core.node.event.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

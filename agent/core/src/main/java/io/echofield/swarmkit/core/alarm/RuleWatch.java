@@ -2,9 +2,9 @@ package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.node.Command;
-import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;

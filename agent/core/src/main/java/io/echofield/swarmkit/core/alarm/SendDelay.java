@@ -2,8 +2,8 @@ package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.node.Now;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.LinkView;
 import java.util.NavigableSet;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.alarm;
 
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import java.util.ArrayList;
 import java.util.List;
 

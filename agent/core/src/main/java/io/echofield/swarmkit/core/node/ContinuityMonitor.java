@@ -1,6 +1,14 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.node.context.ContinuityCheck;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Continuity;
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
@@ -13,7 +21,7 @@ import java.util.Optional;
  * record is written. It therefore also keeps the previous nonce, so that a crash in between does
  * not look like a restored folder. One thread.
  */
-final class ContinuityMonitor {
+public final class ContinuityMonitor {
   /**
    * The nonce is renewed this often, so that a copy of a running node's folder differs from its
    * later state.
@@ -21,7 +29,7 @@ final class ContinuityMonitor {
   static final long RENEW_MILLIS = 3_600_000;
 
   /** How long a notice is shown, by the wall clock. */
-  static final long NOTICE_MILLIS = 86_400_000;
+  public static final long NOTICE_MILLIS = 86_400_000;
 
   // fixed
   private final NodeContext node;

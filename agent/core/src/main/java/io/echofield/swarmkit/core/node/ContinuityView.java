@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import java.util.Optional;
 
 /**

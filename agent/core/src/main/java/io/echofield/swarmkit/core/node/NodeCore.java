@@ -2,6 +2,17 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.peer.CardMonitor;
+import io.echofield.swarmkit.core.node.peer.FarNodeMonitor;
+import io.echofield.swarmkit.core.node.peer.FeedSummary;
+import io.echofield.swarmkit.core.node.peer.PeerTracker;
+import io.echofield.swarmkit.core.node.peer.RadioGateway;
 import java.util.Optional;
 
 /** Builds the parts of a node, connects them, and shuts them down. One thread. */

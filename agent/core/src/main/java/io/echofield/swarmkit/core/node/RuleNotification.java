@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.event.Command;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -10,6 +10,15 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
+import io.echofield.swarmkit.core.node.claim.LeaseTable;
+import io.echofield.swarmkit.core.node.claim.LeaseView;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.context.NextStep;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -43,7 +52,7 @@ final class TaskRunner {
    */
   static final long LOOK_AGAIN_MILLIS = 1_000;
 
-  /** The reasons that {@link BacklogGate} gives. */
+  /** The reasons that {@code BacklogGate} gives. */
   private static final List<WaitCode> BACKLOG =
       List.of(
           WaitCode.WAIT_CATCH_UP,

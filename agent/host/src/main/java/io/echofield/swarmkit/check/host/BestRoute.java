@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.machine.KernelFiles;
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

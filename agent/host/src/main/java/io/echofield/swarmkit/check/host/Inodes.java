@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.check.host;
 import com.sun.management.OperatingSystemMXBean;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.service.Services;
 
 /**
  * A service of this machine that is checked.

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.machine.MountTable;
+import io.echofield.swarmkit.machine.mount.MountTable;
 import java.nio.file.Path;
 import java.util.Optional;
 

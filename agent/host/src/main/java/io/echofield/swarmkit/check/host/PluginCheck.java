@@ -4,7 +4,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

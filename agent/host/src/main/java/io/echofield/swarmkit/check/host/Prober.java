@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.machine.Daemons;
-import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.machine.KernelFiles;
-import io.echofield.swarmkit.machine.Service;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.service.Service;
+import io.echofield.swarmkit.machine.service.Services;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.machine.FolderDisk;
 import io.echofield.swarmkit.machine.HangGuard;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
-import io.echofield.swarmkit.machine.Service;
+import io.echofield.swarmkit.machine.service.Service;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;

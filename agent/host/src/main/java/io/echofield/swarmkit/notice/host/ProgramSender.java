@@ -2,7 +2,7 @@ package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeSender;

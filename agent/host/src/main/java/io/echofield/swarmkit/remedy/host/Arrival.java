@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.machine.FileClock;
+import io.echofield.swarmkit.machine.process.FileClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

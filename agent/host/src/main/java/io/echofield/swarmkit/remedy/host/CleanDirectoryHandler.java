@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.time.WallTime;
-import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.File;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.TopProcesses;
+import io.echofield.swarmkit.machine.process.TopProcesses;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;

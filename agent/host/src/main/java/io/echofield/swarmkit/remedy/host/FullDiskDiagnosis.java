@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.machine.KernelFiles;
-import io.echofield.swarmkit.machine.OpenFiles;
+import io.echofield.swarmkit.machine.process.OpenFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

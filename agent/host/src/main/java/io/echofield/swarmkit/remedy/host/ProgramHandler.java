@@ -2,8 +2,8 @@ package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
-import io.echofield.swarmkit.machine.Program;
 import io.echofield.swarmkit.machine.RootFiles;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.machine.Interfaces;
-import io.echofield.swarmkit.machine.Service;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.network.Interfaces;
+import io.echofield.swarmkit.machine.service.Service;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.machine.Program;
+import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.FileClock;
-import io.echofield.swarmkit.machine.OpenFiles;
+import io.echofield.swarmkit.machine.process.FileClock;
+import io.echofield.swarmkit.machine.process.OpenFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

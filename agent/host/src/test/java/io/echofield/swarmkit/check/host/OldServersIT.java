@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.FreePort;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.check.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.machine.Service;
+import io.echofield.swarmkit.machine.service.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.fixtures.TestMachine;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.remedy.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;

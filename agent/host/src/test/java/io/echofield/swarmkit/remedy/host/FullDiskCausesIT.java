@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.Mounts;
+import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.fixtures.TestMachine;
-import io.echofield.swarmkit.machine.Interfaces;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.network.Interfaces;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.testing.Needs;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.drop;
 
-import io.echofield.swarmkit.machine.FolderDisk;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
 
 /** The disk of a shared folder is not mounted. */

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.drop;
 
-import io.echofield.swarmkit.machine.FolderDisk;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;

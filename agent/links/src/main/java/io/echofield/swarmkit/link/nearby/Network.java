@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.nearby;
 
-import io.echofield.swarmkit.machine.OwnNetworks;
+import io.echofield.swarmkit.machine.network.OwnNetworks;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Arrays;

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.io.InputStream;

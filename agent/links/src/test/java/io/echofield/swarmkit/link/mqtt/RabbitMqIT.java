@@ -17,7 +17,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.mqtt.BrokerProbe.Finding;
 import io.echofield.swarmkit.link.mqtt.BrokerProbe.Verdict;
 import io.echofield.swarmkit.link.tls.Tls;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;

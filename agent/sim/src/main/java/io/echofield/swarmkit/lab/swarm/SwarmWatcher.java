@@ -3,9 +3,9 @@ package io.echofield.swarmkit.lab.swarm;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Outcome;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.sync.Channel;
 
 /**

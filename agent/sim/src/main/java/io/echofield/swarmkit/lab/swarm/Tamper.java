@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.lab.swarm;
 
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.NodeParts;
-import io.echofield.swarmkit.core.node.Outcome;
+import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
 
 /**
  * Plants faults around a node, to test that a checker detects them: replaces parts, events and

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.FarNode;
+import io.echofield.swarmkit.core.node.event.FarNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;

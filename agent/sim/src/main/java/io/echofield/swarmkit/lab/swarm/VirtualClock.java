@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.lab.swarm;
 
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Now;
 
 /**
  * The clocks of one node: a wall clock that may be wrong, and a monotonic one that starts with each

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.lab.swarm;
 
-import io.echofield.swarmkit.core.node.Continuity;
-import io.echofield.swarmkit.core.node.ContinuityFound;
-import io.echofield.swarmkit.core.node.Restored;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Continuity;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

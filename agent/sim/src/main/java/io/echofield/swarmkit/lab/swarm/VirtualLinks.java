@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.FarNode;
-import io.echofield.swarmkit.core.node.Now;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.lab.swarm;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import java.util.List;
 
 /** What a node's checks measure, and how its actions end. */

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.CrashPoint;

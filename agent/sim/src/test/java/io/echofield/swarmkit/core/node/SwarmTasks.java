@@ -5,6 +5,10 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.claim.LeaseTable;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.Comparator;
@@ -13,20 +17,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Adds any-node tasks and finds out which nodes ran them. */
-final class SwarmTasks {
-  static final long MINUTE = 60_000;
+public final class SwarmTasks {
+  public static final long MINUTE = 60_000;
 
   /** A lease and both margins: a claim is respected for no longer. */
-  static final long LEASE_OVER_MILLIS =
+  public static final long LEASE_OVER_MILLIS =
       NodeSettings.LEASE_MILLIS + NodeSettings.LEASE_MILLIS / LeaseTable.MARGIN_PART;
 
   private SwarmTasks() {}
 
-  static TaskId addAny(VirtualNode node, String action) {
+  public static TaskId addAny(VirtualNode node, String action) {
     return add(node, action, 1, false);
   }
 
-  static TaskId add(VirtualNode node, String action, int attemptsMax, boolean exclusive) {
+  public static TaskId add(VirtualNode node, String action, int attemptsMax, boolean exclusive) {
     Command.AddTask add =
         new Command.AddTask(
             new ActionName(action),
@@ -40,7 +44,7 @@ final class SwarmTasks {
     return accepted(node, add);
   }
 
-  static TaskId addLabelled(VirtualNode node, String label) {
+  public static TaskId addLabelled(VirtualNode node, String label) {
     return accepted(
         node,
         new Command.AddTask(
@@ -54,7 +58,7 @@ final class SwarmTasks {
             Optional.empty()));
   }
 
-  static TaskId accepted(VirtualNode node, Command command) {
+  public static TaskId accepted(VirtualNode node, Command command) {
     Reply.Result result = node.command(command).orElseThrow();
     if (result instanceof Reply.Accepted accepted) {
       return accepted.task().orElseThrow();
@@ -62,24 +66,24 @@ final class SwarmTasks {
     throw new AssertionError(result);
   }
 
-  static Reply.Refused refused(VirtualNode node, Command command) {
+  public static Reply.Refused refused(VirtualNode node, Command command) {
     return (Reply.Refused) node.command(command).orElseThrow();
   }
 
-  static TaskView view(VirtualNode node, TaskId task) {
+  public static TaskView view(VirtualNode node, TaskId task) {
     return node.task(task).orElseThrow();
   }
 
-  static boolean is(VirtualNode node, TaskId task, TaskStatus status) {
+  public static boolean is(VirtualNode node, TaskId task, TaskStatus status) {
     return node.task(task).filter(view -> view.status() == status).isPresent();
   }
 
   /** Returns how often its action was started, on all nodes. */
-  static long runs(VirtualSwarm swarm, TaskId task) {
+  public static long runs(VirtualSwarm swarm, TaskId task) {
     return swarm.nodes().stream().mapToLong(node -> runs(node, task)).sum();
   }
 
-  static long runs(VirtualNode node, TaskId task) {
+  public static long runs(VirtualNode node, TaskId task) {
     return node.executed.stream().filter(job -> job.task().equals(task)).count();
   }
 

@@ -2,16 +2,34 @@ package io.echofield.swarmkit.store.mapdb;
 
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
-import io.echofield.swarmkit.core.node.Restored;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.disk.FolderLock;
 import io.echofield.swarmkit.store.mapdb.disk.NoSpaceException;
 import io.echofield.swarmkit.store.mapdb.disk.ReadableDisk;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
+import io.echofield.swarmkit.store.mapdb.recovery.LaterJournals;
+import io.echofield.swarmkit.store.mapdb.recovery.LostParts;
+import io.echofield.swarmkit.store.mapdb.recovery.ReadableFrom;
+import io.echofield.swarmkit.store.mapdb.recovery.Recovery;
+import io.echofield.swarmkit.store.mapdb.recovery.Salvage;
+import io.echofield.swarmkit.store.mapdb.run.BatchRange;
+import io.echofield.swarmkit.store.mapdb.run.Compactor;
+import io.echofield.swarmkit.store.mapdb.run.Run;
+import io.echofield.swarmkit.store.mapdb.run.RunFiles;
+import io.echofield.swarmkit.store.mapdb.table.MapDbLedger;
+import io.echofield.swarmkit.store.mapdb.table.RestoredState;
+import io.echofield.swarmkit.store.mapdb.table.Tables;
+import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +95,7 @@ public final class MapDbStore implements NodeStore {
     this(folder, codec, settings, disk, background, ReadableFrom::of);
   }
 
-  MapDbStore(
+  public MapDbStore(
       Path folder,
       EntryCodec codec,
       StoreSettings settings,

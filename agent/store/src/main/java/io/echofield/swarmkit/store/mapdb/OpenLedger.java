@@ -1,6 +1,17 @@
 package io.echofield.swarmkit.store.mapdb;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.store.mapdb.cell.Memtable;
+import io.echofield.swarmkit.store.mapdb.journal.Journal;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.recovery.Recovery;
+import io.echofield.swarmkit.store.mapdb.run.BatchRange;
+import io.echofield.swarmkit.store.mapdb.run.Compactor;
+import io.echofield.swarmkit.store.mapdb.run.Flush;
+import io.echofield.swarmkit.store.mapdb.run.Run;
+import io.echofield.swarmkit.store.mapdb.run.RunBuilder;
+import io.echofield.swarmkit.store.mapdb.run.RunFiles;
+import io.echofield.swarmkit.store.mapdb.table.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

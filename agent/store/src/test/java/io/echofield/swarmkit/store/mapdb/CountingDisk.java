@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Uses the real file system; the n-th changing operation and all later ones fail. */
-final class CountingDisk extends ForwardingDisk {
+public final class CountingDisk extends ForwardingDisk {
   private int left = Integer.MAX_VALUE;
 
-  CountingDisk() {
+  public CountingDisk() {
     super(Disk.real());
   }
 
-  void failAfter(int operations) {
+  public void failAfter(int operations) {
     left = operations;
   }
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Copies, lists and damages the files of a store in tests. */
-final class Folders {
+public final class Folders {
   private Folders() {}
 
   /** Copies a folder in its current state, as a crash at this moment would leave it. */
-  static Path copy(Path from, Path to) throws IOException {
+  public static Path copy(Path from, Path to) throws IOException {
     for (Path file : all(from)) {
       Path target = to.resolve(from.relativize(file).toString());
       if (Files.isDirectory(file)) {
@@ -26,13 +26,13 @@ final class Folders {
   }
 
   /** Returns all files that are not empty, sorted by name. */
-  static List<Path> files(Path folder) throws IOException {
+  public static List<Path> files(Path folder) throws IOException {
     return all(folder).stream()
         .filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0)
         .toList();
   }
 
-  static Path only(Path folder, String suffix) throws IOException {
+  public static Path only(Path folder, String suffix) throws IOException {
     List<Path> found = Disk.real().list(folder, suffix);
     if (found.size() != 1) {
       throw new IllegalStateException("expected one file *" + suffix + " but found " + found);
@@ -40,12 +40,12 @@ final class Folders {
     return found.get(0);
   }
 
-  static Path last(Path folder, String suffix) throws IOException {
+  public static Path last(Path folder, String suffix) throws IOException {
     List<Path> found = Disk.real().list(folder, suffix);
     return found.get(found.size() - 1);
   }
 
-  static void flip(Path file, long at, int bit) throws IOException {
+  public static void flip(Path file, long at, int bit) throws IOException {
     try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
       content.seek(at);
       int value = content.read();

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.store.mapdb;
 
 import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

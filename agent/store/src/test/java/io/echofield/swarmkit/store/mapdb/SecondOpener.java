@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb;
 
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.nio.file.Path;
 

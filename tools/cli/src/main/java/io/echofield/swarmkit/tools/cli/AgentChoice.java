@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Finds the agent of this machine that the user means, or the settings of a node that is not
  * running.
  */
-final class AgentChoice {
+public final class AgentChoice {
   /** A machine that is busy with other things answers late. */
   private static final int DEMO_TIMEOUT_MILLIS = 30_000;
 
@@ -58,7 +58,7 @@ final class AgentChoice {
   }
 
   /** Returns the failure of a command that needs the chosen agent, which is not running. */
-  static Failure notRunning(Globals globals) {
+  public static Failure notRunning(Globals globals) {
     try {
       SettingsResult.Loaded loaded = chosen(globals);
       return notHere(globals, loaded)
@@ -77,7 +77,7 @@ final class AgentChoice {
    * Returns a failure if {@code -n} names no node of this machine although it has some. The user
    * may mean another machine, and must not start a second node of that name here.
    */
-  static Optional<Failure> notHere(Globals globals, SettingsResult.Loaded loaded) {
+  public static Optional<Failure> notHere(Globals globals, SettingsResult.Loaded loaded) {
     Path folder = loaded.settings().dataDir();
     if (globals.nodeId().isEmpty() || globals.config().or(globals::dataDir).isPresent()) {
       return Optional.empty();
@@ -128,7 +128,7 @@ final class AgentChoice {
   }
 
   /** Whether the user means the service, because they chose no node and have none of their own. */
-  static boolean meansService(Globals globals) {
+  public static boolean meansService(Globals globals) {
     return ServiceNode.isInstalled()
         && nodeOptions(globals).isEmpty()
         && unchosen()
@@ -138,12 +138,12 @@ final class AgentChoice {
   }
 
   /** Returns the command that starts the called node; empty if its agent is running. */
-  static Optional<String> startCommand(AgentCalls calls) {
+  public static Optional<String> startCommand(AgentCalls calls) {
     return calls instanceof OfflineCalls stored ? Optional.of(stored.start()) : Optional.empty();
   }
 
   /** Returns the options with which the user chose the node, to be appended to a command. */
-  static String nodeOptions(Globals globals) {
+  public static String nodeOptions(Globals globals) {
     StringBuilder flags = new StringBuilder();
     globals.config().ifPresent(file -> flags.append(" -c ").append(ShellWord.of(file)));
     globals.nodeId().ifPresent(node -> flags.append(" -n ").append(ShellWord.of(node)));
@@ -155,7 +155,7 @@ final class AgentChoice {
    * Returns a hint if this agent is about to create a node although the user has others: they may
    * have forgotten {@code -n}.
    */
-  static Optional<String> newNodeHint(Globals globals, SettingsResult.Loaded loaded) {
+  public static Optional<String> newNodeHint(Globals globals, SettingsResult.Loaded loaded) {
     List<Path> others =
         Files.notExists(loaded.settings().dataDir()) ? others(globals, loaded) : List.of();
     if (others.isEmpty()) {
@@ -200,7 +200,7 @@ final class AgentChoice {
    *
    * @throws Failure if several agents match
    */
-  static Optional<RunningAgent> running(Globals globals) {
+  public static Optional<RunningAgent> running(Globals globals) {
     RunningAgents known = known();
     boolean isNamed =
         Stream.of(globals.config(), globals.nodeId(), globals.dataDir())
@@ -242,13 +242,13 @@ final class AgentChoice {
   }
 
   /** Returns calls to the agent that runs on a data folder, for programs that know the folder. */
-  static Optional<AgentCalls> find(Path dataDir) {
+  public static Optional<AgentCalls> find(Path dataDir) {
     return known().find(Optional.empty(), Optional.of(dataDir)).stream()
         .findFirst()
         .map(agent -> calls(agent, DEMO_TIMEOUT_MILLIS));
   }
 
-  static AgentCalls calls(RunningAgent agent, int timeoutMillis) {
+  public static AgentCalls calls(RunningAgent agent, int timeoutMillis) {
     try {
       return addingOnce(agent.calls(timeoutMillis), agent.dataDir());
     } catch (NoSuchFileException e) {
@@ -338,7 +338,7 @@ final class AgentChoice {
    * Like {@link #settingsOfStopped}, for a command that opens the node's files for writing: root
    * continues as the user who owns them.
    */
-  static Settings settingsToWrite(Globals globals) {
+  public static Settings settingsToWrite(Globals globals) {
     Settings settings = settingsOfStopped(globals);
     OwnerProcess.enter(settings.dataDir());
     return settings;
@@ -349,7 +349,7 @@ final class AgentChoice {
    *
    * @throws Failure if it has none, or this user may not read it
    */
-  static Settings settingsOfStopped(Globals globals) {
+  public static Settings settingsOfStopped(Globals globals) {
     SettingsResult.Loaded loaded = chosen(globals);
     Path folder = loaded.settings().dataDir();
     requireDisk(folder);
@@ -374,7 +374,7 @@ final class AgentChoice {
   }
 
   /** Like {@link #chosen(Globals, AgentFlags)}, for a command without settings of its own. */
-  static SettingsResult.Loaded chosen(Globals globals) {
+  public static SettingsResult.Loaded chosen(Globals globals) {
     return chosen(globals, AgentOptions.globalFlags(globals));
   }
 
@@ -434,12 +434,12 @@ final class AgentChoice {
    * @param what the message otherwise
    * @param next the next step otherwise
    */
-  static Failure notFound(String what, String next) {
+  public static Failure notFound(String what, String next) {
     return closedService().orElseGet(() -> new Failure(Exit.UNAVAILABLE, what, next));
   }
 
   /** Returns a failure if the service of this machine runs, but does not answer this user. */
-  static Optional<Failure> closedService() {
+  public static Optional<Failure> closedService() {
     return known()
         .closedService()
         .map(

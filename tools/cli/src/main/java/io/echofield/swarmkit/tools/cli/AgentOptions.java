@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Options of a command that runs an agent. They override its configuration file. */
-final class AgentOptions {
+public final class AgentOptions {
   @Option(
       names = "--sync-path",
       paramLabel = "DIR",
@@ -128,7 +128,7 @@ final class AgentOptions {
     }
   }
 
-  AgentFlags flags(Globals globals) {
+  public AgentFlags flags(Globals globals) {
     return globalFlags(globals)
         .with(Flag.SYNC_PATH, syncPath)
         .withAll(Flag.LINK, links)
@@ -149,7 +149,7 @@ final class AgentOptions {
   }
 
   /** Returns the options that every command takes, as flags of an agent. */
-  static AgentFlags globalFlags(Globals globals) {
+  public static AgentFlags globalFlags(Globals globals) {
     return AgentFlags.none()
         .with(Flag.CONFIG, globals.config().orElse(null))
         .with(Flag.NODE_ID, globals.nodeId().orElse(null))

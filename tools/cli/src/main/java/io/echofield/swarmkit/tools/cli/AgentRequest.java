@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** One call of a command to its agent. */
-final class AgentRequest {
+public final class AgentRequest {
 
   private final Globals globals;
   private final String name;
@@ -24,7 +24,7 @@ final class AgentRequest {
   }
 
   /** Sets an argument, unless its value is null, as that of an option that was not typed. */
-  AgentRequest with(String argument, Object value) {
+  public AgentRequest with(String argument, Object value) {
     if (value != null) {
       arguments.put(argument, value);
     }
@@ -32,41 +32,41 @@ final class AgentRequest {
   }
 
   /** Like {@link #with}, only if the condition holds. */
-  AgentRequest withIf(boolean condition, String argument, Object value) {
+  public AgentRequest withIf(boolean condition, String argument, Object value) {
     return condition ? with(argument, value) : this;
   }
 
   /** Sets what the call needs, if it is more than a quick answer. */
-  AgentRequest effort(Effort needed) {
+  public AgentRequest effort(Effort needed) {
     effort = needed;
     return this;
   }
 
   /** Sets the progress text for a terminal, such as {@code joining}. */
-  AgentRequest doing(String text) {
+  public AgentRequest doing(String text) {
     doing = text;
     return this;
   }
 
   /** Sets what {@code --dry-run} prints instead of the call; empty if the call changes nothing. */
-  AgentRequest intent(String text) {
+  public AgentRequest intent(String text) {
     intent = text;
     return this;
   }
 
   /** Lets the command see each answer first, and change its exit code. */
-  AgentRequest judgedBy(UnaryOperator<ApiAnswer> function) {
+  public AgentRequest judgedBy(UnaryOperator<ApiAnswer> function) {
     judge = function;
     return this;
   }
 
   /** Makes the call to an agent that the command has opened, even with {@code --dry-run}. */
-  ApiAnswer send(AgentCalls agent) {
+  public ApiAnswer send(AgentCalls agent) {
     return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
   }
 
   /** Like {@link #print(String, Page)}, for an answer that has no list. */
-  int print(Page page) {
+  public int print(Page page) {
     return print("", page);
   }
 
@@ -75,7 +75,7 @@ final class AgentRequest {
    *
    * @param listField field whose elements {@code -o jsonl} prints one by one
    */
-  int print(String listField, Page page) {
+  public int print(String listField, Page page) {
     if (globals.isDryRun() && !intent.isEmpty()) {
       return DryRun.say(globals, intent);
     }

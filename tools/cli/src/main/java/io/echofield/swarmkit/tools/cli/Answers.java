@@ -20,7 +20,7 @@ public final class Answers {
   private Answers() {}
 
   /** Returns a new document with its schema. {@code name}: {@code sync.export}. */
-  static Row document(String name) {
+  public static Row document(String name) {
     return new Row().with("schema", "echofield." + name + "/1");
   }
 
@@ -54,7 +54,7 @@ public final class Answers {
    *
    * @throws Failure if the answer is an error
    */
-  static Doc check(ApiAnswer answer) {
+  public static Doc check(ApiAnswer answer) {
     Doc doc = new Doc(answer.document());
     if (answer.isError()) {
       throw new Failure(
@@ -69,7 +69,7 @@ public final class Answers {
    * Prints a failure as one line on standard error, and as a document on standard output if the
    * format is JSON.
    */
-  static int print(Globals globals, Failure failure) {
+  public static int print(Globals globals, Failure failure) {
     if (globals.format() != Format.TABLE) {
       Map<String, Object> document = new LinkedHashMap<>();
       document.put("schema", ApiAnswer.ERROR_SCHEMA);
@@ -85,7 +85,7 @@ public final class Answers {
   }
 
   /** Prints one line on standard error, with {@code -v} also the stack trace. */
-  static void complain(Globals globals, String line, Throwable thrown) {
+  public static void complain(Globals globals, String line, Throwable thrown) {
     PrintStream err = globals.terminal().err();
     String word = globals.errorPaint().red("echofield:");
     err.println(word + " " + Table.printable(line.strip().replaceAll("\\s*\\R\\s*", " ")));
@@ -95,7 +95,7 @@ public final class Answers {
   }
 
   /** Handles an exception of a command and returns the exit code. */
-  static int failed(Globals globals, String[] arguments, Exception thrown)
+  public static int failed(Globals globals, String[] arguments, Exception thrown)
       throws IOException, InterruptedException {
     if (thrown instanceof OwnerProcess.Needed owner) {
       return owner.run(arguments);

@@ -3,11 +3,11 @@ package io.echofield.swarmkit.tools.cli;
 import java.io.IOException;
 
 /** Opens web pages in the user's browser, if this machine has a screen. */
-final class Browser {
+public final class Browser {
   private Browser() {}
 
   /** Opens a link. Ignores failures, because the caller prints the link too. */
-  static void open(String link) {
+  public static void open(String link) {
     if (System.getenv("DISPLAY") == null && System.getenv("WAYLAND_DISPLAY") == null) {
       return;
     }

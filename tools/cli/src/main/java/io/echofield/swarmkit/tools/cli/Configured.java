@@ -12,10 +12,10 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import java.util.List;
 
 /** Loads the settings for commands that cannot run without them. */
-final class Configured {
+public final class Configured {
   private Configured() {}
 
-  static SettingsResult read(AgentFlags flags) {
+  public static SettingsResult read(AgentFlags flags) {
     return new SettingsLoader(Surroundings.ofThisProcess()).load(flags);
   }
 
@@ -24,7 +24,7 @@ final class Configured {
    *
    * @throws Failure with the first fault; exit code 64 for an option, 78 for a file
    */
-  static SettingsResult.Loaded load(AgentFlags flags) {
+  public static SettingsResult.Loaded load(AgentFlags flags) {
     return read(flags)
         .fold(
             loaded -> loaded,
@@ -34,7 +34,7 @@ final class Configured {
   }
 
   /** Prints notices on the settings, unless {@code --quiet} is set. */
-  static void printNotices(Globals globals, SettingsResult.Loaded loaded) {
+  public static void printNotices(Globals globals, SettingsResult.Loaded loaded) {
     if (!globals.isQuiet()) {
       loaded.notices().forEach(line -> globals.terminal().err().println("echofield: " + line));
     }

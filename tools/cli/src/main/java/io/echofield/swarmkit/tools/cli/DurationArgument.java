@@ -7,13 +7,13 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations on the command line by the rules of the configuration file. */
-final class DurationArgument {
+public final class DurationArgument {
   private static final String FORMS = "write 500ms, 30s, 5m, 2h or 1d";
 
   private DurationArgument() {}
 
   /** For an option whose 0 has only one meaning. */
-  static final class OrZero implements ITypeConverter<Duration> {
+  public static final class OrZero implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
       return Duration.ofMillis(
@@ -29,7 +29,7 @@ final class DurationArgument {
   }
 
   /** Refuses 0, which many programs take for "no limit". */
-  static Duration parse(String text) {
+  public static Duration parse(String text) {
     Duration span = new OrZero().convert(text);
     if (span.isZero()) {
       throw new TypeConversionException(
@@ -39,12 +39,12 @@ final class DurationArgument {
   }
 
   /** Returns whole seconds for a call, rounded up as the agent does: there, 0 means no limit. */
-  static long seconds(Duration span) {
+  public static long seconds(Duration span) {
     return span.plusMillis(999).toSeconds();
   }
 
   /** Says how a duration was read, after {@link #seconds}: {@code 25 s}, {@code 90 min}. */
-  static String inSeconds(Duration span) {
+  public static String inSeconds(Duration span) {
     return Spans.exact(seconds(span) * 1_000);
   }
 }

@@ -10,17 +10,17 @@ import java.time.Duration;
  * @param onlyRunning whether the agent must be running; otherwise the command may open the files of
  *     a stopped node
  */
-record Effort(Duration timeout, boolean makesNode, boolean onlyRunning) {
-  static final Effort USUAL = new Effort(Duration.ofSeconds(10), false);
+public record Effort(Duration timeout, boolean makesNode, boolean onlyRunning) {
+  public static final Effort USUAL = new Effort(Duration.ofSeconds(10), false);
 
   /** For commands that poll: an open store would keep a stopped agent from starting. */
-  static final Effort RUNNING = new Effort(Duration.ofSeconds(10), false, true);
+  public static final Effort RUNNING = new Effort(Duration.ofSeconds(10), false, true);
 
   /** For calls after which the agent closes its node and broker, and may open them again. */
-  static final Effort RESTART = new Effort(Duration.ofSeconds(45), false);
+  public static final Effort RESTART = new Effort(Duration.ofSeconds(45), false);
 
   /** For a node that may be running or stopped. */
-  Effort(Duration timeout, boolean makesNode) {
+  public Effort(Duration timeout, boolean makesNode) {
     this(timeout, makesNode, false);
   }
 }

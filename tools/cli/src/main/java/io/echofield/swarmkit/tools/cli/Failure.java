@@ -34,18 +34,18 @@ public final class Failure extends RuntimeException {
   }
 
   /** Returns the failure to write a file. */
-  static Failure cannotWrite(Path file, IOException cause, String next) {
+  public static Failure cannotWrite(Path file, IOException cause, String next) {
     String reason = cause.getClass().getSimpleName();
     return new Failure(
         Exit.CANNOT_CREATE, "cannot write " + file + " (" + reason + ")", next, cause);
   }
 
   /** Takes exit code, message and next step from the agent's exception. */
-  Failure(AgentException refused) {
+  public Failure(AgentException refused) {
     this(refused.exit(), refused.getMessage(), refused.next(), refused);
   }
 
-  int exit() {
+  public int exit() {
     return exit;
   }
 
@@ -53,7 +53,7 @@ public final class Failure extends RuntimeException {
     return getMessage();
   }
 
-  String next() {
+  public String next() {
     return next;
   }
 }

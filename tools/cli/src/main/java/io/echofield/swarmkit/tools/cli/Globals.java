@@ -99,14 +99,14 @@ public final class Globals implements Runnable {
 
   private Effort effort = Effort.USUAL;
 
-  Globals(Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agents) {
+  public Globals(Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agents) {
     this.terminal = terminal;
     this.colourWanted = colourWanted;
     this.agents = agents;
   }
 
   /** Returns the options of a process that runs a node with these flags. */
-  static Globals ofNode(AgentFlags flags, boolean verbose, boolean quiet) {
+  public static Globals ofNode(AgentFlags flags, boolean verbose, boolean quiet) {
     Globals globals = ofProcess();
     globals.config = value(flags, Flag.CONFIG);
     globals.nodeId = value(flags, Flag.NODE_ID);
@@ -125,7 +125,7 @@ public final class Globals implements Runnable {
    * Returns options that use the streams, environment and agents of this process. All have their
    * defaults.
    */
-  static Globals ofProcess() {
+  public static Globals ofProcess() {
     boolean colour = Optional.ofNullable(System.getenv("NO_COLOR")).orElse("").isEmpty();
     return new Globals(Terminal.ofProcess(), colour, AgentChoice::open);
   }
@@ -137,7 +137,7 @@ public final class Globals implements Runnable {
   }
 
   /** Returns the overview of all commands. */
-  static String overview() {
+  public static String overview() {
     return ResourceText.of(Globals.class, "help.txt");
   }
 
@@ -147,12 +147,12 @@ public final class Globals implements Runnable {
    *
    * @throws Failure if the options do not choose one agent, or it is unreachable
    */
-  AgentCalls agent() {
+  public AgentCalls agent() {
     return agents.apply(this);
   }
 
   /** Like {@link #agent()}, for a call that needs more. */
-  AgentCalls agent(Effort needed) {
+  public AgentCalls agent(Effort needed) {
     effort = needed;
     return agent();
   }
@@ -162,16 +162,16 @@ public final class Globals implements Runnable {
     return effort;
   }
 
-  Optional<String> config() {
+  public Optional<String> config() {
     return Optional.ofNullable(config);
   }
 
   /** Returns the name of the chosen node. Names have no capitals, so these do not matter. */
-  Optional<String> nodeId() {
+  public Optional<String> nodeId() {
     return Optional.ofNullable(nodeId).map(typed -> typed.toLowerCase(Locale.ROOT));
   }
 
-  Optional<String> dataDir() {
+  public Optional<String> dataDir() {
     return Optional.ofNullable(dataDir);
   }
 
@@ -194,15 +194,15 @@ public final class Globals implements Runnable {
   /**
    * Returns whether the user confirmed in advance what the command would otherwise refuse or ask.
    */
-  boolean isYes() {
+  public boolean isYes() {
     return yes;
   }
 
-  int timeoutMillis() {
+  public int timeoutMillis() {
     return timeoutMillis(effort);
   }
 
-  int timeoutMillis(Effort effort) {
+  public int timeoutMillis(Effort effort) {
     Duration longest = timeout == null ? effort.timeout() : timeout;
     return (int) Math.min(Integer.MAX_VALUE, Math.max(1, longest.toMillis()));
   }
@@ -215,7 +215,7 @@ public final class Globals implements Runnable {
     return terminal.outPaint(colourWanted && !noColor);
   }
 
-  Paint errorPaint() {
+  public Paint errorPaint() {
     return terminal.errPaint(colourWanted && !noColor);
   }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * <p>Runs {@link Stty} only after the system signalled a new size, so a frame costs nothing more.
  * Where Java does not pass on that signal, it runs once a second.
  */
-final class LiveSize implements Supplier<ScreenSize> {
+public final class LiveSize implements Supplier<ScreenSize> {
   private static final Pattern ANSWER = Pattern.compile("([1-9]\\d{0,4}) ([1-9]\\d{0,4})");
   private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 

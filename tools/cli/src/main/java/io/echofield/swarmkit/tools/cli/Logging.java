@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import java.util.Locale;
 import org.slf4j.event.Level;
 
-/** Settings of {@link LogLines}. They must be set before the first log line. */
+/** Settings of {@code LogLines}. They must be set before the first log line. */
 public final class Logging {
   private static volatile Level level = Level.WARN;
   private static volatile boolean traces;
@@ -20,11 +20,11 @@ public final class Logging {
     traces = withTraces;
   }
 
-  static Level level() {
+  public static Level level() {
     return level;
   }
 
-  static boolean hasTraces() {
+  public static boolean hasTraces() {
     return traces;
   }
 }

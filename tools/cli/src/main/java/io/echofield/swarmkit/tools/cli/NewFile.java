@@ -21,7 +21,7 @@ import java.util.Set;
  * <p>The file exists, with space for the longest secret, before the secret is created: so a full
  * disk cannot lose it. {@link #close} deletes the file if nothing was written.
  */
-final class NewFile implements AutoCloseable {
+public final class NewFile implements AutoCloseable {
   private static final int PAGE_BYTES = 65_536;
 
   private final Path path;
@@ -34,7 +34,7 @@ final class NewFile implements AutoCloseable {
   }
 
   /** Creates the file with {@code bytesMax} bytes of reserved space. */
-  static NewFile at(Path path, int bytesMax) {
+  public static NewFile at(Path path, int bytesMax) {
     NewFile file = create(path);
     try {
       file.reserve(bytesMax);
@@ -79,7 +79,7 @@ final class NewFile implements AutoCloseable {
     }
   }
 
-  void write(String text) {
+  public void write(String text) {
     try {
       ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
       channel.position(0);

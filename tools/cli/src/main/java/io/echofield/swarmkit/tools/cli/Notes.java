@@ -4,11 +4,11 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
 
 /** Prints hints for people beside an answer that must stay clean for programs or the clipboard. */
-final class Notes {
+public final class Notes {
   private Notes() {}
 
   /** Prints the lines to standard error, unless the user chose {@code --quiet} or a JSON format. */
-  static void print(Globals globals, List<String> lines) {
+  public static void print(Globals globals, List<String> lines) {
     if (!globals.isQuiet() && globals.format() == Format.TABLE) {
       lines.forEach(line -> globals.terminal().err().println(Table.printable(line)));
       globals.terminal().err().flush();

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * node, {@link #enter} throws {@link Needed}, and the command runs again in a process of that user.
  * That process is not root, so it never starts another one.
  */
-final class OwnerProcess {
+public final class OwnerProcess {
   /**
    * Lets the process read and write every file that root can, such as a snapshot in root's home.
    */
@@ -90,7 +90,7 @@ final class OwnerProcess {
    * @throws Failure if writing as root would harm that user's node, and the system does not let
    *     root change its user
    */
-  static void enter(Path dataDir) {
+  public static void enter(Path dataDir) {
     Optional<Path> launcher = launcher();
     if (launcher.isEmpty() || !ThisUser.isRoot()) {
       return;
@@ -134,7 +134,7 @@ final class OwnerProcess {
    * @param file the configuration that the user means
    * @throws Needed if this process is root and the file is that of the service
    */
-  static void judge(Path file) {
+  public static void judge(Path file) {
     if (!file.equals(ServiceNode.file()) || launcher().isEmpty() || !ThisUser.isRoot()) {
       return;
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
  *
  * <p>Programs get the whole list; a terminal gets the beginning and a hint on how to see the rest.
  */
-abstract class PagedVerb extends Subcommand {
+public abstract class PagedVerb extends Subcommand {
   /** Costs the agent a few hundredths of a second. */
   private static final long PAGE_ROWS = 250;
 
@@ -31,7 +31,7 @@ abstract class PagedVerb extends Subcommand {
   private String after;
 
   /** Converts the value of {@code --after} for the agent. */
-  Object place(String typed) {
+  protected Object place(String typed) {
     return typed;
   }
 
@@ -40,7 +40,7 @@ abstract class PagedVerb extends Subcommand {
    *
    * @param listField field of each answer with its part of the list
    */
-  final int printPages(AgentRequest request, String listField, Page page) {
+  public final int printPages(AgentRequest request, String listField, Page page) {
     if (after != null) {
       request.with("after", place(after));
     }
@@ -64,7 +64,7 @@ abstract class PagedVerb extends Subcommand {
   }
 
   /** Returns the rows of a page that no earlier page contained. */
-  List<?> newRows(List<?> rows) {
+  protected List<?> newRows(List<?> rows) {
     return rows;
   }
 

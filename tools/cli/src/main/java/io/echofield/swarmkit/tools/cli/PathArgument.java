@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses paths on the command line by the rules of the configuration file. */
-final class PathArgument {
+public final class PathArgument {
   private static final String HOME = "~";
 
   private PathArgument() {}
 
   /** Converts an argument for picocli. */
-  static Path convert(String text) {
+  public static Path convert(String text) {
     return read(text)
         .fold(
             path -> path,
@@ -23,7 +23,7 @@ final class PathArgument {
   }
 
   /** Parses a text that may also be something other than a path. */
-  static Path parse(String text) {
+  public static Path parse(String text) {
     return read(text)
         .fold(
             path -> path,

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Shows the progress of long work on the terminal, unless {@code --quiet} is set. */
-final class ProgressDisplay {
+public final class ProgressDisplay {
   private static final long TICK_MILLIS = 250;
 
   private ProgressDisplay() {}
 
   /** Returns a line to which work reports its progress. */
-  static ProgressLine line(Globals globals) {
+  public static ProgressLine line(Globals globals) {
     return new ProgressLine(globals.terminal().err(), isShown(globals), System::nanoTime);
   }
 
@@ -30,7 +30,7 @@ final class ProgressDisplay {
    *
    * @param doing progress text: {@code joining}
    */
-  static ApiAnswer call(
+  public static ApiAnswer call(
       Globals globals, AgentCalls agent, String verb, Map<String, Object> arguments, String doing) {
     return call(globals, agent, verb, arguments, () -> doing);
   }
@@ -40,7 +40,7 @@ final class ProgressDisplay {
    *
    * @param doing returns the progress text, which may change; called every {@value #TICK_MILLIS} ms
    */
-  static ApiAnswer call(
+  public static ApiAnswer call(
       Globals globals,
       AgentCalls agent,
       String verb,

@@ -8,16 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Asks the user at the terminal. */
-final class Question {
+public final class Question {
   private Question() {}
 
   /** Returns whether a user can see and answer a question. */
-  static boolean isPossible(Globals globals) {
+  public static boolean isPossible(Globals globals) {
     return globals.terminal().inIsTerminal() && globals.terminal().errIsTerminal();
   }
 
   /** Returns whether the user answers {@code y} or {@code yes}. */
-  static boolean yes(Globals globals, String question) {
+  public static boolean yes(Globals globals, String question) {
     String answer = line(globals, question + " [y/N] ").strip().toLowerCase(Locale.ROOT);
     return answer.equals("y") || answer.equals("yes");
   }

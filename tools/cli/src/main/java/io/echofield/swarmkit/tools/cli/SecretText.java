@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads a secret that the user gives as a word, in a file or on standard input. */
-final class SecretText {
+public final class SecretText {
   /** Longest invitation code or recovery file. */
-  static final int BYTES_MAX = 64 * 1024;
+  public static final int BYTES_MAX = 64 * 1024;
 
   /** A membership contains the whole roster. */
-  static final int MEMBERSHIP_BYTES_MAX = 2_000_000;
+  public static final int MEMBERSHIP_BYTES_MAX = 2_000_000;
 
   private static final String STANDARD_INPUT = "-";
 
@@ -28,7 +28,7 @@ final class SecretText {
    *
    * @param what name for messages: {@code recovery file}
    */
-  static String file(Globals globals, String name, String what) {
+  public static String file(Globals globals, String name, String what) {
     return file(globals, name, what, BYTES_MAX);
   }
 
@@ -57,7 +57,7 @@ final class SecretText {
    * Returns the code of an invitation: the word itself, the content of the file with this name, or
    * standard input. Without a word it asks at the terminal. Returns a membership unchanged.
    */
-  static String code(Globals globals, Optional<String> given) {
+  public static String code(Globals globals, Optional<String> given) {
     String text;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
       text = Question.line(globals, "Paste the code of the invitation: ");
@@ -82,7 +82,7 @@ final class SecretText {
   }
 
   /** Returns the bare code. Users paste the whole command, and mail programs break the line. */
-  static String bare(String text) {
+  public static String bare(String text) {
     return text.replaceFirst("(?s)^.*\\bjoin[\\s\\p{Zs}]", "")
         .replaceAll("[\\s\\p{Zs}\\uFEFF]+", "");
   }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * <p>It has its own configuration file. No other node reads that file, or it would use the
  * service's name, links and data. Commands need it only while the service is stopped.
  */
-final class ServiceNode {
+public final class ServiceNode {
   /** In the folder of the system-wide configuration file. */
   private static final String FILE = "service.yaml";
 
@@ -44,7 +44,7 @@ final class ServiceNode {
   }
 
   /** Returns the command that starts it. */
-  static String startCommand() {
+  public static String startCommand() {
     return hasSystemd()
         ? "sudo systemctl start echofield"
         : "sudo runuser -u "
@@ -54,7 +54,7 @@ final class ServiceNode {
   }
 
   /** Returns the command that lists the faults of its file. */
-  static String checkCommand() {
+  public static String checkCommand() {
     return "sudo echofield config check " + ShellWord.of(file());
   }
 
@@ -91,12 +91,12 @@ final class ServiceNode {
   }
 
   /** Returns the path of its configuration file, which may not exist. */
-  static Path file() {
+  public static Path file() {
     return Surroundings.ofThisProcess().systemConfig().resolveSibling(FILE);
   }
 
   /** Returns whether this is the service's data folder. */
-  static boolean owns(Path folder) {
+  public static boolean owns(Path folder) {
     return isInstalled() && settings().map(Settings::dataDir).orElse(Path.of(DATA)).equals(folder);
   }
 

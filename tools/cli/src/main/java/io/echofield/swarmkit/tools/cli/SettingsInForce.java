@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Returns the settings with which a node's agent started, or would start. */
-final class SettingsInForce {
+public final class SettingsInForce {
   private SettingsInForce() {}
 
   /**
    * Returns the running agent's own answer; empty if it does not answer, is an earlier version, or
    * got its settings from a program.
    */
-  static Optional<Map<String, Object>> ofAgent(
+  public static Optional<Map<String, Object>> ofAgent(
       Globals globals, RunningAgent running, boolean effective) {
     try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
       ApiAnswer answer = agent.call("config.show", Map.of("effective", effective));
@@ -30,17 +30,17 @@ final class SettingsInForce {
   }
 
   /** Returns the shared texts with which the node of these settings would start. */
-  static List<SharedText> stored(SettingsResult.Loaded loaded) {
+  public static List<SharedText> stored(SettingsResult.Loaded loaded) {
     return SharedFile.read(loaded.settings().dataDir()).texts();
   }
 
   /** Returns the settings that an agent would read here. */
-  static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
+  public static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
     return ofFiles(loaded, stored(loaded), effective);
   }
 
   /** Returns the settings of a file with these shared texts over them. */
-  static Map<String, Object> ofFiles(
+  public static Map<String, Object> ofFiles(
       SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective) {
     try {
       return ConfigDocument.of(loaded, shared, effective);
@@ -53,7 +53,7 @@ final class SettingsInForce {
    * Returns the chosen agent if it is running. Also empty if several agents match, or if the
    * configuration file that would decide is faulty.
    */
-  static Optional<RunningAgent> running(Globals globals) {
+  public static Optional<RunningAgent> running(Globals globals) {
     try {
       return AgentChoice.running(globals);
     } catch (Failure e) {

@@ -13,14 +13,14 @@ import java.util.Map;
  * service, or with which options the user chose it; a plain {@code agent run} may create a new
  * node.
  */
-final class StartAdvice {
-  static final String ANY = "echofield agent run";
+public final class StartAdvice {
+  public static final String ANY = "echofield agent run";
   private static final List<String> FIELDS = List.of("next", "command");
 
   private StartAdvice() {}
 
   /** Returns the command that starts the chosen node, which has these settings. */
-  static String command(Globals globals, Settings settings) {
+  public static String command(Globals globals, Settings settings) {
     if (ServiceNode.owns(settings.dataDir()) || AgentChoice.meansService(globals)) {
       return ServiceNode.startCommand();
     }
@@ -35,7 +35,7 @@ final class StartAdvice {
   }
 
   /** Returns an exam with a command that works for the service: it has a file, and no options. */
-  static Diagnosis forService(Diagnosis exam) {
+  public static Diagnosis forService(Diagnosis exam) {
     String command = exam.command();
     if (command.startsWith(ANY + " --")) {
       command = "sudoedit " + ShellWord.of(ServiceNode.file());
@@ -46,7 +46,7 @@ final class StartAdvice {
   }
 
   /** Returns the answer with {@code start} in place of each general command to start an agent. */
-  static Map<String, Object> in(Map<?, ?> document, String start) {
+  public static Map<String, Object> in(Map<?, ?> document, String start) {
     Map<String, Object> completed = new LinkedHashMap<>();
     document.forEach(
         (name, value) ->

@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
  * <p>Java 17 cannot query or change a terminal, and a native library would cost more than this
  * program, which starts in about 2 ms.
  */
-final class Stty {
+public final class Stty {
   private static final File TERMINAL = new File("/dev/tty");
   private static final int SECONDS_MAX = 2;
 
   private Stty() {}
 
   /** Returns the output; empty if there is no terminal or stty failed. */
-  static Optional<String> run(String... arguments) {
+  public static Optional<String> run(String... arguments) {
     List<String> command = new ArrayList<>(List.of("stty"));
     command.addAll(List.of(arguments));
     try {

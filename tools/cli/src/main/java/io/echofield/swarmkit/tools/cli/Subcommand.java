@@ -7,26 +7,26 @@ import picocli.CommandLine.Command;
 /**
  * A command below {@code echofield}. Picocli fills its options, then calls it.
  *
- * <p>It gets its name from {@link Verbs}. The footer of its help has the examples.
+ * <p>It gets its name from {@code Verbs}. The footer of its help has the examples.
  */
 @Command(footerHeading = "%nExamples%n")
-abstract class Subcommand implements Callable<Integer> {
+public abstract class Subcommand implements Callable<Integer> {
 
-  /** Set by {@link Verb}, before picocli parses the arguments. */
-  Globals globals;
+  /** Set by {@code Verb}, before picocli parses the arguments. */
+  public Globals globals;
 
   /** Begins a call to the agent. {@code name}: such as {@code task.list}. */
-  final AgentRequest request(String name) {
+  public final AgentRequest request(String name) {
     return new AgentRequest(globals, name);
   }
 
   /** Prints an answer that has no list, and returns the exit code. */
-  final int print(ApiAnswer answer, Page page) {
+  public final int print(ApiAnswer answer, Page page) {
     return print(answer, "", page);
   }
 
   /** See {@link Answers#print(Globals, ApiAnswer, String, Page)}. */
-  final int print(ApiAnswer answer, String listField, Page page) {
+  public final int print(ApiAnswer answer, String listField, Page page) {
     return Answers.print(globals, answer, listField, page);
   }
 }

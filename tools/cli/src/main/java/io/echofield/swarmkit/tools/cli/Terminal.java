@@ -20,7 +20,7 @@ public record Terminal(
     boolean inIsTerminal,
     boolean outIsTerminal,
     boolean errIsTerminal) {
-  static final int COLUMNS = 80;
+  public static final int COLUMNS = 80;
 
   /** A terminal without input. */
   public Terminal(PrintStream out, PrintStream err, boolean outIsTerminal, boolean errIsTerminal) {
@@ -43,7 +43,7 @@ public record Terminal(
   }
 
   /** Returns whether {@code out} can redraw lines in place. */
-  boolean redraws() {
+  public boolean redraws() {
     return outIsTerminal && !"dumb".equals(System.getenv("TERM"));
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.app.agents.PrivateText;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;

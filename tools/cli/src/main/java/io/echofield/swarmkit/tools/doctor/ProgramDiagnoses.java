@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.doctor;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.PortUser;
+import io.echofield.swarmkit.machine.network.PortUser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

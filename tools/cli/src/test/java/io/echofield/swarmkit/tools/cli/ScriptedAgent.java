@@ -4,6 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A scripted agent, and a user who types commands to it. */
-class ScriptedAgent implements AgentCalls {
+public class ScriptedAgent implements AgentCalls {
   final List<String> asked = new ArrayList<>();
 
   /** What the user types; only a terminal asks for it. */
@@ -37,7 +38,7 @@ class ScriptedAgent implements AgentCalls {
     return this;
   }
 
-  int run(String... words) {
+  public int run(String... words) {
     out.reset();
     err.reset();
     InputStream in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
@@ -49,11 +50,11 @@ class ScriptedAgent implements AgentCalls {
     return new PrintStream(bytes, true, StandardCharsets.UTF_8);
   }
 
-  String out() {
+  public String out() {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  String err() {
+  public String err() {
     return err.toString(StandardCharsets.UTF_8);
   }
 

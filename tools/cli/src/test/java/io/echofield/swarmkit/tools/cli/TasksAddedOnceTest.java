@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.ApiServer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.HttpAgentCalls;
+import io.echofield.swarmkit.api.call.ApiServer;
+import io.echofield.swarmkit.api.call.HttpAgentCalls;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.core.node.Restored;
+import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.lab.CoreLikeWrites;
 import io.echofield.swarmkit.lab.CoreLikeWrites.Turn;
 import io.echofield.swarmkit.store.NodeStore;

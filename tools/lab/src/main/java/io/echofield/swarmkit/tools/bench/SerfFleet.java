@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.field.SerfAgent;
 import java.io.IOException;
 import java.nio.file.Path;

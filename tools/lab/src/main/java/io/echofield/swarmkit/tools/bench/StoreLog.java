@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.CoreLikeWrites.Turn;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
-import io.echofield.swarmkit.store.mapdb.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Outcome;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.LedgerComparison;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.crash;
 
-import io.echofield.swarmkit.core.node.Restored;
+import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.store.StoreException;

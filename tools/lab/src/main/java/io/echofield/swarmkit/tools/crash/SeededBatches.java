@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.crash;
 
-import io.echofield.swarmkit.core.node.Restored;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.lab.StoreModel;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
-import io.echofield.swarmkit.store.mapdb.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
 

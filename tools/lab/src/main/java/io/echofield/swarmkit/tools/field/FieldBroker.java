@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

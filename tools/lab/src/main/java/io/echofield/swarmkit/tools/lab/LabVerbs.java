@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.lab;
 
-import io.echofield.swarmkit.tools.cli.Verb;
-import io.echofield.swarmkit.tools.cli.VerbSource;
+import io.echofield.swarmkit.tools.cli.tree.Verb;
+import io.echofield.swarmkit.tools.cli.tree.VerbSource;
 import java.util.List;
 
 /** Adds the commands {@code sim}, {@code crash-test} and {@code bench}. */

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.cli.ReportFile;
+import io.echofield.swarmkit.tools.demo.ReportFile;
 import io.echofield.swarmkit.tools.sim.AlarmSchedule;
 import io.echofield.swarmkit.tools.sim.CellsRun;
 import io.echofield.swarmkit.tools.sim.ClaimSchedule;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;

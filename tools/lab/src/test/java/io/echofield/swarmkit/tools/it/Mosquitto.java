@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.it.PageMachines.Machine;
 import io.echofield.swarmkit.tools.show.Doc;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.machine.FreePort;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.cli.CommandLineRun;
 import io.echofield.swarmkit.tools.cli.Terminal;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.store.mapdb.Progress;
+import io.echofield.swarmkit.store.Progress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;

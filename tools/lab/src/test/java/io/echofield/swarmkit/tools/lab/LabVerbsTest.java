@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.cli.CommandLineRun;
 import io.echofield.swarmkit.tools.cli.Terminal;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.sim;
 
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Outcome;
-import io.echofield.swarmkit.core.node.Send;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.node.Event;
+import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;

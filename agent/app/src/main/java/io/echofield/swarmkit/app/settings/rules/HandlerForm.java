@@ -4,7 +4,7 @@ import io.echofield.swarmkit.app.settings.PathText;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
-import io.echofield.swarmkit.machine.Services;
+import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.Parameter;

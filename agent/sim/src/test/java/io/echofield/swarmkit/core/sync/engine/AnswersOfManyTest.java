@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;

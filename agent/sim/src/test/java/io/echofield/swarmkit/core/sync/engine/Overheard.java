@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.node.Event;
+import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;

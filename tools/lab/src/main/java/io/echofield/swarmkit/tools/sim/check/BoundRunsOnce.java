@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim.check;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Phase;
-import io.echofield.swarmkit.core.node.Job;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.sim.Checker;
 import java.util.HashMap;

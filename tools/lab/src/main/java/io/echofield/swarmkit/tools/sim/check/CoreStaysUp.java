@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim.check;
 
-import io.echofield.swarmkit.core.node.Event;
+import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.sim.Checker;
 

@@ -3,10 +3,10 @@ package io.echofield.swarmkit.tools.sim.check;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Job;
-import io.echofield.swarmkit.core.node.Outcome;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.sim.Checker;
 

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.sim.check;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Outcome;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;

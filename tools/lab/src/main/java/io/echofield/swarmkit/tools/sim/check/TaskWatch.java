@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools.sim.check;
 
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.Event;
-import io.echofield.swarmkit.core.node.Outcome;
-import io.echofield.swarmkit.core.node.Write;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.sim.Checker;
 import java.util.HashMap;

@@ -1,0 +1,209 @@
+package io.echofield.swarmkit.api.call;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.driver.NodeStoppedException;
+import io.echofield.swarmkit.web.CallThreads;
+import io.echofield.swarmkit.web.HttpPort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The agent's HTTP port for the command line: {@code POST /v1/<verb>} with a JSON object, answered
+ * by a JSON document.
+ *
+ * <p>Loopback only. Every call needs the token from the data folder; Host must name a loopback
+ * address and no browser origin is accepted, so that a web page cannot reach it.
+ */
+public final class ApiServer implements AutoCloseable {
+  /**
+   * Largest request body in bytes; a larger one gets status 413. The largest real one holds a
+   * membership with a long roster.
+   */
+  static final int BODY_BYTES_MAX = 2_097_152;
+
+  /** This header of an answer holds the exit code. */
+  static final String EXIT_HEADER = "Echofield-Exit";
+
+  static final String PATH = "/v1/";
+
+  /**
+   * The Host header of a client on this machine. A web page that reaches this port through another
+   * name is refused.
+   */
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1]):[0-9]+");
+
+  private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
+
+  /** Longest wait for unfinished answers on close: a client may never read its answer. */
+  private static final long ANSWERS_MILLIS_MAX = 10_000;
+
+  private final HttpPort server;
+  private final CallThreads threads;
+  private final AgentCalls calls;
+  private final byte[] token;
+  private final Map<String, Stream> streams = new ConcurrentHashMap<>();
+
+  /** Answers a call for as long as it likes, and closes the exchange itself. */
+  public interface Stream {
+    /** {@code ignored}: the fields that name the call's arguments; a stream takes none. */
+    void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException;
+  }
+
+  private ApiServer(HttpPort server, CallThreads threads, AgentCalls calls, String token) {
+    this.server = server;
+    this.threads = threads;
+    this.calls = calls;
+    this.token = ("Bearer " + token).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /**
+   * Starts to listen.
+   *
+   * @throws IOException if the address cannot be bound; the message names it
+   */
+  public static ApiServer start(String host, int port, AgentCalls calls, String token)
+      throws IOException {
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
+    if (!address.getAddress().isLoopbackAddress()) {
+      throw new IOException("the API listens on loopback only, not on " + host);
+    }
+    CallThreads threads = new CallThreads("api");
+    HttpPort server = HttpPort.bind(address, Optional.empty(), threads);
+    ApiServer api = new ApiServer(server, threads, calls, token);
+    api.server.serve(PATH, api::handle);
+    api.server.start();
+    return api;
+  }
+
+  public int port() {
+    return server.port();
+  }
+
+  /** Handles requests below another path too; the handler checks access itself. */
+  public void room(String path, HttpHandler handler) {
+    server.serve(path, handler);
+  }
+
+  /** Lets a handler answer a call, also by GET. */
+  public void stream(String verb, Stream handler) {
+    streams.put(verb, handler);
+  }
+
+  /** Returns whether a request comes from this machine, and not from a web page. */
+  public static boolean isLocal(HttpExchange exchange) {
+    String host = exchange.getRequestHeaders().getFirst("Host");
+    return host != null
+        && LOOPBACK.matcher(host).matches()
+        && exchange.getRequestHeaders().getFirst("Origin") == null;
+  }
+
+  /**
+   * Completes the current answers, then closes all connections. Never called from a thread that
+   * answers a call: it would wait for itself.
+   */
+  @Override
+  public void close() {
+    // HttpServer.stop(0) breaks off answers, and a longer delay is always waited out in full, even
+    // by an idle server. The pool knows when its threads have finished.
+    try {
+      if (!threads.finish(ANSWERS_MILLIS_MAX)) {
+        LOG.warn(
+            "api=stop reason=\"an answer took more than {}\"", Spans.exact(ANSWERS_MILLIS_MAX));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    server.close();
+    threads.close();
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    String verb = exchange.getRequestURI().getPath().substring(PATH.length());
+    String method = exchange.getRequestMethod();
+    Stream stream = streams.get(verb);
+    if (!allowed(exchange)
+        || !(method.equals("POST") || (stream != null && method.equals("GET")))) {
+      answer(
+          exchange,
+          403,
+          allowed(exchange)
+              ? ApiAnswer.error(
+                  Exit.USAGE, "a call is a POST request", "send its arguments as a JSON object")
+              : ApiAnswer.error(
+                  Exit.DENIED,
+                  "the agent did not accept the token",
+                  "use the data folder's owner; the token is new after each start"));
+      return;
+    }
+    byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+    if (body.length > BODY_BYTES_MAX) {
+      answer(
+          exchange,
+          413,
+          ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
+    } else if (stream != null) {
+      stream.handle(exchange, ignored(verb, body, exchange.getRequestURI()));
+    } else {
+      ApiAnswer answer = call(verb, body, exchange.getRequestURI());
+      answer(exchange, answer.isError() ? 400 : 200, answer);
+    }
+  }
+
+  private static Map<String, Object> ignored(String verb, byte[] body, URI uri) {
+    try {
+      return CheckedCall.allIgnored(verb, CallBody.arguments(body, uri));
+    } catch (CallRefusal e) {
+      return Map.of("warning", e.getMessage());
+    }
+  }
+
+  private ApiAnswer call(String verb, byte[] body, URI uri) {
+    try {
+      Map<String, Object> arguments = CallBody.arguments(body, uri);
+      return CallThreads.work(() -> calls.call(verb, arguments));
+    } catch (CallRefusal e) {
+      return e.answer();
+    } catch (NodeStoppedException e) {
+      return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
+    } catch (RuntimeException e) {
+      LOG.error("api={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
+      return ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
+    }
+  }
+
+  private boolean allowed(HttpExchange exchange) {
+    String given = exchange.getRequestHeaders().getFirst("Authorization");
+    return isLocal(exchange)
+        && given != null
+        && MessageDigest.isEqual(token, given.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Sends an answer, and ends the exchange. */
+  public static void answer(HttpExchange exchange, int status, ApiAnswer answer)
+      throws IOException {
+    try (exchange) {
+      byte[] json = JSON.std.asBytes(answer.document());
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
+      exchange.getResponseHeaders().set(EXIT_HEADER, Integer.toString(answer.exit()));
+      HttpPort.send(exchange, status, json);
+    }
+  }
+}

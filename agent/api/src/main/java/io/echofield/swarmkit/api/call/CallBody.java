@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.api.call;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import java.io.IOException;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Reads the arguments of an HTTP request. */
+final class CallBody {
+  /** Begins the name of an argument that was sent in the URL, which no call takes. */
+  static final String IN_URL = "?";
+
+  /** A small value takes many times more heap than bytes, so a body with more is refused. */
+  static final int TOKENS_MAX = 20_000;
+
+  private static final int DEPTH_MAX = 64;
+
+  /** The parser keeps thousands of names from one call to the next. */
+  private static final int NAME_BYTES_MAX = 1_024;
+
+  private static final JSON READER =
+      JSON.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxTokenCount(TOKENS_MAX)
+                          .maxNestingDepth(DEPTH_MAX)
+                          .maxNameLength(NAME_BYTES_MAX)
+                          .build())
+                  .build())
+          .build();
+
+  private CallBody() {}
+
+  /**
+   * Returns the arguments in the body and the URL.
+   *
+   * @throws CallRefusal if the body is no JSON object, or too large a one
+   */
+  static Map<String, Object> arguments(byte[] body, URI uri) {
+    Map<String, Object> arguments = new LinkedHashMap<>(object(body));
+    String query = uri.getQuery() == null ? "" : uri.getQuery();
+    for (String part : query.split("&", CheckedCall.ARGUMENTS_MAX + 1)) {
+      int equals = part.indexOf('=');
+      if (equals > 0) {
+        arguments.put(IN_URL + part.substring(0, equals), part.substring(equals + 1));
+      } else if (!part.isEmpty()) {
+        arguments.put(IN_URL + part, true);
+      }
+    }
+    return arguments;
+  }
+
+  private static Map<String, Object> object(byte[] body) {
+    try {
+      Map<String, Object> object = body.length == 0 ? null : READER.mapFrom(body);
+      return object == null ? Map.of() : object;
+    } catch (StreamConstraintsException e) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "the call's body has too many values, or one that is too long or too deeply nested",
+          "send only the arguments that the call takes");
+    } catch (IOException e) {
+      throw new CallRefusal(Exit.USAGE, "the call's body is not a JSON object", "");
+    }
+  }
+}

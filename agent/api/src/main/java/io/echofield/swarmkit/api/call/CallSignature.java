@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.api.call;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a call takes, changes and answers.
+ *
+ * @param answer what the answer has, with the names of its fields in backquotes
+ * @param deed what the call changes, such as {@code cancel the task}; empty if it only reads
+ */
+public record CallSignature(String name, List<Argument> arguments, String answer, String deed) {
+  /** The bound of an argument that has no other one. */
+  static final int USUAL_CHARACTERS_MAX = 4_096;
+
+  /** The bound of lists, objects and short files. */
+  static final int LONG_CHARACTERS_MAX = 65_536;
+
+  /** The JSON type of an argument. */
+  public enum JsonType {
+    TEXT("a string"),
+    TIME("a time like 2026-12-24T18:00:00Z"),
+    NUMBER("a number"),
+    FLAG("true or false"),
+    LIST("a list of strings"),
+    TEXTS("an object of strings");
+
+    private final String word;
+
+    JsonType(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+
+    boolean fits(Object value) {
+      return switch (this) {
+        case TEXT, TIME -> isSingle(value);
+        case NUMBER -> value instanceof Number;
+        case FLAG -> value instanceof Boolean;
+        case LIST -> value instanceof List<?>;
+        case TEXTS ->
+            value instanceof Map<?, ?> map
+                && map.values().stream().allMatch(CallSignature::isSingle);
+      };
+    }
+  }
+
+  /**
+   * One argument of a call. The call itself checks the range of a number.
+   *
+   * @param charactersMax longest value; a list or object counts with all that it contains
+   * @param needs the argument without which this one has no effect, or empty
+   */
+  public record Argument(String name, JsonType type, String help, int charactersMax, String needs) {
+    static Argument of(String name, JsonType type, String help) {
+      boolean several = type == JsonType.LIST || type == JsonType.TEXTS;
+      return new Argument(
+          name, type, help, several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
+    }
+
+    Argument upTo(int characters) {
+      return new Argument(name, type, help, characters, needs);
+    }
+
+    Argument onlyWith(String other) {
+      return new Argument(name, type, help, charactersMax, other);
+    }
+  }
+
+  /** Returns the signatures of all calls that an agent answers. */
+  public static Stream<CallSignature> all() {
+    return Stream.concat(SupportedCalls.ALL.stream(), CommandCalls.ALL.stream());
+  }
+
+  public static Optional<CallSignature> named(String name) {
+    return all().filter(form -> form.name.equals(name)).findFirst();
+  }
+
+  CallSignature changing(String what) {
+    return new CallSignature(name, arguments, answer, what);
+  }
+
+  Optional<Argument> argument(String key) {
+    return arguments.stream().filter(one -> one.name().equals(key)).findFirst();
+  }
+
+  List<String> argumentNames() {
+    return arguments.stream().map(Argument::name).toList();
+  }
+
+  /** Numbers and other single values are read as their text. */
+  private static boolean isSingle(Object value) {
+    return value != null
+        && !(value instanceof Map<?, ?>
+            || value instanceof Collection<?>
+            || value instanceof Object[]);
+  }
+}

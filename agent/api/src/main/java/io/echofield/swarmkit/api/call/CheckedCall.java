@@ -1,0 +1,259 @@
+package io.echofield.swarmkit.api.call;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.DidYouMean;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.PointInTime;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.call.CallSignature.JsonType;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.Texts;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Compares the arguments of one call with its {@link CallSignature}, before anything is done.
+ *
+ * <p>A call gets only the arguments of its form, each within its bound. The answer names all others
+ * in {@code ignored_arguments}, and its {@code warning} says why.
+ */
+public final class CheckedCall {
+  /** A call with more arguments is refused. */
+  static final int ARGUMENTS_MAX = 256;
+
+  private static final String DRY_RUN = "dry_run";
+
+  /** An answer repeats this much of an unknown name. */
+  private static final int NAME_CHARACTERS_MAX = 64;
+
+  private static final Instant TIME_MIN = firstSecond(0);
+  private static final Instant TIME_MAX = firstSecond(10_000).minusSeconds(1);
+
+  /** Answers a call whose arguments were checked. */
+  public interface Answerer {
+    /** With {@code dryRun} it must change nothing. */
+    ApiAnswer answer(CallSignature form, Map<String, Object> arguments, boolean dryRun);
+  }
+
+  private final CallSignature form;
+  private final SortedMap<String, Object> given = new TreeMap<>();
+  private final SortedMap<String, Object> used = new TreeMap<>();
+  private final List<String> ignored = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private boolean dryRun;
+
+  private CheckedCall(CallSignature form, Map<String, Object> arguments) {
+    this.form = form;
+    arguments.forEach(
+        (key, value) -> {
+          if (value != null) {
+            given.put(String.valueOf(key), value);
+          }
+        });
+  }
+
+  /**
+   * Refuses a call, or lets {@code answerer} answer it.
+   *
+   * @param self the name of the node that is called
+   */
+  public static ApiAnswer answer(
+      String verb, Map<String, Object> arguments, NodeId self, Answerer answerer) {
+    Optional<CallSignature> form = CallSignature.named(verb);
+    if (form.isEmpty()) {
+      return unknown(verb);
+    }
+    CheckedCall call = new CheckedCall(form.get(), arguments);
+    try {
+      call.read(self);
+    } catch (CallRefusal e) {
+      return e.answer();
+    }
+    ApiAnswer answer = answerer.answer(call.form, call.used, call.dryRun);
+    Row notes = call.notes();
+    if (call.dryRun && !answer.isError()) {
+      notes.put(DRY_RUN, true);
+    }
+    if (notes.isEmpty()) {
+      return answer;
+    }
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.putAll(notes);
+    return new ApiAnswer(answer.exit(), document);
+  }
+
+  /** Returns the fields that name the arguments of a call that takes none. */
+  public static Map<String, Object> allIgnored(String verb, Map<String, Object> arguments) {
+    CheckedCall call = new CheckedCall(new CallSignature(verb, List.of(), "", ""), arguments);
+    call.given.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
+    return call.notes();
+  }
+
+  public static ApiAnswer unknown(String verb) {
+    String shown = shown(verb);
+    List<String> names = SupportedCalls.ALL.stream().map(CallSignature::name).toList();
+    String next =
+        DidYouMean.of(shown, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
+    return ApiAnswer.error(
+        Exit.USAGE, "this agent does not know the call " + shown, next + "update the agent");
+  }
+
+  private Row notes() {
+    Row notes = new Row();
+    if (!ignored.isEmpty()) {
+      notes.put("ignored_arguments", List.copyOf(ignored));
+    }
+    return notes.withSaid("warning", String.join(" ", warnings));
+  }
+
+  private void read(NodeId self) {
+    if (given.size() > ARGUMENTS_MAX) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          Texts.format(
+              "a call has at most %d arguments, but this has %d", ARGUMENTS_MAX, given.size()),
+          "leave out those that " + form.name() + " does not take");
+    }
+    given.forEach(this::read);
+    if (form.arguments().equals(SupportedCalls.TASK_ADD.arguments())) {
+      new MisspeltArguments(given, used, self).judge(this::ignore);
+    }
+    for (Argument argument : form.arguments()) {
+      String other = argument.needs();
+      if (used.containsKey(argument.name()) && !other.isEmpty() && !used.containsKey(other)) {
+        ignore(argument.name(), "it has no effect without `" + other + "`.");
+      }
+    }
+  }
+
+  private void read(String key, Object value) {
+    Optional<Argument> known = form.argument(key);
+    if (known.isPresent()) {
+      requireBound(known.get(), value);
+      take(known.get(), value);
+    } else if (!form.deed().isEmpty() && isDryRun(key)) {
+      takeDryRun(key, value);
+    } else {
+      ignoreUnknown(key);
+    }
+  }
+
+  private static void requireBound(Argument argument, Object value) {
+    String text = value.toString();
+    String name = "`" + argument.name() + "`";
+    if (text.length() > argument.charactersMax()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          Texts.format(
+              "%s may have %d characters, but has %d",
+              name, argument.charactersMax(), text.length()),
+          "shorten it");
+    } else if (argument.type() == JsonType.TIME && isOutOfRange(text)) {
+      throw new CallRefusal(
+          Exit.USAGE, name + " must be in the years 0 to 9999", "give another time");
+    } else if (value instanceof Number number && Double.isNaN(number.doubleValue())) {
+      throw new CallRefusal(
+          Exit.USAGE, name + " is not a number", "give " + argument.type().word());
+    }
+  }
+
+  private static Instant firstSecond(int year) {
+    return LocalDate.of(year, 1, 1).atStartOfDay().toInstant(ZoneOffset.UTC);
+  }
+
+  /** False for a text that is no time: the call explains the form. */
+  private static boolean isOutOfRange(String text) {
+    return PointInTime.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
+        .filter(time -> time.isBefore(TIME_MIN) || time.isAfter(TIME_MAX))
+        .isPresent();
+  }
+
+  private void take(Argument argument, Object value) {
+    String name = argument.name();
+    JsonType type = argument.type();
+    if (type.fits(value) || type == JsonType.NUMBER || type == JsonType.TIME) {
+      // The call refuses a wrong number or time, and names the range.
+      used.put(name, value);
+    } else if (type == JsonType.FLAG && flag(value).isPresent()) {
+      used.put(name, flag(value).get());
+      warnings.add("`" + name + "` was read as " + flag(value).get() + "; send a JSON boolean.");
+    } else if (type == JsonType.TEXT || (type == JsonType.TEXTS && value instanceof Map<?, ?>)) {
+      used.put(name, value);
+      warnings.add("`" + name + "` was converted; it should be " + type.word() + ".");
+    } else {
+      ignore(name, "it must be " + type.word() + ".");
+    }
+  }
+
+  /** Any spelling applies: ignoring one would do what its sender wanted to avoid. */
+  private static boolean isDryRun(String key) {
+    return shown(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "").equals("dryrun");
+  }
+
+  private void takeDryRun(String key, Object value) {
+    boolean wanted =
+        flag(value)
+            .orElseThrow(
+                () ->
+                    new CallRefusal(
+                        Exit.USAGE,
+                        "`" + shown(key) + "` must be true or false; nothing was changed",
+                        "send \"dry_run\": true"));
+    dryRun |= wanted;
+    if (!key.equals(DRY_RUN) || !(value instanceof Boolean)) {
+      warnings.add("`" + shown(key) + "` was read as \"dry_run\": " + wanted + ".");
+    }
+  }
+
+  /** Reads a flag as shells and forms write it; empty if it is neither true nor false. */
+  static Optional<Boolean> flag(Object value) {
+    return switch (value.toString().strip().toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on", "1", "1.0" -> Optional.of(true);
+      case "false", "no", "off", "0", "0.0" -> Optional.of(false);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns whether a value says nothing. Some languages write an empty object as {@code []}. */
+  static boolean isEmpty(Object value) {
+    return value.toString().isBlank()
+        || (value instanceof Collection<?> list && list.isEmpty())
+        || (value instanceof Map<?, ?> map && map.isEmpty());
+  }
+
+  private void ignoreUnknown(String key) {
+    List<String> names = form.argumentNames();
+    String why =
+        DidYouMean.of(shown(key), names.stream().filter(name -> !given.containsKey(name)).toList())
+            .map(word -> "did you mean `" + word + "`?")
+            .orElse(form.name() + " has no such argument.");
+    ignore(key, key.startsWith(CallBody.IN_URL) ? "arguments belong in the body." : why);
+  }
+
+  private void ignore(String key, String why) {
+    used.remove(key);
+    warnings.removeIf(earlier -> earlier.startsWith("`" + key + "` "));
+    ignored.add(shown(key));
+    warnings.add("`" + shown(key) + "` was ignored: " + why);
+  }
+
+  private static String shown(String name) {
+    return name.codePointCount(0, name.length()) <= NAME_CHARACTERS_MAX
+        ? name
+        : name.substring(0, name.offsetByCodePoints(0, NAME_CHARACTERS_MAX)) + "...";
+  }
+}

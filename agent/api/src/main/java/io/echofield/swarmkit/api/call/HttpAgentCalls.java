@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.api.call;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.time.Spans;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.Map;
+
+/** Calls a running agent over loopback HTTP. Any thread. */
+public final class HttpAgentCalls implements AgentCalls {
+  /** Host and port as in a URL. */
+  private final String place;
+
+  private final String token;
+  private final int timeoutMillis;
+
+  public HttpAgentCalls(String host, int port, String token, int timeoutMillis) {
+    this.place = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    this.token = token;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  @Override
+  public ApiAnswer call(String verb, Map<String, Object> arguments) {
+    HttpURLConnection connection;
+    try {
+      connection = send(verb, JSON.std.asBytes(arguments));
+    } catch (ConnectException e) {
+      return ApiAnswer.error(
+          Exit.UNAVAILABLE, "no agent answers on " + place, "see why: echofield doctor");
+    } catch (IOException e) {
+      return ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e));
+    }
+    try {
+      return receive(connection);
+    } catch (IOException e) {
+      return RepeatableCalls.contains(verb, arguments)
+          ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e))
+          : ApiAnswer.unanswered(verb, reason(e));
+    }
+  }
+
+  private String reason(IOException e) {
+    return e instanceof SocketTimeoutException
+        ? "the agent did not answer within " + Spans.exact(timeoutMillis)
+        : "the call to the agent failed: " + e.getMessage();
+  }
+
+  private static String next(IOException e) {
+    return e instanceof SocketTimeoutException
+        ? "use a longer --timeout, or check its log"
+        : "check its log";
+  }
+
+  @Override
+  public void close() {
+    // every call has its own connection
+  }
+
+  /** Sends a whole request: from here on the agent may carry it out. */
+  private HttpURLConnection send(String verb, byte[] body) throws IOException {
+    URI uri = URI.create("http://" + place + ApiServer.PATH + verb);
+    HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+    connection.setConnectTimeout(timeoutMillis);
+    connection.setReadTimeout(timeoutMillis);
+    connection.setRequestMethod("POST");
+    connection.setRequestProperty("Authorization", "Bearer " + token);
+    connection.setRequestProperty("Content-Type", "application/json");
+    connection.setDoOutput(true);
+    connection.setFixedLengthStreamingMode(body.length);
+    try (OutputStream out = connection.getOutputStream()) {
+      out.write(body);
+    }
+    return connection;
+  }
+
+  private static ApiAnswer receive(HttpURLConnection connection) throws IOException {
+    int status = connection.getResponseCode();
+    int exit = connection.getHeaderFieldInt(ApiServer.EXIT_HEADER, Exit.FAILED);
+    try (InputStream in =
+        status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+      return new ApiAnswer(exit, JSON.std.mapFrom(in));
+    }
+  }
+}

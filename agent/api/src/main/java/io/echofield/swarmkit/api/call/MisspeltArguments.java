@@ -1,0 +1,148 @@
+package io.echofield.swarmkit.api.call;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.DidYouMean;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.call.CallSignature.JsonType;
+import io.echofield.swarmkit.api.task.TaskRequests;
+import io.echofield.swarmkit.core.id.NodeId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds the arguments of {@code task.add} that must not be ignored: without them the task would run
+ * on another node, at another time or with other parameters than its author meant.
+ */
+final class MisspeltArguments {
+  private static final CallSignature FORM = SupportedCalls.TASK_ADD;
+
+  /** The arguments that decide where, when and how a task runs. */
+  private static final List<String> DECISIVE =
+      List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive");
+
+  /** Words that people try in place of an argument's name. */
+  private static final Map<String, String> MEANT =
+      Map.of(
+          "target",
+          "on",
+          "node",
+          "on",
+          "parameter",
+          "params",
+          "parameters",
+          "params",
+          "args",
+          "params",
+          "name",
+          "action",
+          "expires",
+          "expires_s",
+          "expires_in",
+          "expires_s",
+          "expires_at",
+          "expires_s",
+          "depends_on",
+          "after");
+
+  /** A shorter word is one letter away from too many others. */
+  private static final int MISSPELT_CHARACTERS_MIN = 5;
+
+  private final Map<String, Object> given;
+  private final Map<String, Object> used;
+  private final NodeId self;
+
+  /** {@code used}: those of the given arguments that the call would get. */
+  MisspeltArguments(Map<String, Object> given, Map<String, Object> used, NodeId self) {
+    this.given = given;
+    this.used = used;
+    this.self = self;
+  }
+
+  /**
+   * Validates the arguments.
+   *
+   * @param ignore takes an argument that earlier releases ignored too, and the reason
+   * @throws CallRefusal for the first mistake, unless the task is {@code unchecked}
+   */
+  void judge(BiConsumer<String, String> ignore) {
+    boolean local = used.containsKey("on") || (isSet("exclusive") && !isSet("risked"));
+    if (local && isSet("any") && !(given.get("any") instanceof Boolean)) {
+      ignore.accept("any", "it must be true or false.");
+    }
+    if (used.containsKey("request") && !TaskRequests.isId(used.get("request").toString())) {
+      ignore.accept("request", "it must be 32 hex digits, so a repeated call adds another task.");
+    }
+    if (!isSet("unchecked")) {
+      given.forEach(this::requireHarmless);
+    }
+  }
+
+  private void requireHarmless(String key, Object value) {
+    Optional<Argument> known = FORM.argument(key);
+    if (CheckedCall.isEmpty(value)) {
+      return;
+    } else if (known.isEmpty()) {
+      Optional<String> meant = meant(key, value);
+      if (meant.isPresent()) {
+        throw new CallRefusal(
+            Exit.USAGE,
+            "task.add has no argument `%s`; did you mean `%s`?".formatted(key, meant.get()),
+            "it takes " + String.join(", ", FORM.argumentNames()));
+      }
+    } else if (DECISIVE.contains(key) && !known.get().type().fits(used.get(key))) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "`" + key + "` must be " + known.get().type().word(),
+          "it means: " + known.get().help());
+    }
+  }
+
+  /** Returns the missing argument for which an unknown one stands. */
+  private Optional<String> meant(String key, Object value) {
+    if (key.equals("idempotent")) {
+      // Only another node's claim repeats a task that was started.
+      boolean repeats = isAnyNode() && !isSet("exclusive");
+      return Optional.of("exclusive")
+          .filter(name -> repeats && !CheckedCall.flag(value).orElse(true));
+    }
+    String word = key.toLowerCase(Locale.ROOT);
+    return Optional.ofNullable(MEANT.get(word))
+        .or(() -> DECISIVE.stream().filter(name -> isMisspelt(word, name)).findFirst())
+        .filter(name -> isLost(name, value) && wouldChange(name, value));
+  }
+
+  /** An argument that is given too applies, but further parameters would be lost. */
+  private boolean isLost(String name, Object value) {
+    return !given.containsKey(name) || (name.equals("params") && value instanceof Map<?, ?>);
+  }
+
+  private static boolean isMisspelt(String word, String name) {
+    return word.equals(name)
+        || (name.length() >= MISSPELT_CHARACTERS_MIN
+            && Math.abs(word.length() - name.length()) <= 1
+            && DidYouMean.distance(word, name) <= 1);
+  }
+
+  /** Returns whether the task would be another one if the argument had this value. */
+  private boolean wouldChange(String name, Object value) {
+    JsonType type = FORM.argument(name).orElseThrow().type();
+    if (name.equals("on")) {
+      return !value.toString().equalsIgnoreCase(isAnyNode() ? "any" : self.text());
+    } else if (type == JsonType.TEXTS) {
+      return !JsonType.TEXT.fits(value) || value.toString().contains("=");
+    }
+    return CheckedCall.flag(value).orElse(true);
+  }
+
+  private boolean isAnyNode() {
+    return isSet("any") || (used.containsKey("labels") && !CheckedCall.isEmpty(used.get("labels")));
+  }
+
+  private boolean isSet(String flag) {
+    return Boolean.TRUE.equals(used.get(flag));
+  }
+}

@@ -1,0 +1,97 @@
+package io.echofield.swarmkit.api.node;
+
+import io.echofield.swarmkit.api.AgentInfo;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.alarm.Announcement.State;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Declares machines away, and here again. Any thread but the node's own. */
+final class AbsenceCalls {
+  private final NodeClient client;
+  private final AgentInfo info;
+  private final AlarmIndex book;
+
+  AbsenceCalls(NodeClient client, AgentInfo info, AlarmIndex book) {
+    this.client = client;
+    this.info = info;
+    this.book = book;
+  }
+
+  ApiAnswer away(Arguments arguments) {
+    Instant until = arguments.time("until");
+    if (!until.isAfter(Instant.now())) {
+      return ApiAnswer.error(
+          Exit.USAGE,
+          ReturnTimeFormat.exact(until, ZoneId.systemDefault()) + " has passed",
+          "give a later time");
+    }
+    // The ledger has whole seconds.
+    long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);
+    return declare(arguments.text("node"), State.AWAY, seconds * 1_000);
+  }
+
+  ApiAnswer back(Arguments arguments) {
+    return declare(arguments.text("node"), State.HERE, 0);
+  }
+
+  private ApiAnswer declare(String typed, State state, long untilMillis) {
+    client.untilTrue(book::follow);
+    Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
+    client.run(node -> requireRight(node, machine, "when %s is away"));
+    String verb = state == State.AWAY ? "node.away" : "node.back";
+    boolean changes = state == State.AWAY || client.ask(node -> book.away(machine).isPresent());
+    long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
+    ApiAnswer answer =
+        changes
+            ? client.command(AlarmTasks.presence(machine, state, untilMillis, session), verb)
+            : Documents.of(verb).ok();
+    if (!answer.isError()) {
+      Map<String, Object> document = answer.document();
+      document.put("node", client.ask(node -> node.nameOf(machine)));
+      document.put("key", machine.toString());
+      if (state == State.AWAY) {
+        document.put("until", Documents.time(untilMillis));
+      }
+      document.put("changed", changes);
+    }
+    return answer;
+  }
+
+  /**
+   * The other nodes would ignore what a plain member declares about another machine.
+   *
+   * @param what it would say, with {@code %s} for the machine
+   */
+  static void requireRight(SwarmNode node, Author machine, String what) {
+    String named = node.nameOf(machine);
+    if (node.roster().open()
+        || machine.equals(node.self())
+        || node.ledger().operator(node.self())) {
+      return;
+    }
+    List<String> operators =
+        NodeNames.operators(node).filter(name -> !name.equals(named)).sorted().toList();
+    List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
+    String fault = " is not an operator, so it cannot say " + what.replace("%s", named);
+    throw new CallRefusal(
+        Exit.DENIED,
+        node.nameOf(node.self()) + fault,
+        "type the same on " + String.join(" or ", able));
+  }
+}

@@ -1,0 +1,61 @@
+package io.echofield.swarmkit.api.node;
+
+import java.math.BigDecimal;
+
+/**
+ * Writes metrics in the text format of Prometheus, version 0.0.4.
+ *
+ * <p>Begin a family once, then add its samples. One thread.
+ */
+final class MetricFamilies {
+  private static final String TOTAL = "_total";
+
+  private final StringBuilder text = new StringBuilder();
+  private String name = "";
+
+  /** Begins a family. A name that ends in {@code _total} is a counter, any other a gauge. */
+  void begin(String family, String help) {
+    name = family;
+    text.append("# HELP ").append(name).append(' ').append(help).append('\n');
+    text.append("# TYPE ").append(name);
+    text.append(name.endsWith(TOTAL) ? " counter\n" : " gauge\n");
+  }
+
+  /** Adds a family with one sample. */
+  void single(String family, String help, long value) {
+    begin(family, help);
+    sample(value);
+  }
+
+  /**
+   * Adds a sample to the current family.
+   *
+   * @param labels names and values in turn; a value may contain any characters
+   */
+  void sample(long value, String... labels) {
+    sample(BigDecimal.valueOf(value), labels);
+  }
+
+  /** As {@link #sample(long, String...)}. */
+  void sample(BigDecimal value, String... labels) {
+    text.append(name);
+    for (int i = 0; i < labels.length; i += 2) {
+      text.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"");
+      text.append(escaped(labels[i + 1])).append('"');
+    }
+    text.append(labels.length == 0 ? " " : "} ").append(decimal(value)).append('\n');
+  }
+
+  private static String decimal(BigDecimal value) {
+    return value.stripTrailingZeros().toPlainString();
+  }
+
+  private static String escaped(String value) {
+    return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+  }
+
+  @Override
+  public String toString() {
+    return text.toString();
+  }
+}

@@ -1,0 +1,262 @@
+package io.echofield.swarmkit.api.node;
+
+import io.echofield.swarmkit.api.AgentInfo;
+import io.echofield.swarmkit.api.problem.NodeSnapshot;
+import io.echofield.swarmkit.api.problem.Problem;
+import io.echofield.swarmkit.core.heal.ActionRun;
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.heal.HealingState;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.link.LinkStatus;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/**
+ * Writes a node's metrics for Prometheus. There are few time series: none per task, and for each
+ * other node only its state and the age of its newest report.
+ */
+final class Metrics {
+  /** Nodes with their own time series, those that are not ok first. Counts include all nodes. */
+  static final int PEERS_MAX = 1_000;
+
+  /** Time series of problems: one for each machine of each, the most urgent first. */
+  static final int PROBLEMS_MAX = 1_000;
+
+  /** Period in which repairs are counted. */
+  private static final long REPAIRS_MILLIS = TimeUnit.DAYS.toMillis(7);
+
+  private static final String LINK = "link";
+
+  private final MetricFamilies out = new MetricFamilies();
+  private final AgentInfo info;
+  private final List<LinkStatus> links;
+
+  private Metrics(AgentInfo info, List<LinkStatus> links) {
+    this.info = info;
+    this.links = links;
+  }
+
+  /** Returns all metrics. Called on the node's thread. */
+  static String of(NodeSnapshot snapshot, List<Problem> problems, int storeFaults) {
+    SwarmNode node = snapshot.node();
+    Metrics metrics = new Metrics(snapshot.info(), snapshot.links());
+    metrics.build(node.version());
+    metrics.health(node);
+    metrics.problems(problems);
+    metrics.peers(snapshot);
+    metrics.ledger(node);
+    metrics.repairs(node);
+    metrics.pending(node.links());
+    metrics.traffic();
+    metrics.store(node.readOnly().isEmpty(), storeFaults);
+    return metrics.out.toString();
+  }
+
+  /** Returns the metrics that need no store. */
+  static String withoutStore(AgentInfo info, List<LinkStatus> links, int storeFaults) {
+    Metrics metrics = new Metrics(info, links);
+    metrics.traffic();
+    metrics.store(false, storeFaults);
+    return metrics.out.toString();
+  }
+
+  private void build(String version) {
+    out.begin("echofield_build_info", "The node's name, its swarm and the version of its program.");
+    out.sample(1, "node", info.node().text(), "swarm", info.swarm(), "version", version);
+  }
+
+  private void health(SwarmNode node) {
+    out.single("echofield_uptime_seconds", "Time since this node started.", node.uptimeSeconds());
+    if (node.report().isEmpty()) {
+      return; // no health check has finished yet
+    }
+    HealthReport report = node.report().get();
+    out.begin("echofield_health_state", "1 for this node's current state.");
+    for (HealthState state : List.of(HealthState.OK, HealthState.DEGRADED, HealthState.CRITICAL)) {
+      out.sample(report.state() == state ? 1 : 0, "state", state.word());
+    }
+    out.single(
+        "echofield_health_score", "This node's health, from 0 (worst) to 100.", report.score());
+    SortedMap<String, Reading> readings = new TreeMap<>();
+    node.found().details().forEach(reading -> readings.put(reading.name(), reading));
+    node.found().readings().forEach(reading -> readings.put(reading.name(), reading));
+    report.readings().forEach(reading -> readings.put(reading.name(), reading));
+    out.begin(
+        "echofield_health_reading",
+        "Results of health checks, in the unit at the end of the name.");
+    readings.forEach(
+        (name, reading) -> out.sample(BigDecimal.valueOf(reading.milli(), 3), "reading", name));
+    out.begin(
+        "echofield_health_reading_state", "State of a reading: 0 ok, 1 degraded, 2 critical.");
+    report
+        .readings()
+        .forEach(reading -> out.sample(judged(reading.state()), "reading", reading.name()));
+  }
+
+  private static int judged(HealthState state) {
+    return switch (state) {
+      case OK -> 0;
+      case DEGRADED -> 1;
+      case CRITICAL, OFFLINE -> 2;
+    };
+  }
+
+  private void problems(List<Problem> problems) {
+    out.single(
+        "echofield_needs_you",
+        "Problems that need a person.",
+        problems.stream().filter(Problem::needsPerson).count());
+    out.begin("echofield_problem", "1 for each machine of each problem that status lists.");
+    problems.stream()
+        .flatMap(problem -> problem.parts().stream())
+        .flatMap(part -> part.names().stream().map(name -> labels(part, name)))
+        .distinct()
+        .limit(PROBLEMS_MAX)
+        .forEach(labels -> out.sample(1, labels.toArray(String[]::new)));
+  }
+
+  private static List<String> labels(Problem problem, String machine) {
+    String code = problem.reason.code().word();
+    String who = problem.who().word();
+    return List.of(
+        "code",
+        code,
+        "about",
+        problem.about(),
+        "machine",
+        machine,
+        "state",
+        problem.state(),
+        "who",
+        who);
+  }
+
+  private static int number(PeerState state) {
+    return switch (state) {
+      case OK -> 0;
+      case DEGRADED -> 1;
+      case CRITICAL -> 2;
+      case SUSPECT -> 3;
+      case OFFLINE -> 4;
+      case SILENT -> 5;
+    };
+  }
+
+  private void peers(NodeSnapshot snapshot) {
+    Map<PeerState, Long> counts = new EnumMap<>(PeerState.class);
+    snapshot.peers().forEach(view -> counts.merge(view.state(), 1L, Long::sum));
+    SortedMap<String, PeerView> named = new TreeMap<>();
+    snapshot.peers().stream()
+        .sorted(Comparator.comparing(view -> view.state() == PeerState.OK))
+        .limit(PEERS_MAX)
+        .forEach(view -> named.putIfAbsent(view.label(), view));
+    out.begin(
+        "echofield_peer_state",
+        "State of another node: 0 ok, 1 degraded, 2 critical, 3 suspect, 4 offline, 5 silent.");
+    named.forEach((peer, view) -> out.sample(number(view.state()), "peer", peer));
+    out.begin("echofield_peers", "Other nodes by state, as this node sees them.");
+    for (PeerState state : PeerState.values()) {
+      out.sample(counts.getOrDefault(state, 0L), "state", state.word());
+    }
+    out.begin("echofield_peer_age_seconds", "Age of the newest health report of another node.");
+    named.forEach(
+        (peer, view) ->
+            view.peer()
+                .map(Peer::heardWallMillis)
+                .filter(WallTime::isPossible)
+                .map(heard -> Math.max(0, snapshot.nowMillis() - heard) / 1_000)
+                .ifPresent(age -> out.sample(age, "peer", peer)));
+  }
+
+  private void ledger(SwarmNode node) {
+    out.begin("echofield_tasks", "Tasks of the swarm by status.");
+    node.ledger().statuses().forEach((status, tasks) -> out.sample(tasks, "status", status.word()));
+    out.single(
+        "echofield_ledger_entries",
+        "Entries that this node stores.",
+        node.ledger().logs().values().stream().mapToLong(LogState::count).sum());
+    out.single(
+        "echofield_deferred_entries_total",
+        "Entries that were not stored immediately: the store refused writes or too many arrived.",
+        node.deferred());
+    out.single(
+        "echofield_rejected_frames_total",
+        "Frames of other nodes that this node refused.",
+        node.rejections().counts().values().stream().mapToLong(Long::longValue).sum());
+  }
+
+  private void repairs(SwarmNode node) {
+    HealingState state = node.healingState();
+    List<ActionRun> deeds =
+        state.deeds().stream().filter(deed -> state.run() - deed.run() <= REPAIRS_MILLIS).toList();
+    long helped = deeds.stream().filter(ActionRun::cured).count();
+    out.begin("echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
+    out.sample(helped, "helped", "yes");
+    out.sample(deeds.size() - helped, "helped", "no");
+    out.single(
+        "echofield_running_repairs",
+        "Rules whose action is running or has not proved yet that it helps.",
+        node.healer().episodes().stream()
+            .map(Episode::phase)
+            .filter(phase -> phase == Phase.ACTS || phase == Phase.VERIFIES)
+            .count());
+  }
+
+  private void pending(List<LinkView> views) {
+    out.begin("echofield_link_pending_entries", "Entries that no peer on this link has confirmed.");
+    for (LinkView view : views) {
+      if (links.stream().anyMatch(link -> link.name().equals(view.name()))) {
+        out.sample(view.pending(), LINK, view.name().text());
+      }
+    }
+  }
+
+  private void traffic() {
+    out.begin("echofield_link_up", "Whether the link is up.");
+    links.forEach(
+        link ->
+            out.sample(
+                link.state() == LinkStatus.State.UP ? 1 : 0,
+                LINK,
+                link.name().text(),
+                "kind",
+                link.kind().toLowerCase(Locale.ROOT)));
+    counter("sent_bytes", "Bytes sent over the link.", LinkStatus::sentBytes);
+    counter("sent_frames", "Frames sent over the link.", LinkStatus::sentFrames);
+    counter("received_bytes", "Bytes received over the link.", LinkStatus::receivedBytes);
+    counter("received_frames", "Frames received over the link.", LinkStatus::receivedFrames);
+    counter("refused_frames", "Frames that the link refused.", LinkStatus::refusedFrames);
+  }
+
+  private void counter(String what, String help, ToLongFunction<LinkStatus> number) {
+    out.begin("echofield_link_" + what + "_total", help);
+    links.forEach(link -> out.sample(number.applyAsLong(link), LINK, link.name().text()));
+  }
+
+  private void store(boolean writable, int faults) {
+    out.single(
+        "echofield_store_writable", "Whether this node's store accepts writes.", writable ? 1 : 0);
+    out.single(
+        "echofield_store_faults",
+        "Faults of the store since the node started; status lists them.",
+        faults);
+  }
+}

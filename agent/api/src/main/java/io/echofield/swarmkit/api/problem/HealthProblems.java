@@ -1,0 +1,281 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.rule.RuleReasons;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.heal.Turn;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.DueRepairs;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.RepairUnderWay;
+import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the problems of machines that report: readings, repairs, tasks that wait, and pauses. */
+final class HealthProblems {
+  /** Tasks that failed earlier are no news. */
+  private static final long FAILED_MILLIS = 7 * 86_400_000L;
+
+  private final NodeSnapshot snapshot;
+  private final SwarmNode node;
+  private final Map<Author, List<RepairUnderWay>> repairs;
+  private final List<StalledTask> stalledTasks = new ArrayList<>();
+  private final List<Problem> found = new ArrayList<>();
+
+  /** Knows nothing about tasks if their list is not up to date after one more step. */
+  HealthProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
+    boolean listed = node.ledger().listNext();
+    this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
+    if (listed) {
+      stalledTasks.addAll(StalledTask.all(node, snapshot.nowMillis() - FAILED_MILLIS));
+    }
+    // The ledger does not show that a task for any node waits here.
+    for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
+      if (stalledTasks.stream().noneMatch(stalled -> stalled.task().equals(key))) {
+        node.ledger()
+            .task(key)
+            .map(task -> StalledTask.approvalHere(node, task))
+            .ifPresent(stalledTasks::add);
+      }
+    }
+  }
+
+  /** Returns what this node's last report shows. */
+  Optional<Problem> own() {
+    return node.report().flatMap(report -> unwell(snapshot.self(), report, snapshot.nowMillis()));
+  }
+
+  List<Problem> all(List<PeerView> peers) {
+    Optional<Problem> own = own();
+    for (Reason rule : new RuleReasons(node, snapshot.nowMillis()).summary()) {
+      own.ifPresentOrElse(problem -> problem.and(rule), () -> found.add(atWork(rule)));
+    }
+    own.ifPresent(found::add);
+    for (PeerView view : peers) {
+      Optional<HealthReport> report = view.peer().flatMap(Peer::report);
+      if (view.state().isThere() && report.isPresent()) {
+        unwell(snapshot.machine(view), report.get(), view.reportedWallMillis())
+            .ifPresent(found::add);
+        report.get().readings().forEach(reading -> pause(view, reading).ifPresent(found::add));
+      }
+    }
+    stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
+    return found;
+  }
+
+  private Problem atWork(Reason rule) {
+    return new Problem(
+            ProblemCode.RULE_AT_WORK.reason().with("rule", rule), List.of(snapshot.self()))
+        .advise(Who.NOBODY, rule);
+  }
+
+  private Optional<Problem> unwell(
+      Problem.Machine machine, HealthReport report, long reportedMillis) {
+    if (report.state() == HealthState.OK || report.state() == HealthState.OFFLINE) {
+      return Optional.empty();
+    }
+    List<Reading> unwell =
+        report.readings().stream().filter(reading -> reading.state() != HealthState.OK).toList();
+    List<Reading> bad =
+        unwell.stream()
+            .filter(reading -> !reading.name().equals(Turn.READING))
+            .sorted(
+                Comparator.comparing(
+                        (Reading each) ->
+                            snapshot.known(machine, each.name(), each.state()).isPresent())
+                    .thenComparing(Reading::state, Comparator.reverseOrder())
+                    // A node that cannot write does no work at all.
+                    .thenComparing(each -> !each.name().startsWith("store_")))
+            .toList();
+    // Another repair does not end the worst trouble.
+    Optional<RepairUnderWay> repair =
+        repairs.getOrDefault(machine.id(), List.of()).stream()
+            .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
+            .findFirst();
+    Reason reason =
+        bad.isEmpty()
+            ? (unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING)
+                .reason()
+                .with("node", machine.name())
+            : ReadingReasons.of(machine.name(), bad.get(0));
+    boolean isSelf = machine.equals(snapshot.self());
+    String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
+    Problem problem = new Problem(reason, List.of(machine));
+    problem.advise(Who.ON_SITE, reason.with("look", look)).state(report.state().word());
+    for (Reading reading : bad) {
+      problem.about(reading.name(), reading.state());
+      if (!reading.equals(bad.get(0))) {
+        problem.and(ReadingReasons.of(machine.name(), reading));
+      }
+      cause(reading).filter(any -> isSelf).ifPresent(problem::and);
+    }
+    boolean isDue =
+        repair.isEmpty()
+            && !bad.isEmpty()
+            && DueRepairs.covers(report, bad.get(0), snapshot.nowMillis() - reportedMillis);
+    if (isDue) {
+      problem.and(Phrase.REPAIR_DUE.reason());
+    }
+    if (repair
+        .map(each -> each.isFresh(snapshot.nowMillis()))
+        .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
+      problem.by(Who.NOBODY).state("running");
+    } else if (reason.is(ProblemCode.DISK_LOW)) {
+      cleaning(machine).ifPresent(clean -> problem.advise(Who.YOU, clean));
+    }
+    takeStalledRepair(machine.id(), bad.stream().findFirst())
+        .ifPresentOrElse(
+            stalled -> withStalledTask(problem, stalled, machine),
+            // This node adds what its rules do in more detail.
+            () ->
+                repair
+                    .filter(any -> !isSelf)
+                    .map(HealthProblems::underWay)
+                    .ifPresent(problem::and));
+    bad.stream()
+        .findFirst()
+        .flatMap(worst -> snapshot.memory().of(machine.id(), worst))
+        .or(() -> snapshot.memory().of(machine.id()))
+        .ifPresent(spell -> since(problem, spell));
+    return Optional.of(problem);
+  }
+
+  private static void since(Problem problem, FleetHistory.Spell spell) {
+    problem.since(spell.sinceMillis());
+    if (!spell.watched() && problem.needsPerson()) {
+      problem.and(Phrase.START_UNKNOWN.reason());
+    }
+  }
+
+  /** Returns what this node knows about the cause of one of its own readings. */
+  private Optional<Reason> cause(Reading reading) {
+    return node.readOnly()
+        .filter(why -> why.cause().reading().equals(reading.name()))
+        .map(why -> why.reason())
+        .or(() -> Optional.ofNullable(node.found().reasons().get(reading.name())))
+        .filter(cause -> !cause.isEmpty())
+        .map(
+            cause ->
+                Phrase.READING_CAUSE.reason().with("reading", reading.name()).with("cause", cause));
+  }
+
+  private static Reason underWay(RepairUnderWay repair) {
+    return (repair.runs() ? Phrase.REPAIR_RUNS : Phrase.REPAIR_IS_NEXT)
+        .reason()
+        .with("action", repair.action())
+        .with("rule", repair.condition());
+  }
+
+  /** Returns how this node can make a machine delete old files, if it can. */
+  private Optional<Reason> cleaning(Problem.Machine machine) {
+    boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
+    return node.card(machine.id()).stream()
+        .filter(card -> !node.roster().open() || machine.id().equals(node.self()))
+        .filter(card -> card.remediation().equals("auto"))
+        .flatMap(card -> card.actions().stream())
+        .filter(action -> !action.operators() || mayOrder)
+        .filter(action -> action.parameters().stream().allMatch(one -> one.usual().isPresent()))
+        .map(Card.Action::name)
+        .filter(name -> name.text().startsWith("clean-"))
+        .findFirst()
+        .map(
+            name ->
+                Phrase.CLEAN.reason().with("action", name.text()).with("typed", machine.typed()));
+  }
+
+  /**
+   * Returns the stalled repair of a reading, which is then no problem of its own. Repairs of other
+   * readings stay apart, so that the command of a problem always belongs to it.
+   */
+  private Optional<StalledTask> takeStalledRepair(Author author, Optional<Reading> worst) {
+    Optional<String> reading = worst.map(Reading::name);
+    Optional<StalledTask> first =
+        stalledTasks.stream()
+            .filter(stalled -> stalled.machine().equals(author) && stalled.repair().isPresent())
+            .filter(stalled -> stalled.repair().map(RepairNote::reading).equals(reading))
+            .min(Comparator.comparing(StalledTask::kind));
+    first.ifPresent(stalledTasks::remove);
+    return first;
+  }
+
+  private static void withStalledTask(
+      Problem problem, StalledTask stalled, Problem.Machine machine) {
+    Phrase phrase =
+        switch (stalled.kind()) {
+          case APPROVAL -> Phrase.REPAIR_ASKS;
+          case REPAIR -> Phrase.REPAIR_IN_VAIN;
+          case FAILED -> Phrase.REPAIR_FAILED;
+        };
+    mark(problem.and(reason(phrase, stalled)).stuck(stalled.kind().word()), stalled, machine);
+  }
+
+  /** Returns the problem of a task that belongs to no other problem. */
+  private Problem waiting(StalledTask stalled) {
+    Problem.Machine machine = snapshot.machine(stalled.machine());
+    ProblemCode code =
+        switch (stalled.kind()) {
+          case APPROVAL -> ProblemCode.NEEDS_APPROVAL;
+          case REPAIR -> ProblemCode.TRIED_IN_VAIN;
+          case FAILED -> ProblemCode.TASK_FAILED;
+        };
+    Reason reason =
+        reason(code, stalled)
+            .with("node", machine.name())
+            .with("cause", stalled.reason())
+            .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
+    Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
+    mark(problem, stalled, machine);
+    return problem;
+  }
+
+  /** Returns the task's creator if this node may not cancel it; otherwise nothing. */
+  private String cancelOn(StalledTask stalled) {
+    return node.ledger()
+        .task(stalled.task())
+        .filter(task -> !stalled.mine())
+        .map(task -> snapshot.names().of(task.creator()))
+        .orElse("");
+  }
+
+  private static Reason reason(Reason.Code code, StalledTask stalled) {
+    return code.reason()
+        .with("action", stalled.action())
+        .with("task", stalled.task().brief())
+        .with("rule", stalled.repair().map(RepairNote::condition).orElse(""));
+  }
+
+  private static void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
+    problem.about(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
+    if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
+      Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
+      problem.advise(Who.YOU, reason(approve, stalled));
+    } else if (stalled.kind() == StalledTask.For.APPROVAL) {
+      problem.advise(
+          Who.ON_SITE, reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
+    }
+  }
+
+  /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
+  private Optional<Problem> pause(PeerView view, Reading reading) {
+    Problem.Machine machine = snapshot.machine(view);
+    return new PeerPauses(snapshot.book())
+        .of(view, reading)
+        .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))
+        .map(reason -> new Problem(reason, List.of(machine)));
+  }
+}

@@ -1,0 +1,187 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.alarm.Absences;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
+import io.echofield.swarmkit.core.alarm.Maintenance;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.link.LinkStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * Finds machines that are missing or behind, each cause as one problem (see {@link Absences}), and
+ * broken links that cut off no machine.
+ */
+final class MissingProblems {
+  /** How long a machine may take to appear or return before a person is asked to look. */
+  private static final long PATIENCE_MILLIS = 300_000;
+
+  /** A link that has not worked for longer is broken, whatever it tries at the moment. */
+  private static final long CONNECT_MILLIS = 15_000;
+
+  private final NodeSnapshot snapshot;
+  private final Presence presence;
+  private final Map<LinkName, LinkStatus> broken = new TreeMap<>();
+  private final List<Problem> found = new ArrayList<>();
+
+  MissingProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.presence = new Presence(snapshot.book(), snapshot.nowMillis());
+    for (LinkStatus link : snapshot.links()) {
+      // A link that was down, also before a restart, is no better because it connects again.
+      boolean stillDown =
+          link.state() == LinkStatus.State.CONNECTING
+              && snapshot.nowMillis() - snapshot.memory().sinceMillis(link) > CONNECT_MILLIS;
+      if (link.isBroken(snapshot.nowMillis()) || stillDown) {
+        broken.put(link.name(), link);
+      }
+    }
+  }
+
+  List<Problem> all(List<PeerView> peers) {
+    List<PeerView> early = new ArrayList<>();
+    List<PeerView> lasting = new ArrayList<>();
+    List<PeerView> down = new ArrayList<>();
+    for (PeerView view : peers) {
+      if (view.state().isThere() || presence.isAway(view)) {
+        continue;
+      }
+      OptionalLong late = presence.lateSince(view);
+      if (late.isPresent()) {
+        Reason reason = ProblemCode.LATE.reason().withTime("until", late.getAsLong());
+        found.add(problem(reason, List.of(view)).since(late.getAsLong()));
+      } else if (view.peer().isEmpty() && view.author().isPresent() && isRecent(view, true)) {
+        early.add(view);
+      } else if (view.state() == PeerState.SUSPECT && isRecent(view, false)) {
+        found.add(
+            problem(ProblemCode.MAY_BE_GONE.reason().with("cause", view.reason()), List.of(view)));
+      } else if (hasJustStarted(view)) {
+        found.add(problem(ProblemCode.JUST_STARTED.reason(), List.of(view)));
+      } else if (view.peer().filter(Peer::hasLeft).isEmpty()) {
+        lasting.add(view);
+      } else if (staysDown(view)) {
+        down.add(view);
+      } else if (isExpectedBack(view)) {
+        found.add(problem(ProblemCode.MAY_BE_RESTARTING.reason(), List.of(view)));
+      }
+    }
+    for (Absences.Group group :
+        new Absences(snapshot.memory().links(), any -> false).byCause(down)) {
+      long at = group.machines().get(0).sinceWallMillis();
+      found.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
+    }
+    if (!early.isEmpty()) {
+      found.add(problem(ProblemCode.NOT_HEARD_YET.reason(), early));
+    }
+    Map<LinkName, LinkStatus> unblamed = new TreeMap<>(broken);
+    Absences absences = new Absences(snapshot.memory().links(), broken::containsKey);
+    for (Absences.Group group : absences.byCause(lasting)) {
+      Optional<LinkStatus> link = group.link().map(unblamed::remove);
+      found.add(
+          link.map(status -> cutOff(status, group)).orElseGet(() -> silent(group.machines())));
+    }
+    unblamed.values().forEach(link -> found.add(down(link)));
+    List<PeerView> behind = snapshot.differing();
+    if (!behind.isEmpty()) {
+      found.add(problem(ProblemCode.LEDGER_DIFFERS.reason(), behind).since(0));
+    }
+    return found;
+  }
+
+  /** Whether a machine that shut down has an alert, or would have one with a sender here. */
+  private boolean staysDown(PeerView view) {
+    long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
+    return snapshot.book().isMissed(AlertedMachine.idOf(view))
+        || (isExpectedBack(view) && downMillis >= snapshot.info().alarms().silentAfterMillis());
+  }
+
+  private boolean isExpectedBack(PeerView view) {
+    return snapshot.info().alarms().expectsBack(view)
+        && Maintenance.endMillis(view) <= snapshot.nowMillis();
+  }
+
+  /** {@code orStarted}: whether it is enough that this node is new. */
+  private boolean isRecent(PeerView view, boolean orStarted) {
+    long since =
+        Math.max(view.sinceWallMillis(), orStarted ? snapshot.memory().startedMillis() : 0);
+    return snapshot.nowMillis() - since <= PATIENCE_MILLIS;
+  }
+
+  /** Returns whether a machine was heard a moment ago and has not reported its health yet. */
+  private boolean hasJustStarted(PeerView view) {
+    return view.state() == PeerState.SILENT
+        && view.peer()
+            .filter(peer -> !peer.hasLeft() && peer.report().isEmpty())
+            .filter(
+                peer -> snapshot.nowMillis() - peer.heardWallMillis() < Absences.TOGETHER_MILLIS)
+            .isPresent();
+  }
+
+  private Problem problem(Reason reason, List<PeerView> views) {
+    List<Problem.Machine> machines =
+        views.stream()
+            .sorted(Comparator.comparing(PeerView::label))
+            .map(snapshot::machine)
+            .toList();
+    Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());
+    Problem problem = new Problem(named, machines);
+    if (!views.get(0).state().isThere()) {
+      problem.about(Acknowledgement.MISSING, HealthState.CRITICAL);
+    }
+    return problem
+        .advise(problem.who(), named.with("typed", machines.get(0).typed()))
+        .since(views.stream().mapToLong(PeerView::sinceWallMillis).min().orElseThrow());
+  }
+
+  private Problem cutOff(LinkStatus link, Absences.Group group) {
+    return problem(reason(ProblemCode.CUT_OFF, link), group.machines())
+        .since(snapshot.memory().sinceMillis(link));
+  }
+
+  /** {@code views}: a group, the first to fall silent first. */
+  private Problem silent(List<PeerView> views) {
+    PeerView first = views.get(0);
+    if (first.peer().isEmpty()) {
+      return problem(ProblemCode.NEVER_HEARD.reason(), views);
+    }
+    boolean gone = first.state() == PeerState.OFFLINE;
+    Problem problem = problem((gone ? ProblemCode.GONE : ProblemCode.SILENT).reason(), views);
+    List<Optional<LinkName>> last = views.stream().map(snapshot.memory().links()::of).toList();
+    last.get(0)
+        .filter(link -> last.stream().distinct().count() == 1)
+        .filter(link -> !OwnLinks.has(link.text()))
+        .ifPresent(link -> problem.and(Phrase.LAST_LINK.reason().with("link", link.text())));
+    if (snapshot.memory().of(first.author().orElseThrow()).filter(s -> !s.watched()).isPresent()) {
+      problem.and(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));
+    }
+    return problem;
+  }
+
+  private Problem down(LinkStatus link) {
+    boolean alone = broken.size() == snapshot.links().size();
+    return new Problem(
+            reason(alone ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
+            List.of(snapshot.self()))
+        .about("link-" + link.name(), HealthState.DEGRADED)
+        .since(snapshot.memory().sinceMillis(link));
+  }
+
+  private static Reason reason(ProblemCode code, LinkStatus link) {
+    return code.reason()
+        .with("link", link.name().text())
+        .with("cause", link.reason())
+        .with("advice", link.next());
+  }
+}

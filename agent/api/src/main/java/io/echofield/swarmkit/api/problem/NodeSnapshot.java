@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.AgentInfo;
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.link.LinkStatus;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node's state at one moment, for one answer. Used on the node's thread.
+ *
+ * @param links those that run
+ * @param peers all other nodes in the order of names
+ */
+public record NodeSnapshot(
+    SwarmNode node,
+    AgentInfo info,
+    List<LinkStatus> links,
+    FleetHistory memory,
+    List<PeerView> peers,
+    NodeNames names,
+    long nowMillis) {
+
+  /** Takes a snapshot and records state changes in the fleet history. */
+  public static NodeSnapshot of(
+      SwarmNode node, AgentInfo info, List<LinkStatus> links, FleetHistory memory, long nowMillis) {
+    boolean unused = memory.book().follow(node);
+    List<PeerView> peers = memory.look(node, links, nowMillis);
+    return new NodeSnapshot(node, info, links, memory, peers, new NodeNames(node), nowMillis);
+  }
+
+  public AlarmIndex book() {
+    return memory.book();
+  }
+
+  /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
+  public Optional<Acknowledgement> known(Problem.Machine machine, String about, HealthState level) {
+    return book().known(node, machine.id(), about, level, nowMillis);
+  }
+
+  public Problem.Machine self() {
+    return new Problem.Machine(node.self(), info.node().text(), info.node().text());
+  }
+
+  public Problem.Machine machine(Author author) {
+    return author.equals(node.self())
+        ? self()
+        : new Problem.Machine(author, names.field(author), names.typed(author));
+  }
+
+  public Problem.Machine machine(PeerView view) {
+    return new Problem.Machine(AlertedMachine.idOf(view), label(view), names.typed(view));
+  }
+
+  /** Returns a peer's name, with the beginning of its key if this node has the same name. */
+  public String label(PeerView view) {
+    return view.peer()
+        .filter(peer -> view.label().equals(info.node().text()))
+        .map(peer -> view.label() + " (key " + peer.author().brief() + "..)")
+        .orElse(view.label());
+  }
+
+  /** Returns the reachable nodes whose ledgers remain different. */
+  public List<PeerView> differing() {
+    // A hash that is still being computed cannot be compared.
+    if (!info.live() || !node.comparable() || !node.ledger().isHashAtHand()) {
+      return List.of();
+    }
+    String own = node.ledger().hash().hex().substring(0, 16);
+    return peers.stream()
+        // What other nodes report about a node may be a minute old.
+        .filter(view -> view.via().isEmpty() && view.state().isThere())
+        .filter(node::reportsAfterChange)
+        .filter(
+            view ->
+                view.peer()
+                    .flatMap(Peer::report)
+                    .filter(
+                        report -> !HexFormat.of().toHexDigits(report.ledgerPrefix()).equals(own))
+                    .isPresent())
+        .toList();
+  }
+}

@@ -1,0 +1,162 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.ContinuityView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds the problems of this node that no reading and no missing machine shows. */
+final class OwnProblems {
+  /** How long refused frames are reported. */
+  private static final long REFUSED_MILLIS = 600_000;
+
+  private final NodeSnapshot snapshot;
+  private final SwarmNode node;
+  private final List<Problem> found = new ArrayList<>();
+
+  OwnProblems(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
+  }
+
+  /** Returns them all. {@code outside}: those that the core does not know. */
+  List<Problem> all(List<Reason> outside) {
+    outside.forEach(this::add);
+
+    folder(node.continuity(snapshot.nowMillis()));
+    if (node.roster().paused()) {
+      add(pauseOfSwarm());
+    }
+    if (node.alarms() > 0) {
+      add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.alarms()));
+    }
+    if (node.clockSuspects() > 0) {
+      add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
+    }
+    long lately = snapshot.nowMillis() - REFUSED_MILLIS;
+    node.rejections()
+        .counts()
+        .forEach(
+            (refusal, count) -> {
+              if (node.rejections().since(refusal, lately)
+                  && !refusal.equals(FrameCodec.OWN_PAST)) {
+                add(refused(node, refusal, lately).with("count", count));
+              }
+            });
+    found.addAll(sameNames());
+    if (!snapshot.info().live() && !snapshot.peers().isEmpty()) {
+      add(ProblemCode.NOT_RUNNING.reason());
+    }
+    return found;
+  }
+
+  private void add(Reason reason) {
+    found.add(problem(reason));
+  }
+
+  private Problem problem(Reason reason) {
+    return new Problem(reason.with("node", snapshot.self().name()), List.of(snapshot.self()));
+  }
+
+  private void folder(ContinuityView view) {
+    view.shown()
+        .ifPresent(
+            shown ->
+                found.add(
+                    problem(code(shown).reason().with("detail", shown.detail()))
+                        .since(shown.sinceWallMillis())));
+    if (!view.fault().isEmpty()) {
+      add(ProblemCode.CONTINUITY_UNWRITTEN.reason().with("cause", view.fault()));
+    }
+  }
+
+  private static ProblemCode code(ContinuityBreak shown) {
+    return switch (shown.kind()) {
+      case RESTORED -> ProblemCode.FOLDER_RESTORED;
+      case COPIED -> ProblemCode.FOLDER_COPIED;
+      case LOST_PARTS -> ProblemCode.STORE_PARTS_LOST;
+      case ELSEWHERE -> ProblemCode.DUPLICATE_NODE;
+    };
+  }
+
+  private Reason pauseOfSwarm() {
+    List<String> operators = NodeNames.operators(node).sorted().toList();
+    return snapshot
+        .book()
+        .pauseOfSwarm()
+        .filter(pause -> pause.getValue().untilMillis() > 0)
+        .map(
+            pause ->
+                (snapshot.nowMillis() < pause.getValue().untilMillis()
+                        ? ProblemCode.SWARM_PAUSED_UNTIL
+                        : ProblemCode.SWARM_PAUSE_OVERDUE)
+                    .reason()
+                    .withTime("until", pause.getValue().untilMillis())
+                    .with("note", pause.getValue().reason())
+                    .with("by", snapshot.names().of(pause.getKey())))
+        .orElseGet(ProblemCode.SWARM_PAUSED::reason)
+        .with("type_on", node.ledger().operator(node.self()) ? "" : String.join(" or ", operators));
+  }
+
+  /** Returns why frames are refused, with their senders since a time if these are known. */
+  static Reason refused(SwarmNode node, String refusal, long sinceMillis) {
+    List<Author> senders = node.rejections().senders(refusal, sinceMillis);
+    List<String> members = new ArrayList<>();
+    List<String> removed = new ArrayList<>();
+    for (Author sender : senders) {
+      if (node.roster().member(sender).isPresent()) {
+        members.add(node.nameOf(sender));
+      } else if (node.roster().formerMember(sender).isPresent()) {
+        removed.add(node.nameOf(sender));
+      }
+    }
+    if (refusal.equals(FrameCodec.OPEN_SWARM)) {
+      return ProblemCode.FRAMES_OF_OPEN_SWARM.reason();
+    } else if (members.isEmpty() && !removed.isEmpty()) {
+      return ProblemCode.FRAMES_OF_REMOVED.reason().with("nodes", removed);
+    } else if (refusal.equals(FrameCodec.EARLIER_KEY)) {
+      return ProblemCode.FRAMES_WITH_FORMER_KEY.reason().with("nodes", members);
+    }
+    return members.isEmpty()
+        ? ProblemCode.FRAMES_REFUSED.reason().with("cause", refusal)
+        : ProblemCode.FRAMES_WITH_OTHER_KEY.reason().with("nodes", members);
+  }
+
+  /** Machines made from one image work, because their keys differ, but people confuse them. */
+  List<Problem> sameNames() {
+    if (!snapshot.info().live()) {
+      return List.of();
+    }
+    Map<String, List<String>> keys = new TreeMap<>();
+    keys.put(
+        snapshot.self().name(), new ArrayList<>(List.of(node.self().brief() + ".. (this node)")));
+    for (PeerView view : snapshot.peers()) {
+      view.peer()
+          .filter(peer -> view.state().isThere())
+          .ifPresent(
+              peer ->
+                  keys.computeIfAbsent(peer.name(), any -> new ArrayList<>())
+                      .add(peer.author().brief() + ".."));
+    }
+    keys.values().removeIf(same -> same.size() == 1);
+    List<Problem> shared = new ArrayList<>();
+    keys.forEach(
+        (name, same) ->
+            shared.add(
+                problem(
+                    ProblemCode.SAME_NAME
+                        .reason()
+                        .with("count", same.size())
+                        .with("name", name.isEmpty() ? "nothing" : name)
+                        .with("keys", same))));
+    return shared;
+  }
+}

@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
+public record PeerPauses(AlarmIndex book) {
+  /** A report gives the end of a pause in whole minutes, by another clock. */
+  private static final long NEAR_MILLIS = 5 * 60_000;
+
+  /** Returns the pause of a whole machine, during which it starts no task. */
+  public Optional<Reason> ofMachine(PeerView view) {
+    return view.peer().flatMap(Peer::report).map(HealthReport::readings).orElse(List.of()).stream()
+        .filter(reading -> reading.name().equals(HealthReport.PAUSE))
+        .findFirst()
+        .flatMap(reading -> of(view, reading));
+  }
+
+  /** Returns the pause that a reading stands for; empty for any other reading. */
+  Optional<Reason> of(PeerView view, Reading reading) {
+    boolean whole = reading.name().equals(HealthReport.PAUSE);
+    if (!whole && !reading.name().endsWith("_" + HealthReport.PAUSE)) {
+      return Optional.empty();
+    }
+    long end =
+        reading.milli() == 0 ? 0 : view.reportedWallMillis() + reading.milli() / 1_000 * 60_000;
+    Optional<Announcement> said =
+        view.author()
+            .flatMap(book::pause)
+            .filter(each -> whole && Math.abs(each.untilMillis() - end) < NEAR_MILLIS);
+    return Optional.of(
+        ReadingReasons.pause(
+            reading.name().replaceFirst("_?" + HealthReport.PAUSE + "$", ""),
+            said.map(Announcement::untilMillis).orElse(end),
+            said.map(Announcement::reason).orElse("")));
+  }
+}

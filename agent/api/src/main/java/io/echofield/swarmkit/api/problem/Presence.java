@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Tells which machines are expected to be away. Called on the node's thread. */
+public record Presence(AlarmIndex book, long nowMillis) {
+  /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
+  private static final long AWAY_MILLIS = 24 * 3_600_000L;
+
+  /** More announced absences than this are only counted. */
+  private static final int NAMED_MAX = 3;
+
+  private OptionalLong awayUntil(Author machine) {
+    return book.away(machine).stream()
+        .mapToLong(Announcement::untilMillis)
+        .filter(until -> until > nowMillis)
+        .findFirst();
+  }
+
+  /**
+   * Returns since when a missing machine should be back; empty if that time has not come, or if it
+   * was there since.
+   */
+  OptionalLong lateSince(PeerView view) {
+    long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
+    return view.author().filter(any -> !view.state().isThere()).flatMap(book::away).stream()
+        .mapToLong(Announcement::untilMillis)
+        .filter(until -> until <= nowMillis && until > heard)
+        .findFirst();
+  }
+
+  /** Returns whether a machine is missing and nobody needs to look for it. */
+  public boolean isAway(PeerView view) {
+    boolean longGone =
+        view.peer().filter(peer -> !book.isMissed(peer.author())).isPresent()
+            && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
+    boolean expected =
+        view.author().filter(id -> awayUntil(id).isPresent() || book.comesAndGoes(id)).isPresent();
+    return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);
+  }
+
+  /** As {@link #put(Map, Author)}, also {@code late_since}. */
+  public void put(Map<String, Object> row, PeerView view) {
+    view.author().ifPresent(machine -> put(row, machine));
+    lateSince(view).ifPresent(since -> row.put("late_since", Documents.time(since)));
+  }
+
+  /** Adds {@code away_until} and {@code comes_and_goes} to a machine's row, each if it is so. */
+  public void put(Map<String, Object> row, Author machine) {
+    awayUntil(machine).ifPresent(until -> row.put("away_until", Documents.time(until)));
+    if (book.comesAndGoes(machine)) {
+      row.put("comes_and_goes", true);
+    }
+  }
+
+  /** Returns the row that names the machines of which {@link #isAway} is true. */
+  public Map<String, Object> away(List<PeerView> away) {
+    List<Reason> said = new ArrayList<>();
+    List<PeerView> others = new ArrayList<>();
+    for (PeerView view : away) {
+      Reason named = Phrase.AWAY_UNTIL.reason().with("node", view.label());
+      view.author()
+          .map(this::awayUntil)
+          .orElse(OptionalLong.empty())
+          .ifPresentOrElse(
+              until -> said.add(named.withTime("until", until)), () -> others.add(view));
+    }
+    if (said.size() > NAMED_MAX) {
+      Reason counted = Phrase.AWAY_ANNOUNCED.reason().with("count", said.size());
+      said.clear();
+      said.add(counted);
+    }
+    if (!others.isEmpty()) {
+      long newest = others.stream().mapToLong(PeerView::sinceWallMillis).max().getAsLong();
+      said.add(
+          (others.size() == 1 ? Phrase.AWAY_LONG : Phrase.AWAY_LONG_MANY)
+              .reason()
+              .with("node", others.get(0).label())
+              .with("count", others.size())
+              .withSpan("span", nowMillis - newest));
+    }
+    return new Row()
+        .with("nodes", away.stream().map(PeerView::label).toList())
+        .with("text", said.stream().map(Words::of).collect(Collectors.joining(" ")));
+  }
+}

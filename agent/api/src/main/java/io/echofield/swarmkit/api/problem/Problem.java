@@ -1,0 +1,212 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.ReasonParts;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.time.WallTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Something that is wrong with one or more machines, as data. {@link Problems} finds them all and
+ * completes each with the methods here; after that nothing changes it.
+ */
+public final class Problem {
+  private static final List<String> STATES =
+      List.of("critical", "silent", "offline", "degraded", "suspect", "down", "running");
+
+  /** Those that need a person first, then known ones, then the rest; each by state and age. */
+  static final Comparator<Problem> ORDER =
+      Comparator.comparingInt((Problem each) -> each.needsPerson() ? 0 : each.isKnown() ? 1 : 2)
+          .thenComparingInt(each -> STATES.indexOf(each.state))
+          .thenComparingLong(each -> each.sinceMillis);
+
+  /**
+   * A machine that has a problem.
+   *
+   * @param typed its name in a command
+   */
+  public record Machine(Author id, String name, String typed) {}
+
+  public final Reason reason;
+  public final List<Machine> machines;
+
+  /** What is wrong and how badly, the worst first, in terms that are the same on all nodes. */
+  public final Map<String, HealthState> marks = new LinkedHashMap<>();
+
+  private final List<Reason> details = new ArrayList<>();
+  private List<Problem> parts = List.of();
+  private Reason advice;
+  private Who who;
+  private String state;
+  private String stuck;
+  private long sinceMillis;
+  private Optional<Reason> known = Optional.empty();
+
+  /**
+   * Takes state and advice from the reason.
+   *
+   * @param reason with a {@link ProblemCode}
+   */
+  Problem(Reason reason, List<Machine> machines) {
+    ProblemCode code = (ProblemCode) reason.code();
+    this.reason = reason;
+    this.machines = List.copyOf(machines);
+    this.advice = reason;
+    this.who = code.who;
+    this.state = code.state;
+    this.stuck = code.stuck();
+  }
+
+  /** Adds a mark; without any, the code is the mark. */
+  Problem about(String subject, HealthState level) {
+    marks.put(subject, level);
+    return this;
+  }
+
+  /** Sets the beginning, by this node's clock. */
+  Problem since(long wallMillis) {
+    sinceMillis = wallMillis;
+    return this;
+  }
+
+  /** Sets the word that selects the symbol in front. */
+  Problem state(String word) {
+    state = word;
+    return this;
+  }
+
+  Problem stuck(String how) {
+    stuck = how;
+    return this;
+  }
+
+  Problem and(Reason detail) {
+    details.add(detail);
+    return this;
+  }
+
+  /** Replaces the next step and the command. */
+  Problem advise(Who actor, Reason step) {
+    who = actor;
+    advice = step;
+    return this;
+  }
+
+  Problem by(Who actor) {
+    who = actor;
+    return this;
+  }
+
+  /** Takes it out of the headline. {@code by}: the name of the node where somebody said so. */
+  void known(Acknowledgement said, String by) {
+    known =
+        Optional.of(
+            Phrase.KNOWN
+                .reason()
+                .withTime("until", said.untilMillis())
+                .with("by", by)
+                .with("note", said.note()));
+  }
+
+  /** Returns one problem that stands for several that are alike, the worst first. */
+  static Problem joined(List<Problem> alike) {
+    Problem worst = alike.get(0);
+    List<Machine> machines =
+        alike.stream().flatMap(each -> each.machines.stream()).distinct().toList();
+    // A reading has another value on each machine; a task's trouble is the same on all.
+    List<String> names = machines.stream().map(Machine::name).toList();
+    Problem all =
+        new Problem(
+            worst.stuck.isEmpty() ? worst.reason : worst.reason.with("node", names), machines);
+    all.parts = alike;
+    all.marks.putAll(worst.marks);
+    all.details.addAll(worst.details);
+    all.known = worst.known;
+    return all.advise(worst.who, worst.advice)
+        .state(worst.state)
+        .stuck(worst.stuck)
+        .since(alike.stream().mapToLong(each -> each.sinceMillis).min().orElseThrow());
+  }
+
+  /** Returns the problems that it stands for; usually that is itself. */
+  public List<Problem> parts() {
+    return parts.isEmpty() ? List.of(this) : parts;
+  }
+
+  public boolean isKnown() {
+    return known.isPresent();
+  }
+
+  public boolean needsPerson() {
+    return who() != Who.NOBODY;
+  }
+
+  public Who who() {
+    return isKnown() ? Who.NOBODY : who;
+  }
+
+  public String state() {
+    return state;
+  }
+
+  String stuck() {
+    return stuck;
+  }
+
+  /** Returns the first mark. */
+  public String about() {
+    return marks.keySet().iterator().next();
+  }
+
+  public List<String> names() {
+    return machines.stream().map(Machine::name).toList();
+  }
+
+  /** Returns its row in {@code problems}. */
+  Row row(long nowMillis) {
+    Row row = new Row();
+    row.put("id", reason.code().word() + "/" + machines.get(0).typed() + "/" + about());
+    row.put("code", reason.code().word());
+    row.put("about", about());
+    row.put("state", state);
+    row.put("nodes", names());
+    row.put("who", who().word());
+    if (WallTime.isPossible(sinceMillis)) {
+      row.put("since", Documents.time(sinceMillis));
+      Documents.putAge(row, "age_s", sinceMillis, nowMillis);
+    }
+    row.put("fields", Words.fields(reason));
+    row.put("details", details.stream().map(detail -> detail.code().word()).toList());
+    row.put("what", Words.of(reason));
+    String why =
+        Stream.concat(Stream.of(Words.of(reason, "why")), details.stream().map(Words::of))
+            .collect(Collectors.joining(" "));
+    row.withSaid("why", why.strip());
+    boolean heals = who == Who.NOBODY && ((ProblemCode) reason.code()).who != Who.NOBODY;
+    if (!heals) {
+      ReasonParts.put(row, "next", advice);
+      ReasonParts.put(row, Words.COMMAND, advice);
+      row.withSaid("type_on", advice.text("type_on"));
+    }
+    row.put("by_itself", !needsPerson());
+    row.withSaid("stuck", stuck);
+    if (needsPerson()) {
+      row.put("ack", "echofield ack " + machines.get(0).typed() + " " + about());
+    }
+    known.ifPresent(said -> row.put("known_until", Words.fields(said).get("until")));
+    known.ifPresent(said -> row.put("known", Words.of(said)));
+    return row;
+  }
+}

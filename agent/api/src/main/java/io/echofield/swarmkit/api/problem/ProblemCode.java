@@ -1,0 +1,117 @@
+package io.echofield.swarmkit.api.problem;
+
+import static io.echofield.swarmkit.api.problem.Who.NOBODY;
+import static io.echofield.swarmkit.api.problem.Who.ON_SITE;
+import static io.echofield.swarmkit.api.problem.Who.OPERATOR;
+import static io.echofield.swarmkit.api.problem.Who.YOU;
+
+import io.echofield.swarmkit.core.text.Reason;
+
+/**
+ * Every kind of problem, with its usual state and who must act. {@code problems.properties} has the
+ * words. Programs and alerts use the codes, so a released one keeps its name.
+ */
+public enum ProblemCode implements Reason.Code {
+  // readings; the state is the machine's own
+  DISK_LOW(ON_SITE),
+  OTHER_DISK_LOW(ON_SITE),
+  INODES_LOW(ON_SITE),
+  DISK_MISSING(ON_SITE),
+  MEMORY_HIGH(ON_SITE),
+  LOAD_HIGH(ON_SITE),
+  TOO_HOT(ON_SITE),
+  BATTERY_LOW(ON_SITE),
+  UNDERVOLTAGE(ON_SITE),
+  NO_LINK(ON_SITE),
+  CLOCK_OFF(ON_SITE),
+  STORE_FULL(ON_SITE),
+  STORE_FAILED(ON_SITE),
+  REPAIRED_OFTEN(ON_SITE),
+  SERVICE_DOWN(ON_SITE),
+  SERVICE_STOPPED(ON_SITE),
+  CHECK_WARNS(ON_SITE),
+  CHECK_FAILED(ON_SITE),
+  READING_BAD(ON_SITE),
+  UNWELL(ON_SITE),
+  REPAIRING(NOBODY),
+  RULE_AT_WORK(NOBODY),
+
+  // tasks and pauses
+  NEEDS_APPROVAL(YOU),
+  TRIED_IN_VAIN(YOU),
+  TASK_FAILED(YOU),
+  PAUSED(ON_SITE, "running"),
+  PAUSED_UNTIL(NOBODY),
+  PAUSES_UNREADABLE(YOU),
+  SWARM_PAUSED(OPERATOR, "running"),
+  SWARM_PAUSED_UNTIL(NOBODY),
+  SWARM_PAUSE_OVERDUE(OPERATOR),
+  CLEANING_UNCONFIRMED(YOU),
+  SCRIPT_NOT_RUN(YOU),
+
+  // missing machines and links
+  CUT_OFF(YOU, "silent"),
+  LINK_DOWN(YOU, "down"),
+  SPARE_LINK_DOWN(NOBODY, "down"),
+  SILENT(ON_SITE, "silent"),
+  GONE(ON_SITE, "offline"),
+  SHUT_DOWN(ON_SITE, "offline"),
+  MAY_BE_RESTARTING(NOBODY, "suspect"),
+  NEVER_HEARD(ON_SITE, "silent"),
+  NOT_HEARD_YET(NOBODY),
+  JUST_STARTED(NOBODY),
+  MAY_BE_GONE(NOBODY, "suspect"),
+  LATE(YOU, "silent"),
+  LEDGER_DIFFERS(NOBODY),
+
+  // this node
+  NOT_RUNNING(YOU, "offline"),
+  REMOVED(OPERATOR, "critical"),
+  BROKER_PORT_TAKEN(YOU, "critical"),
+  BROKER_PORT_OF_SERVICE(YOU, "critical"),
+  BROKER_PORT_HIDDEN(YOU, "critical"),
+  BROKER_FOLDER(YOU, "critical"),
+  BROKER_FAILED(YOU, "critical"),
+  NOTICES_WAIT(YOU),
+  NOTICES_REFUSED(YOU),
+  ALIVE_MISSED(YOU),
+  ALIVE_REFUSED(YOU),
+  SHARED_SETTINGS_REFUSED(OPERATOR),
+  FOLDER_RESTORED(NOBODY, "degraded"),
+  FOLDER_COPIED(YOU),
+  STORE_PARTS_LOST(YOU),
+  DUPLICATE_NODE(YOU),
+  CONTINUITY_UNWRITTEN(YOU),
+  STORE_FAULT(YOU),
+  SAME_NAME(YOU),
+  FORGED_ENTRIES(YOU),
+  ENTRIES_AHEAD(YOU),
+  FRAMES_OF_OPEN_SWARM(NOBODY, "degraded"),
+  FRAMES_WITH_FORMER_KEY(NOBODY, "degraded"),
+  FRAMES_WITH_OTHER_KEY(NOBODY, "degraded"),
+  FRAMES_OF_REMOVED(NOBODY, "degraded"),
+  FRAMES_REFUSED(NOBODY, "degraded");
+
+  final Who who;
+  final String state;
+
+  ProblemCode(Who who) {
+    this(who, who == NOBODY ? "running" : "degraded");
+  }
+
+  ProblemCode(Who who, String state) {
+    this.who = who;
+    this.state = state;
+  }
+
+  /** Returns what cannot go on because of it, for the JSON field {@code stuck}; or empty. */
+  String stuck() {
+    return switch (this) {
+      case NEEDS_APPROVAL -> "approval";
+      case TRIED_IN_VAIN -> "repair";
+      case TASK_FAILED -> "task";
+      case PAUSED, PAUSED_UNTIL -> "pause";
+      default -> "";
+    };
+  }
+}

@@ -1,0 +1,140 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes the one list of problems that the page, {@code status}, {@code watch}, {@code check}, the
+ * metrics and Home Assistant show. Called on the node's thread.
+ */
+public final class Problems {
+  /** From this number on, problems that are alike are reported as one. */
+  private static final int TOGETHER_MIN = 3;
+
+  private static final int APPROVALS_MAX = 5;
+
+  private Problems() {}
+
+  /**
+   * Returns all problems in their order.
+   *
+   * @param outside problems of this node that its core does not know
+   */
+  public static List<Problem> of(NodeSnapshot snapshot, List<Reason> outside) {
+    List<Problem> found = new OwnProblems(snapshot).all(outside);
+    Optional<Problem> removed =
+        found.stream().filter(each -> each.reason.is(ProblemCode.REMOVED)).findFirst();
+    if (removed.isPresent()) {
+      found = List.of(removed.get()); // all others only follow from it
+    } else if (snapshot.info().live()) {
+      List<PeerView> peers =
+          snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
+      found.addAll(new HealthProblems(snapshot).all(peers));
+      found.addAll(new MissingProblems(snapshot).all(peers));
+    } else {
+      new HealthProblems(snapshot).own().ifPresent(found::add);
+    }
+    found.forEach(problem -> complete(problem, snapshot));
+    List<Problem> once = joined(found, snapshot.self());
+    once.sort(Problem.ORDER);
+    return once;
+  }
+
+  /** Returns only the names that several nodes share. */
+  public static List<Problem> sameNames(NodeSnapshot snapshot) {
+    List<Problem> found = new OwnProblems(snapshot).sameNames();
+    found.forEach(problem -> complete(problem, snapshot));
+    return found;
+  }
+
+  private static void complete(Problem problem, NodeSnapshot snapshot) {
+    if (problem.marks.isEmpty()) {
+      String check = problem.reason.text("check");
+      problem.about(
+          problem.reason.code().word() + (check.isEmpty() ? "" : "-" + check),
+          HealthState.DEGRADED);
+    }
+    boolean isHere = problem.machines.equals(List.of(snapshot.self()));
+    boolean operates = snapshot.node().ledger().operator(snapshot.node().self());
+    if (problem.who() == Who.ON_SITE ? isHere : problem.who() == Who.OPERATOR && operates) {
+      problem.by(Who.YOU);
+    }
+    if (problem.needsPerson()) {
+      known(problem, snapshot)
+          .ifPresent(said -> problem.known(said, snapshot.names().of(said.by())));
+    }
+  }
+
+  /** Returns the word that ends first, if all that is wrong with all its machines is known. */
+  private static Optional<Acknowledgement> known(Problem problem, NodeSnapshot snapshot) {
+    List<Optional<Acknowledgement>> words = new ArrayList<>();
+    for (Problem.Machine machine : problem.machines) {
+      problem.marks.forEach((about, level) -> words.add(snapshot.known(machine, about, level)));
+    }
+    return words.contains(Optional.<Acknowledgement>empty())
+        ? Optional.empty()
+        : words.stream()
+            .map(Optional::get)
+            .min(Comparator.comparingLong(Acknowledgement::untilMillis));
+  }
+
+  /**
+   * Joins the same readings of many machines, and the same trouble of many tasks. This node's own
+   * stay apart: it knows more about them, and others must act on them.
+   */
+  private static List<Problem> joined(List<Problem> problems, Problem.Machine self) {
+    long approvals =
+        problems.stream().filter(each -> each.reason.is(ProblemCode.NEEDS_APPROVAL)).count();
+    Map<Object, List<Problem>> alike = new LinkedHashMap<>();
+    for (Problem problem : problems) {
+      Reason reason = problem.reason;
+      // With all its readings, so that no machine's further trouble hides behind another's.
+      String readings = reason.text("reading").isEmpty() ? "" : problem.marks.keySet().toString();
+      String shared = problem.stuck().isEmpty() ? readings : reason.text("action");
+      // Each approval has a command of its own.
+      boolean asks = reason.is(ProblemCode.NEEDS_APPROVAL) && approvals <= APPROVALS_MAX;
+      Object key =
+          shared.isEmpty() || asks || !(problem.needsPerson() || problem.isKnown())
+              ? problem
+              : List.of(reason.code(), shared, problem.who(), problem.machines.contains(self));
+      alike.computeIfAbsent(key, any -> new ArrayList<>()).add(problem);
+    }
+    List<Problem> once = new ArrayList<>();
+    for (List<Problem> group : alike.values()) {
+      if (group.size() < TOGETHER_MIN) {
+        once.addAll(group);
+        continue;
+      }
+      group.sort(Problem.ORDER);
+      Problem worst = Problem.joined(group);
+      List<String> others = worst.names().subList(1, worst.machines.size());
+      once.add(
+          worst.and(
+              !worst.reason.text("reading").isEmpty()
+                  ? Phrase.SAME_PROBLEM.reason().with("nodes", others)
+                  : Phrase.SAME_AGAIN.reason().with("count", group.size() - 1)));
+    }
+    return once;
+  }
+
+  /** Returns the rows of {@code problems}, each with an ID of its own. */
+  public static List<Map<String, Object>> rows(List<Problem> problems, long nowMillis) {
+    Map<Object, Integer> times = new LinkedHashMap<>();
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (Problem problem : problems) {
+      Map<String, Object> row = problem.row(nowMillis);
+      int time = times.merge(row.get("id"), 1, Integer::sum);
+      row.put("id", row.get("id") + (time == 1 ? "" : "/" + time));
+      rows.add(row);
+    }
+    return rows;
+  }
+}

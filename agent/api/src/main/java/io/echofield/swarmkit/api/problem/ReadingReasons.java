@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.text.Reason;
+
+/** Says which problem an unwell reading or a pause is. Pure. */
+public final class ReadingReasons {
+  private ReadingReasons() {}
+
+  /** Returns the problem of a machine with this reading, rounded to two or three digits. */
+  public static Reason of(String node, Reading reading) {
+    long milli = reading.milli();
+    long step = Math.abs(milli) >= 10_000 ? 1_000 : Math.abs(milli) >= 1_000 ? 100 : 10;
+    return reason(reading)
+        .with("node", node)
+        .with("reading", reading.name())
+        .with("value", Reading.decimal(Math.round((double) milli / step) * step));
+  }
+
+  private static Reason reason(Reading reading) {
+    ProblemCode code =
+        switch (reading.name()) {
+          case "disk_free_pct" -> ProblemCode.DISK_LOW;
+          case "disk_inodes_free_pct" -> ProblemCode.INODES_LOW;
+          case "disk_up" -> ProblemCode.DISK_MISSING;
+          case "mem_pct" -> ProblemCode.MEMORY_HIGH;
+          case "load1" -> ProblemCode.LOAD_HIGH;
+          case "temp_c" -> ProblemCode.TOO_HOT;
+          case "battery_pct" -> ProblemCode.BATTERY_LOW;
+          case "undervoltage" -> ProblemCode.UNDERVOLTAGE;
+          case "links_up" -> ProblemCode.NO_LINK;
+          case "clock_off_min" -> ProblemCode.CLOCK_OFF;
+          case "store_full" -> ProblemCode.STORE_FULL;
+          case "store_failed" -> ProblemCode.STORE_FAILED;
+          case "repairs_week" -> ProblemCode.REPAIRED_OFTEN;
+          default -> ProblemCode.READING_BAD;
+        };
+    String name = reading.name();
+    if (code != ProblemCode.READING_BAD) {
+      return code.reason();
+    } else if (name.endsWith("_up")) {
+      return ofCheck(
+          reading.milli() == 0 ? ProblemCode.SERVICE_DOWN : ProblemCode.CHECK_WARNS, name, "_up");
+    } else if (name.endsWith("_stopped")) {
+      return ofCheck(ProblemCode.SERVICE_STOPPED, name, "_stopped");
+    } else if (name.endsWith("_check_failed")) {
+      return ofCheck(ProblemCode.CHECK_FAILED, name, "_check_failed");
+    }
+    return name.endsWith("_free_pct")
+        ? ofCheck(ProblemCode.OTHER_DISK_LOW, name, "_free_pct")
+        : code.reason().with("says", ReadingText.of(reading));
+  }
+
+  private static Reason ofCheck(ProblemCode code, String reading, String ending) {
+    return code.reason().with("check", reading.substring(0, reading.length() - ending.length()));
+  }
+
+  /**
+   * Returns the problem of a paused machine or check.
+   *
+   * @param check empty for the whole machine
+   * @param untilMillis 0 if the pause has no end
+   */
+  public static Reason pause(String check, long untilMillis, String note) {
+    Reason reason =
+        untilMillis == 0
+            ? ProblemCode.PAUSED.reason()
+            : ProblemCode.PAUSED_UNTIL.reason().withTime("until", untilMillis);
+    return reason.with("check", check).with("note", note);
+  }
+}

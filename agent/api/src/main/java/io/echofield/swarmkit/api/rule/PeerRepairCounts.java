@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.api.rule;
+
+import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Counts which actions fixed the same problem on other nodes, from the tasks of their rules. One
+ * thread.
+ */
+public final class PeerRepairCounts {
+  /** The newest tasks are read, up to this number. */
+  public static final int TASKS_MAX = 300;
+
+  private static final int LINES_MAX = 5;
+
+  private record Cure(String reading, Author node, String action) implements Comparable<Cure> {
+    @Override
+    public int compareTo(Cure other) {
+      int byReading = reading.compareTo(other.reading);
+      int byNode = byReading != 0 ? byReading : node.compareTo(other.node);
+      return byNode != 0 ? byNode : action.compareTo(other.action);
+    }
+  }
+
+  private record Count(int helped, int tried, long lastMillis) {
+    Count and(boolean cured, long wallMillis) {
+      return new Count(
+          helped + (cured ? 1 : 0),
+          tried + 1,
+          cured ? Math.max(lastMillis, wallMillis) : lastMillis);
+    }
+  }
+
+  private final SortedMap<Cure, Count> cures = new TreeMap<>();
+
+  /** Counts the actions of a task if a rule of another node created it. */
+  public void add(TaskView task, Author self) {
+    if (!task.counts() || task.creator().equals(self)) {
+      return;
+    }
+    RepairNote.of(task).ifPresent(note -> add(task, note));
+  }
+
+  private void add(TaskView task, RepairNote note) {
+    List<String> taken =
+        task.remarks().stream()
+            .flatMap(
+                remark ->
+                    remark.body() instanceof Body.Result result ? Stream.of(result) : Stream.of())
+            .flatMap(result -> note.outcome(result.text()).action().stream())
+            .toList();
+    boolean cured = RepairNote.cured(task).isPresent();
+    for (int i = 0; i < taken.size(); i++) {
+      Cure cure = new Cure(note.reading(), task.creator(), taken.get(i));
+      Count count = cures.getOrDefault(cure, new Count(0, 0, 0));
+      boolean helped = cured && i == taken.size() - 1;
+      cures.put(cure, count.and(helped, task.updated().wallMillis()));
+    }
+  }
+
+  /** Returns one line for each action that fixed this problem on some node. */
+  public List<String> lines(String reading, SwarmNode node, long nowMillis) {
+    List<String> lines = new ArrayList<>();
+    cures.forEach(
+        (cure, count) -> {
+          if (cure.reading().equals(reading) && count.helped() > 0 && lines.size() < LINES_MAX) {
+            Reason helped = RuleReasons.helped(cure.action(), count.helped(), count.tried());
+            Reason last = RuleReasons.last(helped, count.lastMillis(), nowMillis);
+            lines.add(Words.of(last.with("node", node.nameOf(cure.node())), "elsewhere"));
+          }
+        });
+    return lines;
+  }
+}

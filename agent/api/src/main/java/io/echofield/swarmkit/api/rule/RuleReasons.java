@@ -1,0 +1,234 @@
+package io.echofield.swarmkit.api.rule;
+
+import io.echofield.swarmkit.core.heal.ActionRun;
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.heal.Healer;
+import io.echofield.swarmkit.core.heal.HealingState;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what this node's rules do, wait for and did. Called on the node's thread. */
+public final class RuleReasons {
+  private static final long WEEK_MILLIS = 7 * 86_400_000L;
+
+  /** From this number of successful repairs a week, the cause is probably still there. */
+  private static final int CURES_MANY = 3;
+
+  private final SwarmNode node;
+  private final Healer healer;
+  private final long nowMillis;
+  private final HealingState state;
+
+  public RuleReasons(SwarmNode node, long nowMillis) {
+    this.node = node;
+    this.healer = node.healer();
+    this.nowMillis = nowMillis;
+    this.state = node.healingState();
+  }
+
+  public Reason of(Episode episode) {
+    long acted = state.run() - episode.state().acted();
+    Reason reason =
+        switch (episode.phase()) {
+          case CALM -> calm(episode);
+          case OPEN ->
+              here(episode).map(why -> waits(episode, why)).orElseGet(RuleCode.RULE_WAITS::reason);
+          case ACTS -> RuleCode.RULE_ACTS.reason();
+          case VERIFIES ->
+              RuleCode.RULE_VERIFIES
+                  .reason()
+                  .withSpan("ago", acted)
+                  .withSpan("in", healer.verifyMillis() - acted);
+          case FINISHED ->
+              task(episode)
+                  .flatMap(RepairNote::wouldDo)
+                  .map(
+                      would ->
+                          RuleCode.RULE_REHEARSED
+                              .reason()
+                              .with("would", would)
+                              .with(
+                                  "mode",
+                                  node.whyPassive(episode)
+                                      .orElseGet(WaitCode.DRY_RUN_OF_NODE::reason)))
+                  .orElseGet(RuleCode.RULE_RESTS::reason);
+        };
+    return reason
+        .with("action", reason.text("action").isEmpty() ? episode.action().text() : "")
+        .with("trouble", episode.rule().trouble().text())
+        .with("task", episode.task().map(TaskKey::brief).orElse(""));
+  }
+
+  /** Returns a reason if repairs wait because most nodes have the same problem. */
+  public Optional<Reason> common() {
+    return healer.episodes().stream()
+        .map(this::of)
+        .filter(reason -> reason.is(RuleCode.RULE_SHARED_TROUBLE))
+        .findFirst();
+  }
+
+  /**
+   * Returns a reason for each rule that acts, waits, rehearses or repairs often. Rules that wait
+   * for an approval have none, and those that wait for the same trouble of most nodes share one.
+   */
+  public List<Reason> summary() {
+    List<Reason> all = new ArrayList<>(common().stream().toList());
+    for (Episode episode : healer.episodes()) {
+      Reason reason = of(episode);
+      boolean hasNotified =
+          reason.is(RuleCode.RULE_RESTS)
+              && task(episode).filter(task -> task.status() == TaskStatus.DONE).isPresent();
+      boolean isElsewhere =
+          reason.is(RuleCode.RULE_ASKS) || reason.is(RuleCode.RULE_SHARED_TROUBLE);
+      if (episode.phase() != Phase.CALM && !hasNotified && !isElsewhere) {
+        all.add(reason);
+      }
+    }
+    healer.episodes().forEach(episode -> often(episode).ifPresent(all::add));
+    return all;
+  }
+
+  private Optional<TaskView> task(Episode episode) {
+    return episode.task().flatMap(node.ledger()::task);
+  }
+
+  private Optional<Reason> here(Episode episode) {
+    return episode.task().flatMap(node::waitingFor);
+  }
+
+  private Reason calm(Episode episode) {
+    long pause = episode.state().notBefore() - state.run();
+    if (pause > 0) {
+      return RuleCode.RULE_FLAPS.reason().withSpan("in", pause);
+    } else if (episode.trouble().filter(there -> !there).isPresent()) {
+      return RuleCode.RULE_CALM.reason();
+    } else if (episode.missing() > 0) {
+      return episode.rule().trouble().hold().millis() > 0
+          ? RuleCode.RULE_COUNTS_TIME.reason().withSpan("in", episode.missing())
+          : RuleCode.RULE_COUNTS_CHECKS.reason().with("checks", episode.missing());
+    }
+    return episode
+        .lacking()
+        .map(term -> RuleCode.RULE_LACKS_TERM.reason().with("term", term.text()))
+        .orElseGet(RuleCode.RULE_YIELDS::reason);
+  }
+
+  /** {@code here}: why this node does not start the rule's task. */
+  private Reason waits(Episode episode, Reason here) {
+    if (here.is(WaitCode.WAIT_APPROVAL)) {
+      return RuleCode.RULE_ASKS.reason();
+    } else if (here.is(WaitCode.WAIT_OTHERS_UNWELL)) {
+      return new Reason(RuleCode.RULE_SHARED_TROUBLE, here.fields());
+    }
+    Optional<Healer.Held> longest = longest(episode, here);
+    Reason why = longest.map(Healer.Held::reason).orElse(here);
+    Optional<ActionName> instead =
+        longest.flatMap(held -> healer.instead(episode, held, true, state.run()));
+    if (instead.isPresent()) {
+      return RuleCode.RULE_WAITS.reason().with("here", why).with("action", instead.get().text());
+    }
+    // A service asks root, who keeps the limit for tasks that people add too.
+    RuleCode limit = ThisUser.isRoot() ? RuleCode.RULE_AT_LIMIT : RuleCode.RULE_AT_ROOTS_LIMIT;
+    Reason waits =
+        (why.is(WaitCode.WAIT_LIMIT) ? limit : RuleCode.RULE_WAITS).reason().with("here", why);
+    return longest.map(held -> waits.withSpan("in", held.untilRun() - state.run())).orElse(waits);
+  }
+
+  /** Returns the pause or limit that delays the action longest, if it waits for one of them now. */
+  private Optional<Healer.Held> longest(Episode episode, Reason here) {
+    List<Healer.Held> timed =
+        Stream.of(
+                healer.early(episode, state.run()),
+                healer.held(episode, false, false, state.run()),
+                healer.held(episode, false, true, state.run()))
+            .flatMap(Optional::stream)
+            .filter(held -> held.untilRun() < Long.MAX_VALUE)
+            .toList();
+    return timed.stream().map(Healer.Held::reason).anyMatch(here::equals)
+        ? timed.stream().max(Comparator.comparingLong(Healer.Held::untilRun))
+        : Optional.empty();
+  }
+
+  /** Returns a reason if the rule repaired its trouble many times in the last week. */
+  public Optional<Reason> often(Episode episode) {
+    int cures = healer.cures(episode, state.run());
+    Reason often = RuleCode.RULE_REPAIRS_OFTEN.reason().with("times", cures);
+    return cures < CURES_MANY
+        ? Optional.empty()
+        : Optional.of(often.with("trouble", episode.rule().trouble().text()));
+  }
+
+  /** Returns how often each action of the rule helped in the last week. */
+  public List<Reason> tried(Episode episode) {
+    List<Reason> tried = new ArrayList<>();
+    deeds().stream()
+        .filter(deed -> deed.rule().equals(episode.rule().name()))
+        .collect(
+            Collectors.groupingBy(deed -> deed.action().text(), TreeMap::new, Collectors.toList()))
+        .forEach(
+            (action, deeds) -> tried.add(last(helped(action, cured(deeds), deeds.size()), deeds)));
+    return tried;
+  }
+
+  /** Counts all repairs of the last week. */
+  public Reason week() {
+    List<ActionRun> deeds = deeds();
+    Reason week = RuleCode.WEEK_WITH_REPAIRS.reason().with("tried", deeds.size());
+    return deeds.isEmpty()
+        ? RuleCode.WEEK_WITHOUT_REPAIRS.reason()
+        : last(week.with("helped", cured(deeds)), deeds);
+  }
+
+  /** Returns the repairs of the last week whose outcome is known. */
+  private List<ActionRun> deeds() {
+    List<ActionRun> deeds = new ArrayList<>(state.deeds());
+    for (Episode episode : healer.episodes()) {
+      if (episode.phase() == Phase.ACTS || episode.phase() == Phase.VERIFIES) {
+        state.deeds().stream()
+            .filter(deed -> deed.rule().equals(episode.rule().name()))
+            .max(Comparator.comparingLong(ActionRun::run))
+            .ifPresent(deeds::remove);
+      }
+    }
+    deeds.removeIf(deed -> state.run() - deed.run() > WEEK_MILLIS);
+    return deeds;
+  }
+
+  private static long cured(List<ActionRun> deeds) {
+    return deeds.stream().filter(ActionRun::cured).count();
+  }
+
+  static Reason helped(String action, long helped, long tried) {
+    RuleCode code =
+        tried == 1 && helped == 1 ? RuleCode.ACTION_HELPED_ONCE : RuleCode.ACTION_HELPED;
+    return code.reason().with("action", action).with("helped", helped).with("tried", tried);
+  }
+
+  private Reason last(Reason reason, List<ActionRun> deeds) {
+    long ago = state.run() - deeds.get(deeds.size() - 1).run();
+    return last(reason, state.wallMillis() - ago, nowMillis);
+  }
+
+  /** Adds how long ago the last repair was, unless the clock was not set then. */
+  static Reason last(Reason reason, long wallMillis, long nowMillis) {
+    return WallTime.isPossible(wallMillis)
+        ? reason.withSpan("ago", nowMillis - wallMillis)
+        : reason;
+  }
+}

@@ -1,0 +1,129 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.DidYouMean;
+import io.echofield.swarmkit.api.task.TaskCheck.Found;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.KnownActions;
+import io.echofield.swarmkit.remedy.Orders;
+import java.util.List;
+import java.util.Optional;
+
+/** Says what to write on which machine if a new task is an order that its node does not offer. */
+final class OrderAdvice {
+  private static final String FILE = "/etc/echofield/service.yaml";
+  private static final String SERVICE = "service";
+
+  private OrderAdvice() {}
+
+  /** Advises on a task for this node; empty if orders are not what it lacks. */
+  static Optional<Found> ofOwn(Command.AddTask task, String name, KnownActions known) {
+    if (known.catalog().action(task.action()).isPresent()) {
+      return Optional.empty();
+    }
+    return known
+        .catalog()
+        .orders()
+        .fault(task.action())
+        .map(fault -> Found.wrong(name + " does not run that script", fault))
+        .or(() -> builtIn(task, name, known.catalog()));
+  }
+
+  /**
+   * Advises on a task for another node; empty if orders are not what it lacks.
+   *
+   * @param mayWait whether that node is away and may get the order before it returns. Then only
+   *     what looks like a slip is refused.
+   */
+  static Optional<Found> of(
+      Command.AddTask task, String name, KnownActions known, boolean mayWait) {
+    if (!known.complete()) {
+      return Optional.empty();
+    }
+    Optional<Found> lack = builtIn(task, name, known.catalog());
+    if (lack.isPresent() || known.catalog().action(task.action()).isPresent()) {
+      return lack.map(found -> mayWait ? waits(found) : found);
+    }
+    String action = task.action().text();
+    String fault = name + " has no action \"" + action + "\"";
+    String put =
+        "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder)"
+            .formatted(name, Orders.FOLDER, action);
+    List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
+    Optional<String> near = DidYouMean.of(action, names);
+    if (!task.spec().parameters().isEmpty() || (near.isPresent() && !mayWait)) {
+      return Optional.empty(); // scripts take no parameters
+    } else if (near.isPresent()) {
+      return Optional.of(
+          Found.wrong(
+              fault,
+              "did you mean \""
+                  + near.get()
+                  + "\"? For a script that is new there, add --unchecked"));
+    }
+    return Optional.of(
+        mayWait
+            ? waits(Found.wrong(fault, put))
+            : Found.wrong(
+                fault,
+                put
+                    + " and wait up to 30 s; if it is there, echofield status on "
+                    + name
+                    + " says what is wrong with it; all: echofield task actions "
+                    + name));
+  }
+
+  private static Found waits(Found found) {
+    return Found.notice(
+        "as last reported, "
+            + found.fault()
+            + ". The task waits for its return; to let it run, "
+            + found.next());
+  }
+
+  private static Optional<Found> builtIn(Command.AddTask task, String name, ActionCatalog catalog) {
+    String action = task.action().text();
+    Optional<Action> known = catalog.action(task.action());
+    String service = task.spec().parameters().get(SERVICE);
+    boolean accepts =
+        catalog.orders().actions().stream()
+            .anyMatch(order -> Orders.isBuiltIn(order.name().text()));
+    if (Orders.isBuiltIn(action) && known.isEmpty() && !accepts) {
+      return Optional.of(
+          Found.wrong(
+              name + " does not accept the order " + action,
+              write("accept: {orders: true}", name)));
+    }
+    String typed = service == null ? "NAME" : service;
+    String next = write("health: {checks: {service: {" + typed + ": running}}}", name);
+    if (!action.equals(Orders.RESTART)) {
+      return Optional.empty();
+    } else if (known.isEmpty()) {
+      return Optional.of(Found.wrong(name + " has no service to restart", next));
+    }
+    return known
+        .filter(order -> service != null && catalog.isOrder(order.name()) && lacks(order, task))
+        .map(order -> order.variable().get(0).kind().allowed())
+        .map(
+            allowed -> Found.wrong(name + " restarts only " + allowed, "for another one, " + next));
+  }
+
+  /** Whether the service is all that is wrong. */
+  private static boolean lacks(Action restart, Command.AddTask task) {
+    return task.spec().parameters().size() == 1
+        && restart.variable().size() == 1
+        && ActionCatalog.check(restart, task.spec().parameters()) instanceof Decoded.Rejected<?>;
+  }
+
+  private static String write(String setting, String name) {
+    return "on "
+        + name
+        + ", write "
+        + setting
+        + " into its configuration (of a service: "
+        + FILE
+        + ") and restart its node";
+  }
+}

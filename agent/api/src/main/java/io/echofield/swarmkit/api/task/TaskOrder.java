@@ -1,0 +1,74 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.Optional;
+
+/**
+ * Finds the tasks that must be done before others, and tasks that will never start. Called on the
+ * node's thread.
+ */
+final class TaskOrder {
+  /** Longest chain of waiting tasks that is searched for the cause. */
+  private static final int ROW_MAX = 64;
+
+  private final SwarmNode node;
+  private final long nowMillis;
+
+  TaskOrder(SwarmNode node, long nowMillis) {
+    this.node = node;
+    this.nowMillis = nowMillis;
+  }
+
+  /** Returns whether the task's time ran out before it was done, so that no node starts it. */
+  boolean expired(TaskView task) {
+    return isOver(task) && !task.settled() && task.status() != TaskStatus.RUNNING;
+  }
+
+  /** Returns whether the task's latest start time has passed. */
+  boolean isOver(TaskView task) {
+    return task.spec().notAfterSeconds() != 0 && nowMillis > expiresMillis(task);
+  }
+
+  static long expiresMillis(TaskView task) {
+    return HybridTime.BASE_MILLIS + task.spec().notAfterSeconds() * 1_000;
+  }
+
+  /**
+   * Returns the task that blocks this one until a person acts: it must be done first, but was
+   * cancelled, failed for good or expired.
+   */
+  Optional<TaskView> blocker(TaskView task) {
+    Optional<TaskView> earlier = begins(task) ? earlier(task) : Optional.empty();
+    for (int i = 0; i < ROW_MAX && earlier.isPresent(); i++) {
+      TaskView found = earlier.get();
+      if (found.status() == TaskStatus.DONE) {
+        return Optional.empty();
+      } else if (found.settled() || expired(found)) {
+        return earlier;
+      }
+      earlier = earlier(found);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether a node still has to start the task, or to try it again. */
+  static boolean begins(TaskView task) {
+    return !task.settled()
+        && task.status() != TaskStatus.CLAIMED
+        && task.status() != TaskStatus.RUNNING;
+  }
+
+  static Optional<TaskId> earlierId(TaskView task) {
+    return Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
+  }
+
+  /** Returns the task that must be done first; empty if there is none, or if it is unknown here. */
+  Optional<TaskView> earlier(TaskView task) {
+    return earlierId(task)
+        .flatMap(id -> node.ledger().task(id.key()).filter(found -> found.id().equals(id)));
+  }
+}

@@ -1,0 +1,329 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.problem.PeerPauses;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.claim.LeaseView;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds why a task has its status, for lists and for {@code why task}. Called on the node's thread,
+ * for one answer.
+ */
+final class TaskReasons {
+  /** A task for a node that was unknown when it was added has this label with the node's name. */
+  static final String NODE_LABEL = "node=";
+
+  private final SwarmNode node;
+  private final NodeNames names;
+  private final long nowMillis;
+  private final TaskOrder order;
+  private final List<PeerView> peers;
+  private final PeerPauses pauses;
+  private final boolean isLinked;
+
+  TaskReasons(SwarmNode node, AlarmIndex book, NodeNames names, long nowMillis) {
+    this.pauses = new PeerPauses(book);
+    this.node = node;
+    this.names = names;
+    this.nowMillis = nowMillis;
+    this.order = new TaskOrder(node, nowMillis);
+    this.peers = node.board().views(nowMillis);
+    this.isLinked = node.links().stream().anyMatch(LinkView::up);
+  }
+
+  Reason of(TaskView task) {
+    if (task.collision()) {
+      return TaskCode.TASK_SAME_ID.reason();
+    } else if (!task.counts()) {
+      return TaskCode.TASK_OF_STRANGER.reason().with("creator", names.of(task.creator()));
+    } else if (task.status() == TaskStatus.CANCELLED) {
+      return TaskCode.TASK_CANCELLED.reason().with("text", task.reason());
+    } else if (task.status() == TaskStatus.DONE) {
+      return done(task).with("node", task.holder().map(names::of).orElse("A node"));
+    } else if (task.settled()) {
+      return failed(task, TaskCode.TASK_GIVEN_UP).with("cause", failure(task, task.reason()));
+    } else if (order.expired(task)) {
+      return about(task, TaskCode.TASK_EXPIRED)
+          .with("expires", Documents.time(TaskOrder.expiresMillis(task)));
+    } else if (!TaskOrder.begins(task)) {
+      return held(task, task.holder().orElseThrow());
+    }
+    Reason waits = behind(task).orElseGet(() -> waits(task));
+    return task.status() == TaskStatus.FAILED
+        ? failed(task, TaskCode.TASK_RETRIES).with("waits", waits)
+        : waits;
+  }
+
+  private Reason about(TaskView task, TaskCode code) {
+    return about(task, code.reason());
+  }
+
+  /** Adds the task, its node, and where to type the commands that change it. */
+  private Reason about(TaskView task, Reason reason) {
+    return reason
+        .with("task", task.id().key().brief())
+        .with("node", task.target().or(task::holder).map(names::of).orElse(""))
+        .with("type_on", typeOn(task));
+  }
+
+  /** Returns the task's creator if this node may not change it; otherwise nothing. */
+  private String typeOn(TaskView task) {
+    return node.ledger().governs(node.self(), task) ? "" : names.of(task.creator());
+  }
+
+  private Reason done(TaskView task) {
+
+    return RepairNote.cured(task)
+        .map(seen -> TaskCode.TASK_HELPED.reason().with("seen", seen))
+        .or(
+            () ->
+                RepairNote.back(task)
+                    .map(seen -> TaskCode.TASK_HELPED_BRIEFLY.reason().with("seen", seen)))
+        .or(() -> RepairNote.wouldDo(task).map(would -> rehearsed(task).with("would", would)))
+        .orElseGet(TaskCode.TASK_DONE::reason);
+  }
+
+  /** For the task of a rule, adds what lets the rule act. */
+  private Reason rehearsed(TaskView task) {
+    Reason reason = TaskCode.TASK_REHEARSED.reason();
+    Optional<Reason> mode = node.healer().of(task.id().key()).flatMap(node::whyPassive);
+    return RepairNote.of(task).isEmpty()
+        ? reason
+        : reason.with("mode", mode.orElseGet(WaitCode.DRY_RUN_OF_NODE::reason));
+  }
+
+  private Reason failed(TaskView task, TaskCode code) {
+    boolean isUnknown =
+        StoredFailure.read(task.reason(), false).is(StoredFailure.FAILED_UNSUPPORTED);
+    return about(task, code)
+        .with("text", task.reason())
+        .with("unknown_action", isUnknown ? task.body().action().text() : "")
+        .with("attempts", task.attempts())
+        .with("attempts_max", task.spec().attemptsMax());
+  }
+
+  /** Returns the kind of a failure, with the command that adds the task again. */
+  private Reason failure(TaskView task, String stored) {
+    String labels =
+        task.body().labels().stream().map(" --label "::concat).collect(Collectors.joining());
+    String where =
+        task.target()
+            .map(target -> " --on " + names.typed(target))
+            .orElse(labels.isEmpty() ? " --any" : labels);
+    Reason failure =
+        about(task, StoredFailure.read(stored, order.isOver(task)))
+            .with("add", "echofield task add " + task.body().action() + where);
+    return failure.is(StoredFailure.FAILED_NO_OPERATOR)
+        ? failure.with("operators", operators())
+        : failure;
+  }
+
+  private String operators() {
+    return NodeNames.operators(node)
+        .reduce((one, other) -> one + " or " + other)
+        .orElse("an operator");
+  }
+
+  /** Returns a reason if a task that must be done first is not done. */
+  private Optional<Reason> behind(TaskView task) {
+    Optional<TaskId> id = TaskOrder.earlierId(task);
+    Optional<TaskStatus> status = order.earlier(task).map(TaskView::status);
+    if (id.isEmpty() || status.equals(Optional.of(TaskStatus.DONE))) {
+      return Optional.empty();
+    }
+    Reason waits =
+        about(task, status.isEmpty() ? TaskCode.AFTER_UNKNOWN : TaskCode.AFTER_UNFINISHED)
+            .with("earlier", id.get().key().brief())
+            .with("status", status.map(TaskStatus::word).orElse(""));
+    return Optional.of(order.blocker(task).map(blocker -> blocked(task, blocker)).orElse(waits));
+  }
+
+  /** {@code blocker}: must be done before the task, and will not be. */
+  Reason blocked(TaskView task, TaskView blocker) {
+    TaskCode code =
+        switch (blocker.status()) {
+          case CANCELLED -> TaskCode.AFTER_CANCELLED;
+          case FAILED -> TaskCode.AFTER_FAILED;
+          case OPEN, CLAIMED, RUNNING, DONE -> TaskCode.AFTER_EXPIRED;
+        };
+    Optional<TaskId> between = TaskOrder.earlierId(task).filter(id -> !id.equals(blocker.id()));
+    return about(task, code)
+        .with("earlier", between.map(id -> id.key().brief()).orElse(""))
+        .with("blocker", blocker.id().key().brief())
+        .with("blocker_type_on", typeOn(blocker));
+  }
+
+  private Reason waits(TaskView task) {
+    Optional<Reason> here = node.waitingFor(task.id().key());
+    if (task.target().isEmpty()) {
+      return named(task.body().labels())
+          .flatMap(name -> forNamed(task, name))
+          .orElseGet(() -> forAny(task, here));
+    } else if (!task.target().get().equals(node.self())) {
+      return about(task, forPeer(task, task.target().get()));
+    } else if (here.isEmpty()) {
+      return about(task, node.busy() ? TaskCode.TASK_QUEUED : TaskCode.TASK_NEXT);
+    }
+    return here.get().is(WaitCode.WAIT_APPROVAL)
+        ? about(task, TaskCode.TASK_NEEDS_APPROVAL)
+        : about(task, TaskCode.TASK_HELD_BACK).with("here", here.get());
+  }
+
+  private Reason forPeer(TaskView task, Author target) {
+    if (node.roster().open() && !task.creator().equals(target)) {
+      return TaskCode.TARGET_REFUSES.reason();
+    } else if (node.roster().revoked().containsKey(target)) {
+      return TaskCode.TARGET_REMOVED.reason();
+    } else if (!node.roster().open() && node.roster().member(target).isEmpty()) {
+      return TaskCode.TARGET_NO_MEMBER.reason();
+    } else if (!isLinked) {
+      return TaskCode.TARGET_NO_LINK.reason();
+    }
+    Optional<PeerView> view = node.board().view(target, nowMillis);
+    return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
+        .orElseGet(TaskCode.TARGET_NOT_STARTED::reason);
+  }
+
+  /** Returns why a reachable peer does not start a task, in the order in which it decides. */
+  private Optional<Reason> heldBack(TaskView task, PeerView peer) {
+    String mode = peer.author().flatMap(node::card).map(Card::remediation).orElse("");
+    boolean changes = !ActionCatalog.isHarmless(task.body().action());
+    Optional<Reason> pause = pauses.ofMachine(peer);
+    if (pause.isPresent()) {
+      return Optional.of(new Reason(TaskCode.TARGET_PAUSED, pause.get().fields()));
+    } else if (changes && node.roster().paused()) {
+      String resumeOn = node.ledger().operator(node.self()) ? "" : operators();
+      return Optional.of(TaskCode.TARGET_SWARM_PAUSED.reason().with("operators", resumeOn));
+    } else if (mode.equals(RemedyMode.OFF.word())) {
+      return Optional.of(TaskCode.TARGET_OFF.reason());
+    }
+    boolean mayAsk = changes && mode.equals(RemedyMode.APPROVE.word()) && !task.approved();
+    return Optional.of(TaskCode.TARGET_ASKS.reason())
+        .filter(asks -> mayAsk || RepairNote.isWaiting(task));
+  }
+
+  /** Returns a reason if a node was never seen, or is gone. */
+  private static Optional<Reason> absent(Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
+    return view.isEmpty()
+        ? Optional.of(unseen.reason())
+        : view.filter(peer -> !peer.state().isThere())
+            .map(
+                peer ->
+                    gone.reason()
+                        .with("state", peer.state().word())
+                        .with("since", Documents.time(peer.sinceWallMillis()))
+                        .with("text", peer.reason()));
+  }
+
+  /** Returns the node that these labels name, if that is all they ask for. */
+  static Optional<String> named(List<String> labels) {
+    return labels.stream()
+        .filter(label -> labels.size() == 1 && label.matches(NODE_LABEL + ".+"))
+        .map(label -> label.substring(NODE_LABEL.length()))
+        .findFirst();
+  }
+
+  /** Returns a reason if the node of this name is not there, or holds the task back. */
+  private Optional<Reason> forNamed(TaskView task, String name) {
+    Optional<PeerView> view = peers.stream().filter(peer -> peer.label().equals(name)).findFirst();
+    String invite = node.roster().open() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
+    return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
+        .filter(reason -> !name.equals(node.nameOf(node.self())))
+        .map(reason -> about(task, reason).with("node", name).with("invite", invite));
+  }
+
+  private Reason forAny(TaskView task, Optional<Reason> here) {
+    Reason open =
+        withAble(
+            task, about(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()), here);
+    boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isThere());
+    Reason reason = isAlone ? open.with("peers", 0) : open.with("paused", pausedTakers(task));
+    Reason known = here.map(why -> reason.with("here", why)).orElse(reason);
+    return here.filter(why -> why.is(WaitCode.WAIT_REFUSED))
+        .map(refused -> failure(task, refused.text("text")))
+        .filter(StoredFailure::needsNewTask)
+        .map(failure -> known.with("cause", failure))
+        .orElse(known);
+  }
+
+  /** Returns the reachable peers with a task's labels, if all of them are paused. */
+  private List<String> pausedTakers(TaskView task) {
+    List<PeerView> takers =
+        peers.stream()
+            .filter(view -> view.state().isThere())
+            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
+            .toList();
+    return takers.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
+        ? takers.stream().map(PeerView::label).toList()
+        : List.of();
+  }
+
+  /** Adds a reachable peer that has a task's labels, or the fact that no known node has them. */
+  private Reason withAble(TaskView task, Reason open, Optional<Reason> here) {
+    if (here.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
+      return open;
+    }
+    List<PeerView> able =
+        peers.stream()
+            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
+            .toList();
+    return able.isEmpty()
+        ? open.with("unlabelled", task.body().labels())
+        : able.stream()
+            .filter(view -> view.state().isThere() && pauses.ofMachine(view).isEmpty())
+            .findFirst()
+            .map(view -> open.with("able", view.label()))
+            .orElse(open);
+  }
+
+  private Reason held(TaskView task, Author holder) {
+    TaskCode code =
+        task.status() == TaskStatus.CLAIMED ? TaskCode.TASK_CLAIMED : TaskCode.TASK_RUNNING;
+    Reason how =
+        holder.equals(node.self())
+            ? code.reason()
+            : absent(
+                    node.board().view(holder, nowMillis),
+                    TaskCode.HOLDER_ABSENT,
+                    TaskCode.HOLDER_ABSENT)
+                .orElse(code.reason())
+                .with("peer", names.of(holder));
+    Reason held = about(task, how).with("status", task.status().word());
+    return node.lease(task.id().key())
+        .map(lease -> held.with("lease", lease(task, lease)))
+        .orElse(held);
+  }
+
+  private Reason lease(TaskView task, LeaseView lease) {
+    TaskCode ofPeer = task.body().exclusive() ? TaskCode.LEASE_EXCLUSIVE : TaskCode.LEASE_OF_PEER;
+    Reason reason =
+        (lease.lost() ? TaskCode.LEASE_LOST : lease.own() ? TaskCode.LEASE_OWN : ofPeer)
+            .reason()
+            .with("node", names.of(lease.holder()))
+            .with("until", Documents.time(lease.untilWallMillis() / 1_000 * 1_000));
+    return node.waitingFor(task.id().key())
+        .filter(here -> !here.is(WaitCode.WAIT_OTHER_HOLDER))
+        .map(here -> reason.with("here", here))
+        .orElse(reason);
+  }
+}

@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskWords;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds tasks by {@link TaskWords}. Any thread but the node's own. */
+final class TaskSearch {
+  /** Tasks that one call reads; a further call continues from there. */
+  static final int READ_MAX = 20_000;
+
+  /** Rows that are sorted in one step: some milliseconds of the node's thread. */
+  private static final int PAGE_TASKS = 1_000;
+
+  private final NodeClient client;
+
+  TaskSearch(NodeClient client) {
+    this.client = client;
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param places in the order of lists
+   * @param next where to continue; empty if nothing is left
+   */
+  record Found(List<TaskPlace> places, Optional<TaskPlace> next) {}
+
+  Found find(String text, TaskFilter filter, Optional<TaskPlace> after, int max) {
+    TaskWords words = client.ask(node -> TaskWords.of(text, word -> named(node, word)));
+    List<TaskPlace> found = new ArrayList<>();
+    Optional<TaskPlace> last = after;
+    for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
+      Optional<TaskPlace> from = last;
+      List<TaskPlace> page =
+          client.ask(node -> node.ledger().search(filter, words, from, PAGE_TASKS));
+      for (int at = 0; at < page.size() && found.size() <= max; at += NodeClient.SLICE_TASKS) {
+        List<TaskPlace> slice =
+            page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));
+        found.addAll(client.ask(node -> having(words, slice, node)));
+      }
+      if (found.size() > max) {
+        return new Found(found.subList(0, max), Optional.of(found.get(max - 1)));
+      } else if (page.size() < PAGE_TASKS) {
+        return new Found(found, Optional.empty());
+      }
+      last = Optional.of(page.get(page.size() - 1));
+    }
+    return new Found(found, last);
+  }
+
+  private static List<TaskPlace> having(TaskWords words, List<TaskPlace> places, SwarmNode node) {
+    return places.stream()
+        .filter(place -> node.ledger().task(place.task()).filter(words::areIn).isPresent())
+        .toList();
+  }
+
+  private static Set<Author> named(SwarmNode node, String part) {
+    return new Lookup(node)
+        .all()
+        .filter(author -> node.nameOf(author).contains(part))
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,144 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.node.RepairNote;
+import java.util.Optional;
+
+/**
+ * Describes the entries of a task's history as sentences, each in the context of the earlier ones.
+ * For one answer.
+ */
+final class TaskSentences implements Body.Visitor<String> {
+  private final NodeNames names;
+
+  /** The last entry that claimed, ran or ended the task; empty after a release. */
+  private Optional<Entry> before = Optional.empty();
+
+  private int attemptsMax;
+  private Author author;
+  private Entry entry;
+
+  TaskSentences(NodeNames names) {
+    this.names = names;
+  }
+
+  /** Describes the next entry of the history. */
+  String next(Entry next) {
+    entry = next;
+    author = next.author();
+    return ended(names.of(author) + " " + next.body().accept(this));
+  }
+
+  /** Adds a full stop, unless the text ends with a mark. */
+  private static String ended(String text) {
+    return text.matches("(?s).*[.!?]") ? text : text + ".";
+  }
+
+  @Override
+  public String create(Body.Create create) {
+    attemptsMax = create.spec().attemptsMax();
+    String labels = String.join(" and ", create.labels());
+    String anybody = labels.isEmpty() ? "any node" : "any node with " + labels;
+    String whom =
+        create.target().map(to -> to.equals(author) ? "itself" : names.of(to)).orElse(anybody);
+    return "added it for " + whom;
+  }
+
+  @Override
+  public String edit(Body.Edit edit) {
+    boolean again = edit.spec().attemptsMax() > attemptsMax;
+    attemptsMax = edit.spec().attemptsMax();
+    return again ? "allowed one more attempt" : "changed it";
+  }
+
+  @Override
+  public String life(Body.Life life) {
+    Optional<Entry> last = before;
+    before = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
+    return switch (life.phase()) {
+      case OPEN -> "released it" + because(life.reason());
+      case CLAIMED -> claimed(life, last);
+      case RUNNING -> "started it" + (isRepeated(last, life) ? " again" : "");
+      case FAILED ->
+          (isOwn(last, life) ? "failed" : "refused it") + because(RepairNote.plain(life.reason()));
+      case DONE -> "completed it" + because(life.reason());
+    };
+  }
+
+  private String claimed(Body.Life life, Optional<Entry> last) {
+    Optional<Entry> other = last.filter(earlier -> !earlier.author().equals(author));
+    if (other.isEmpty()) {
+      return "claimed it" + (isRepeated(last, life) ? " again" : "");
+    }
+    String name = names.of(other.get().author());
+    Body.Life earlier = (Body.Life) other.get().body();
+    if (earlier.gen() != life.gen() || earlier.phase() == Phase.DONE) {
+      return "claimed it";
+    } else if (earlier.phase() == Phase.FAILED) {
+      return "claimed it, because " + name + " had failed";
+    }
+    return earlier.term() < life.term()
+        ? "took over, because " + name + " had not been reachable for a while"
+        : "claimed it too, unaware of " + name;
+  }
+
+  /** Returns whether the author is still in the same attempt. */
+  private boolean isOwn(Optional<Entry> last, Body.Life life) {
+    return last.filter(earlier -> earlier.author().equals(author))
+        .map(earlier -> (Body.Life) earlier.body())
+        .filter(earlier -> earlier.gen() == life.gen() && earlier.term() == life.term())
+        .isPresent();
+  }
+
+  /** Returns whether the author has tried it before, in the same generation. */
+  private boolean isRepeated(Optional<Entry> last, Body.Life life) {
+    return last.filter(earlier -> earlier.author().equals(author))
+        .map(earlier -> (Body.Life) earlier.body())
+        .filter(earlier -> earlier.gen() == life.gen() && earlier.term() < life.term())
+        .isPresent();
+  }
+
+  @Override
+  public String cancel(Body.Cancel cancel) {
+    return "cancelled it" + because(cancel.reason());
+  }
+
+  @Override
+  public String reopen(Body.Reopen reopen) {
+    return "reopened it";
+  }
+
+  @Override
+  public String approve(Body.Approve approve) {
+    return "approved it";
+  }
+
+  @Override
+  public String note(Body.Note note) {
+    return "noted" + because(new StoredTexts(names).note(note.text()));
+  }
+
+  @Override
+  public String result(Body.Result result) {
+    return "reported" + because(result.text());
+  }
+
+  @Override
+  public String epochStart(Body.EpochStart epochStart) {
+    return "started a new log";
+  }
+
+  @Override
+  public String roster(Body.RosterItem roster) {
+    return "changed the members";
+  }
+
+  /** Returns what follows the verb. */
+  private static String because(String reason) {
+    return reason.isEmpty() ? "" : ": " + reason;
+  }
+}

@@ -1,0 +1,2 @@
+/** Answers calls about tasks, and explains their states. */
+package io.echofield.swarmkit.api.task;

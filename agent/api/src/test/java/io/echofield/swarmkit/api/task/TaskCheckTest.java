@@ -1,0 +1,249 @@
+package io.echofield.swarmkit.api.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCards;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.FromMembers;
+import io.echofield.swarmkit.remedy.KnownActions;
+import io.echofield.swarmkit.remedy.Parameter;
+import io.echofield.swarmkit.remedy.RiskClass;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code task add} refuses a task only if no known node can run it. */
+class TaskCheckTest {
+  private static final ActionCatalog BUILT_IN = new ActionCatalog(ActionCatalog.builtIn("/tmp/x"));
+
+  private final VirtualSwarm swarm = VirtualSwarm.closed(1);
+  private final VirtualCell cell = swarm.cell("lan");
+  private final VirtualNode base = swarm.node("base", cell);
+  private final VirtualNode van = swarm.node("van", cell);
+  private final VirtualNode old = swarm.node("old", cell);
+  private String remediation = "auto";
+
+  /** A van with more actions than the others, and a node of an earlier version. */
+  private void begin() {
+    List<Action> actions = new ArrayList<>(BUILT_IN.actions());
+    Parameter port = Parameter.optional("port", new Parameter.OneOf(List.of("a", "b")), "a");
+    actions.add(Action.of("reset-modem", "command", RiskClass.R2, Map.of(), List.of(port)));
+    van.card = card("north", new ActionCatalog(actions));
+    base.card = card("south", BUILT_IN);
+    swarm.startAll();
+    swarm.run(60_000);
+  }
+
+  private Optional<Card> card(String site, ActionCatalog catalog) {
+    TreeMap<String, String> labels = new TreeMap<>(Map.of("site", site));
+    List<Card.Action> told = ActionCards.told(catalog, FromMembers.HARMLESS);
+    return Optional.of(new Card(labels, remediation, "", told, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      nullValues = "-",
+      value = {
+        "reset-modm | - | - | van has no action \"reset-modm\" | did you mean \"reset-modem\"? All:"
+            + " echofield task actions van",
+        "frobnicate | - | - | van has no action \"frobnicate\" | on van, put a script at "
+            + "/etc/echofield/actions.d/frobnicate (if it is no service: actions.d in its data folder) and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
+        "reset-modem | prot | a | reset-modem has no parameter \"prot\" | did you mean \"port\"? "
+            + "All: echofield task actions van",
+        "reset-modem | port | c | port must be one of a, b, but this is \"c\" | "
+            + "see echofield task actions van",
+        "collect-diagnostics | x | 1 | collect-diagnostics takes no parameters | "
+            + "leave out --param x",
+        "notify | - | - | notify needs the parameter text | "
+            + "add --param text=..., text of up to 512 bytes",
+        "clean-own-temp | older_than | 5m | older_than must be 1h to 366d, but this is \"5m\" | "
+            + "see echofield task actions van",
+      })
+  void aTaskThatItsNodeCannotRunIsRefusedWithASuggestion(
+      String action, String name, String value, String fault, String next) {
+    begin();
+    TaskCheck.Found found =
+        check(base, action, name == null ? Map.of() : Map.of(name, value), van.author());
+    assertThat(found).isEqualTo(TaskCheck.Found.wrong(named(fault, van), named(next, van)));
+  }
+
+  @Test
+  void aTaskThatItsNodeCanRunIsAccepted() {
+    begin();
+    assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
+        .isEqualTo(TaskCheck.Found.GOOD);
+    assertThat(check(base, "reset-modem", Map.of("port", "b"), van.author()).bad()).isFalse();
+    assertThat(check(base, "notify", Map.of("text", "x"), base.author()))
+        .isEqualTo(TaskCheck.Found.GOOD);
+    assertThat(check(base, "reset-modem", Map.of(), base.author()).fault())
+        .isEqualTo("base has no action \"reset-modem\"");
+  }
+
+  @Test
+  void aTaskForAPausedNodeIsAddedWithANotice() {
+    van.machine = () -> Findings.of(List.of(new Reading("pause", 0, HealthState.OK)));
+    begin();
+    assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
+        .isEqualTo(
+            TaskCheck.Found.notice(
+                named("van is paused: the task waits until the pause ends", van)));
+  }
+
+  @Test
+  void aTaskForANodeThatReportedNoActionsIsNotChecked() {
+    begin();
+    assertThat(check(base, "frobnicate", Map.of(), old.author()))
+        .isEqualTo(
+            TaskCheck.Found.notice(
+                named("old", old) + " has not reported its actions, so this was not checked"));
+    assertThat(check(base, "frobnicate", Map.of(), List.of())).isEqualTo(TaskCheck.Found.GOOD);
+  }
+
+  @Test
+  void anAnyNodeTaskNeedsACapableNode() {
+    old.card = card("east", BUILT_IN);
+    begin();
+    assertThat(check(base, "reset-modem", Map.of(), List.of()).bad()).isFalse();
+    assertThat(check(base, "reset-modem", Map.of(), List.of("site=north")).bad()).isFalse();
+    TaskCheck.Found south = check(base, "reset-modem", Map.of(), List.of("site=south"));
+    assertThat(south.fault())
+        .isEqualTo("no known node with site=south has an action \"reset-modem\"");
+  }
+
+  @Test
+  void aLabelThatNoNodeHasYetIsNotAnError() {
+    old.card = card("east", BUILT_IN);
+    begin();
+    assertThat(check(base, "frobnicate", Map.of(), List.of("site=west")))
+        .isEqualTo(
+            TaskCheck.Found.notice("no known node has site=west: the task waits until one has"));
+    assertThat(check(base, "notify", Map.of("text", "x"), List.of("node=van-9")))
+        .isEqualTo(
+            TaskCheck.Found.notice("van-9 has not been reachable yet: the task waits for it"));
+    assertThat(check(base, "notify", Map.of("text", "x"), List.of("node=" + named("van", van))))
+        .isEqualTo(TaskCheck.Found.GOOD);
+  }
+
+  @Test
+  void anOperatorOnlyActionIsRefusedToOtherMembers() {
+    begin();
+    TaskCheck.Found found = check(old, "reset-modem", Map.of(), van.author());
+    assertThat(found.exit()).isEqualTo(Exit.DENIED);
+    assertThat(found.fault())
+        .isEqualTo(named("van runs reset-modem for operators only, and this node is not one", van));
+    assertThat(found.next())
+        .startsWith("ask an operator, such as ")
+        .endsWith(", to add it; or add it anyway with --unchecked");
+    assertThat(check(old, "notify", Map.of("text", "x"), van.author()))
+        .isEqualTo(TaskCheck.Found.GOOD);
+  }
+
+  @Test
+  void inAnOpenSwarmATaskForAnotherNodeIsRefused() {
+    VirtualSwarm open = VirtualSwarm.open(1);
+    VirtualCell air = open.cell("lan");
+    VirtualNode one = open.node("one", air);
+    VirtualNode two = open.node("two", air);
+    two.card = card("north", BUILT_IN);
+    open.startAll();
+    open.run(60_000);
+    String name = one.core().nameOf(two.author());
+    TaskCheck.Found found = check(one, "notify", Map.of("text", "x"), two.author());
+    assertThat(found)
+        .isEqualTo(
+            new TaskCheck.Found(
+                Exit.DENIED,
+                name + " will refuse it: in an open swarm each node runs only its own tasks",
+                "close the swarm: echofield swarm create NAME;"
+                    + " or add it anyway with --unchecked",
+                ""));
+    assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=north")).fault())
+        .startsWith("it is for " + name + ", which will refuse it");
+    assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=south")).notice())
+        .isEqualTo("no known node has site=south: the task waits until one has");
+    assertThat(check(one, "notify", Map.of("text", "x"), List.of()))
+        .isEqualTo(TaskCheck.Found.GOOD);
+  }
+
+  @Test
+  void anUnknownLabelGivesANoticeEvenIfANodeIsSilent() {
+    begin();
+    assertThat(check(base, "notify", Map.of("text", "x"), List.of("site=west")))
+        .isEqualTo(
+            TaskCheck.Found.notice("no known node has site=west: the task waits until one has"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "dry-run | van is in dry-run mode: orders run, but this only reports what it would do;"
+            + " set remediation.mode: auto there",
+        "approve | van runs changes only after approval: the task waits for echofield task approve",
+        "off | remediation is off on van: the task waits until remediation.mode is set",
+        "auto | ''",
+      })
+  void aTargetThatWouldNotActGivesANoticeImmediately(String mode, String notice) {
+    remediation = mode;
+    begin();
+    assertThat(check(base, "clean-own-temp", Map.of(), van.author()))
+        .isEqualTo(TaskCheck.Found.notice(named(notice, van)));
+    boolean off = mode.equals("off");
+    assertThat(check(base, "collect-diagnostics", Map.of(), van.author()).notice().isEmpty())
+        .isEqualTo(!off);
+  }
+
+  /** The roster of a virtual swarm has its own names. */
+  private String named(String text, VirtualNode node) {
+    String name = base.core().nameOf(node.author());
+    return text.replaceAll("\\b" + node.id() + "\\b", name);
+  }
+
+  private static TaskCheck.Found check(
+      VirtualNode by, String action, Map<String, String> parameters, Author target) {
+    return check(by, action, parameters, Optional.of(target), List.of());
+  }
+
+  private static TaskCheck.Found check(
+      VirtualNode by, String action, Map<String, String> parameters, List<String> labels) {
+    return check(by, action, parameters, Optional.empty(), labels);
+  }
+
+  private static TaskCheck.Found check(
+      VirtualNode by,
+      String action,
+      Map<String, String> parameters,
+      Optional<Author> target,
+      List<String> labels) {
+    Command.AddTask task =
+        new Command.AddTask(
+            new ActionName(action),
+            target,
+            labels,
+            Optional.empty(),
+            Spec.of(new TreeMap<>(parameters)),
+            false,
+            false,
+            Optional.empty());
+    return new TaskCheck(by.core(), new KnownActions(BUILT_IN, true)).check(task);
+  }
+}

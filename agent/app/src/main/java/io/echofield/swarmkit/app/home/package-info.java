@@ -1,2 +1,0 @@
-/** Shows nodes as devices in Home Assistant, by its MQTT discovery. */
-package io.echofield.swarmkit.app.home;

@@ -1,0 +1,304 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.membership.JoinMessages;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkEvents;
+import io.echofield.swarmkit.link.LinkHello;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EnrolWire;
+import io.echofield.swarmkit.wire.HealthJson;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Asks to become a member over several links together, until the inviting node answers on one.
+ *
+ * <p>It uses a temporary name, so that it disturbs no node. One thread, the caller's.
+ */
+final class JoinClient {
+  private static final long ASK_MILLIS = 1_000;
+
+  /** The beginning of the name that a machine uses before it has one in the swarm. */
+  private static final String GUEST = "join-";
+
+  /** A machine that reaches no node within this time gains nothing by waiting. */
+  private static final long REACH_MILLIS_MAX = 30_000;
+
+  private static final long STOP_GRACE_MILLIS = 500;
+
+  /** Longest wait after the answer for links that are still connecting. */
+  private static final long SETTLE_MILLIS_MAX = 3_000;
+
+  /** Longest wait after the answer for the same answer on a preferred link, which may be slow. */
+  private static final long PREFERRED_MILLIS_MAX = 8_000;
+
+  private static final long SETTLE_LOOK_MILLIS = 50;
+
+  private final Invitation invitation;
+  private final Signer self;
+  private final List<Link> links;
+  private final Set<LinkName> preferred;
+  private final Supplier<List<Link>> more;
+  private final Predicate<Map<LinkName, LinkStatus>> settled;
+  private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+
+  /**
+   * The inviting node's answer.
+   *
+   * @param link that received it
+   * @param links all that were tried, with their states at that time
+   */
+  record Answer(LinkName link, EnrolMessage.Grant grant, Map<LinkName, LinkStatus> links) {}
+
+  /**
+   * Uses new links that were never started.
+   *
+   * @param preferred links whose answer counts, even if another link receives it a little earlier
+   * @param more returns further links; called while none is up
+   * @param settled returns whether the states of the links suffice, once the answer is there
+   */
+  JoinClient(
+      Invitation invitation,
+      Signer self,
+      List<Link> links,
+      Set<LinkName> preferred,
+      Supplier<List<Link>> more,
+      Predicate<Map<LinkName, LinkStatus>> settled) {
+    this.invitation = invitation;
+    this.self = self;
+    this.links = new CopyOnWriteArrayList<>(links);
+    this.preferred = Set.copyOf(preferred);
+    this.more = more;
+    this.settled = settled;
+  }
+
+  /** Returns the states of the links that are tried. Any thread. */
+  List<LinkStatus> tried() {
+    return links.stream().map(Link::status).toList();
+  }
+
+  /** Returns the name that a machine uses before it has one in the swarm. */
+  static NodeId guestName(Invitation invitation, Signer self) {
+    String mark = self.author().toString().substring(0, 8);
+    return new NodeId(GUEST + invitation.id().hex().substring(0, 8) + "-" + mark);
+  }
+
+  /**
+   * Returns the inviting node's answer, which may be a refusal.
+   *
+   * @param name that the machine asks for
+   * @param swarm whose member it already is
+   * @param over returns whether the caller has given up; called every second
+   * @throws AgentException if no answer comes in time; says which side has to act
+   */
+  Answer ask(NodeId name, Optional<SwarmId> swarm, long timeoutMillis, BooleanSupplier over)
+      throws AgentException {
+    NodeId guest = guestName(invitation, self);
+    LinkHello hello =
+        new LinkHello(guest, 1, HealthJson.offline(guest, 1, System.currentTimeMillis()));
+    EnrolMessage.JoinRequest request =
+        JoinMessages.request(invitation, name, swarm, self, new SecureRandom());
+    Bytes message = EnrolWire.encode(request);
+    Consumer<Link> starter = link -> link.start(hello, new Listener(link.name(), request));
+    links.forEach(starter);
+    try {
+      long begin = System.nanoTime();
+      long deadline =
+          begin + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, REACH_MILLIS_MAX));
+      while (System.nanoTime() < deadline && !over.getAsBoolean()) {
+        for (Link link : links) {
+          // A refused message is sent again in the next round.
+          if (link.offer(new Outgoing(Channel.SYNC, 0, message))) {
+            deadline = begin + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+          }
+        }
+        Answer answer = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
+        if (answer != null) {
+          return settle(prefer(answer, message));
+        }
+        if (end(denials()).isPresent()) {
+          break;
+        }
+        if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
+          List<Link> found = more.get();
+          found.forEach(starter);
+          links.addAll(found);
+        }
+      }
+      throw silence(tried(), denials(), timeoutMillis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AgentException(Exit.UNAVAILABLE, "interrupted while joining", "join again", e);
+    } finally {
+      links.forEach(link -> link.stop(STOP_GRACE_MILLIS));
+    }
+  }
+
+  /** Returns the answer on a preferred link if one comes soon, otherwise the first one. */
+  private Answer prefer(Answer first, Bytes request) throws InterruptedException {
+    long begin = System.nanoTime();
+    Answer last = first;
+    while (first.grant().error().isEmpty() && !preferred.contains(last.link())) {
+      List<Link> hopeful =
+          links.stream()
+              .filter(link -> preferred.contains(link.name()))
+              .filter(link -> link.status().state() != LinkStatus.State.DOWN)
+              .toList();
+      if (hopeful.isEmpty()
+          || System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(PREFERRED_MILLIS_MAX)) {
+        return first;
+      }
+      Answer next = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
+      if (next == null) {
+        hopeful.forEach(link -> link.offer(new Outgoing(Channel.SYNC, 0, request)));
+      } else if (next.grant().error().isEmpty()) {
+        last = next;
+      }
+    }
+    return last;
+  }
+
+  /** Waits a moment for links that are still connecting. */
+  private Answer settle(Answer answer) throws InterruptedException {
+    long begin = System.nanoTime();
+    Answer now = withStates(answer);
+    while (answer.grant().error().isEmpty()
+        && !settled.test(now.links())
+        && System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(SETTLE_MILLIS_MAX)) {
+      TimeUnit.MILLISECONDS.sleep(SETTLE_LOOK_MILLIS);
+      now = withStates(answer);
+    }
+    return now;
+  }
+
+  private Answer withStates(Answer answer) {
+    Map<LinkName, LinkStatus> states = new TreeMap<>();
+    links.forEach(link -> states.put(link.name(), link.status()));
+    return new Answer(answer.link(), answer.grant(), states);
+  }
+
+  /** Returns the words of those that do not let this node in, by their addresses. */
+  private Map<String, String> denials() {
+    Map<String, String> denials = new LinkedHashMap<>();
+    links.forEach(
+        link -> link.denial().ifPresent(words -> denials.put(link.status().address(), words)));
+    return denials;
+  }
+
+  /** Returns why the inviting node's broker lets nobody in with this invitation, if it says so. */
+  private static Optional<Invitation.End> end(Map<String, String> denials) {
+    return denials.values().stream()
+        .flatMap(words -> Invitation.End.in(words).stream())
+        .findFirst();
+  }
+
+  static AgentException silence(
+      List<LinkStatus> links, Map<String, String> denials, long timeoutMillis) {
+    String ask = "ask for a new one; on the machine that made it: echofield swarm invite";
+    Optional<Invitation.End> end = end(denials);
+    if (end.isPresent()) {
+      return new AgentException(Exit.DENIED, end.get().text(), ask);
+    }
+    if (!denials.isEmpty()) {
+      return new AgentException(
+          Exit.DENIED,
+          "%s does not accept this code: it was withdrawn, has been used or has expired"
+              .formatted(denials.keySet().iterator().next()),
+          ask);
+    }
+    List<String> reached = new ArrayList<>();
+    List<String> failed = new ArrayList<>();
+    for (LinkStatus status : links) {
+      if (status.state() == LinkStatus.State.UP) {
+        reached.add(status.address());
+      } else {
+        failed.add(status.address() + " (" + status.reason() + ")");
+      }
+    }
+    if (!reached.isEmpty()) {
+      return new AgentException(
+          Exit.UNAVAILABLE,
+          Texts.format(
+              "reached %s, but the inviting node did not answer within %d s",
+              String.join(", ", reached), timeoutMillis / 1_000),
+          "on the machine that issued the invitation, check that the agent is running and has the"
+              + " same link: echofield link list; without a common link, a file does: echofield"
+              + " swarm invite NODE --file FILE --offline");
+    }
+    return new AgentException(
+        Exit.UNAVAILABLE,
+        "cannot reach the inviting node: " + String.join(", ", failed),
+        "check that the agent runs on the inviting machine and that this one is in its network; or"
+            + " name another link with --link or --sync-path");
+  }
+
+  /** Collects the answers from the received messages. */
+  private final class Listener implements LinkEvents {
+    private final LinkName link;
+    private final EnrolMessage.JoinRequest request;
+
+    Listener(LinkName link, EnrolMessage.JoinRequest request) {
+      this.link = link;
+      this.request = request;
+    }
+
+    @Override
+    public void up() {
+      // the loop sees it
+    }
+
+    @Override
+    public void down(String reason) {
+      // the link reconnects automatically
+    }
+
+    @Override
+    public boolean received(Incoming incoming) {
+      if (EnrolWire.isEnrolment(incoming.payload())
+          && EnrolWire.decode(incoming.payload()) instanceof Decoded.Accepted<EnrolMessage> message
+          && message.value() instanceof EnrolMessage.JoinAnswer answer) {
+        Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
+        grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of())));
+      }
+      return true;
+    }
+
+    @Override
+    public boolean awaitsEnrolment() {
+      return true;
+    }
+
+    @Override
+    public void vanished(NodeId node, long session) {
+      // this machine is not a member yet
+    }
+  }
+}

@@ -1,0 +1,372 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import static io.echofield.swarmkit.app.membership.calls.LinkRetention.isUp;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MeshtasticLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.NearbyBrokers;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.links.KeptLink;
+import io.echofield.swarmkit.app.settings.links.LinkDraft;
+import io.echofield.swarmkit.broker.BrokerAccounts;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.link.nearby.Mdns;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The links over which a machine looks for the node that invited it: to that node's own broker, to
+ * other brokers in the code, the links that were typed, and the machine's own.
+ */
+final class JoinRoutes {
+  private static final String INVITER = "inviter";
+
+  /** Addresses of the inviting node's broker that are tried. */
+  private static final int INVITER_ADDRESSES_MAX = 16;
+
+  // fixed
+  private final Bytes pin;
+  private final Function<MqttLinkSetting, Link> inviter;
+  private final List<String> typed;
+  private final NodeId self;
+
+  private final Map<LinkName, Link> links = new LinkedHashMap<>();
+
+  /** Links that the machine must store if the answer arrives there, as they would be typed. */
+  private final Map<LinkName, String> keep = new LinkedHashMap<>();
+
+  /** The address of each link. */
+  private final Map<LinkName, String> addresses = new HashMap<>();
+
+  /** Addresses of the links that the machine already has. */
+  private final Set<String> alreadyConfigured = new HashSet<>();
+
+  /** Links to the inviting node's broker. */
+  private final Set<LinkName> inviters = new HashSet<>();
+
+  private final Set<LinkName> preferred = new HashSet<>();
+  private final List<Runnable> tidying = new ArrayList<>();
+
+  private Optional<Mdns> search = Optional.empty();
+
+  /** Addresses of the inviting node's broker. */
+  private final Set<HostPort> inviterAddresses = new LinkedHashSet<>();
+
+  /**
+   * @param pin of the inviting node's broker, or the beginning of it; empty if there is none
+   * @param inviter creates a link to that broker
+   * @param typed links, as given to {@code --link}
+   * @param self the name that this machine uses on the local network
+   */
+  private JoinRoutes(
+      Bytes pin, Function<MqttLinkSetting, Link> inviter, List<String> typed, NodeId self) {
+    this.pin = pin;
+    this.inviter = inviter;
+    this.typed = List.copyOf(typed);
+    this.self = self;
+  }
+
+  /**
+   * Prepares the links for one invitation.
+   *
+   * @param configured the node's settings without those stored in its data folder
+   * @param typed links, as given to {@code --link}
+   */
+  static JoinRoutes of(
+      InviteCode code,
+      Invitation invitation,
+      AgentNode node,
+      Settings configured,
+      List<String> typed)
+      throws AgentException {
+    refuseOther(
+        "topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, code.topicRoot());
+    refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, code.cell());
+    Settings current = node.settings();
+    Settings settings =
+        current.with(
+            current.nodeId(), code.topicRoot(), code.cell(), current.broker(), current.links());
+    NodeId guest = JoinClient.guestName(invitation, node.identity().signer());
+    String password = BrokerAccounts.password(invitation.accountKey(), guest);
+    LinkModule module = LinkModule.guest(settings, node.identity(), invitation.accountKey());
+    JoinRoutes routes =
+        new JoinRoutes(
+            code.pin(),
+            setting ->
+                LinkModule.invited(
+                    setting,
+                    guest,
+                    password,
+                    settings.topicRoot(),
+                    settings.cell(),
+                    LinkModule.proxies(settings.proxy())),
+            typed,
+            current.nodeId());
+    List<String> others = new ArrayList<>(typed);
+    others.addAll(code.others());
+    for (String text : others) {
+      Path base = settings.dataDir();
+      LinkDraft draft = KeptSettings.draft(routes.sparing(text), Origin.flag("--link"), base);
+      LinkSetting link = draft.make().apply(routes.unusedName(draft.proposal()));
+      if (link instanceof MeshtasticLinkSetting) {
+        throw new AgentException(
+            Exit.USAGE,
+            "invitations do not travel by radio",
+            "join over another link, then add the radio to the configuration");
+      }
+      boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
+      if (!there) {
+        routes.addNew(text, draft, link, module::link);
+        routes.tidying.add(() -> module.tidy(link, guest));
+      }
+    }
+    for (LinkSetting link : settings.links()) {
+      if (link instanceof MeshtasticLinkSetting) {
+        continue; // its channel has a key of the swarm, which this machine lacks
+      }
+      routes.addOwn(link, module.link(link), routes.unusedName(link.name().text()));
+      routes.tidying.add(() -> module.tidy(link, guest));
+    }
+    elsewhere(code.own()).stream()
+        .map(each -> new HostPort(each.address(), each.port()))
+        .filter(address -> !routes.inviterAddresses.contains(address))
+        .forEach(routes::addInviter);
+    if (routes.links.isEmpty()) {
+      throw new AgentException(
+          Exit.USAGE,
+          "this code names no link to the swarm: the inviting node had no network address, or no"
+              + " broker for other machines",
+          "name one that both machines use: --link mqtt://HOST or --sync-path DIR");
+    }
+    return routes;
+  }
+
+  /**
+   * Leaves out addresses that this machine has itself, such as that of Docker's bridge: nobody else
+   * answers there. If it has all of them, both nodes are on one machine.
+   */
+  private static List<InviteCode.Endpoint> elsewhere(List<InviteCode.Endpoint> all) {
+    List<InviteCode.Endpoint> others =
+        all.stream().filter(each -> !OwnAddresses.isOwn(each.address())).toList();
+    return others.isEmpty() ? all : others;
+  }
+
+  /**
+   * Returns a link of the code as metered if a typed one is. It may use the same line, and would
+   * otherwise receive all that its broker retains.
+   */
+  private String sparing(String text) {
+    return typed.contains(text)
+        ? text
+        : metered().map(same -> new KeptLink(text).withTariffOf(same).text()).orElse(text);
+  }
+
+  private Optional<KeptLink> metered() {
+    return typed.stream().map(KeptLink::new).filter(KeptLink::isMetered).findFirst();
+  }
+
+  /** Adds a link that the machine does not have yet. */
+  private void addNew(
+      String text, LinkDraft draft, LinkSetting link, Function<LinkSetting, Link> maker) {
+    List<LinkName> names = new ArrayList<>();
+    if (typed.contains(text)) {
+      tryAsInviter(link).ifPresent(names::add);
+    }
+    if (names.isEmpty() || !hasInvitersKey(link)) {
+      LinkName name = unusedName(draft.proposal());
+      links.put(name, maker.apply(draft.make().apply(name)));
+      addresses.put(name, link.address());
+      names.add(name);
+    }
+    names.forEach(name -> keep.put(name, text));
+    if (typed.contains(text) && link.tariff().isPresent()) {
+      preferred.addAll(names);
+    }
+  }
+
+  /** Adds a link that the machine already has. */
+  private void addOwn(LinkSetting link, Link made, LinkName name) {
+    links.put(name, made);
+    addresses.put(name, link.address());
+    alreadyConfigured.add(link.address());
+    if (link.tariff().isPresent()) {
+      preferred.add(name);
+      if (hasInvitersKey(link)) {
+        Optional<LinkName> invited = tryAsInviter(link);
+        invited.ifPresent(keep::remove);
+        invited.ifPresent(preferred::add);
+      }
+    }
+  }
+
+  private boolean hasInvitersKey(LinkSetting link) {
+    return link instanceof MqttLinkSetting mqtt
+        && mqtt.security() instanceof Security.Pinned key
+        && key.pin().startsWith(pin);
+  }
+
+  /**
+   * Adds an attempt with the invitation if a link may lead to the inviting node's broker, perhaps
+   * under another name: only the key shows that, and only the invitation lets this machine in.
+   */
+  private Optional<LinkName> tryAsInviter(LinkSetting link) {
+    if (pin.isEmpty() || !(link instanceof MqttLinkSetting mqtt) || mqtt.userName().isPresent()) {
+      return Optional.empty();
+    }
+    HostPort address = mqtt.brokers().get(0);
+    boolean possible =
+        (hasInvitersKey(link) || mqtt.security().equals(new Security.Trusted(Optional.empty())))
+            && link.address().equals("mqtts://" + address.text());
+    return possible ? Optional.of(addInviter(address).name()) : Optional.empty();
+  }
+
+  private Link addInviter(HostPort address) {
+    LinkName name = unusedName(INVITER);
+    MqttLinkSetting setting =
+        new MqttLinkSetting(
+            name,
+            List.of(address),
+            Optional.empty(),
+            new Security.Pinned(pin),
+            new MqttLinkSetting.Login(Optional.empty(), Optional.empty(), true, Optional.empty()),
+            "",
+            Optional.empty(),
+            Optional.of(Tariff.OPEN).filter(any -> !preferred.isEmpty() || metered().isPresent()));
+    Link link = inviter.apply(setting);
+    links.put(name, link);
+    keep.put(name, setting.address());
+    addresses.put(name, setting.address());
+    inviters.add(name);
+    inviterAddresses.add(address);
+    return link;
+  }
+
+  /**
+   * Returns further links to the inviting node's broker, if it is announced at addresses that are
+   * not in the code.
+   *
+   * @param node whose search for brokers is used, if it searches
+   */
+  List<Link> announced(AgentNode node) {
+    List<Link> more = new ArrayList<>();
+    if (!pin.isEmpty() && node.settings().mdns()) {
+      List<HostPort> found =
+          node.nearby().map(nearby -> nearby.placesOf(pin)).orElseGet(this::searched);
+      for (HostPort address : found) {
+        if (!inviterAddresses.contains(address)
+            && inviterAddresses.size() < INVITER_ADDRESSES_MAX) {
+          more.add(addInviter(address));
+        }
+      }
+    }
+    return more;
+  }
+
+  /** Searches the local network; only needed while no agent does. */
+  private List<HostPort> searched() {
+    if (search.isEmpty()) {
+      search = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
+    }
+    search.get().look(Optional.empty());
+    return NearbyBrokers.placesOf(pin, search.get().sightings());
+  }
+
+  /** Refuses a setting that conflicts with the swarm's: the configuration would override it. */
+  static void refuseOther(String key, String configured, String usual, String needed)
+      throws AgentException {
+    if (!configured.equals(usual) && !configured.equals(needed)) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "the swarm uses %s %s, but this machine is configured for %s"
+              .formatted(key, needed, configured),
+          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, needed));
+    }
+  }
+
+  private LinkName unusedName(String proposal) {
+    return LinkName.unused(proposal, links::containsKey);
+  }
+
+  /** Removes what the machine left on the links, which are stopped. */
+  void tidy() {
+    tidying.forEach(Runnable::run);
+    search.ifPresent(Mdns::close);
+  }
+
+  List<Link> links() {
+    return List.copyOf(links.values());
+  }
+
+  /** Returns the metered links that were typed or configured: if one works, it is enough. */
+  Set<LinkName> preferred() {
+    return Set.copyOf(preferred);
+  }
+
+  /** Returns where a link leads. */
+  String addressOf(LinkName link) {
+    return addresses.get(link);
+  }
+
+  /**
+   * Returns the new link that received the answer, as it would be typed; empty if the machine
+   * already had it.
+   */
+  Optional<String> fresh(LinkName answered) {
+    return Optional.ofNullable(keep.get(answered));
+  }
+
+  /**
+   * Returns what is known for choosing the links to store.
+   *
+   * @param states of the links now
+   */
+  LinkRetention toKeep(Map<LinkName, LinkStatus> states, boolean member) {
+    Map<String, LinkStatus> byAddress = new HashMap<>();
+    Set<String> reached = new HashSet<>();
+    states.forEach(
+        (name, state) -> {
+          byAddress.merge(addresses.get(name), state, this::moreTelling);
+          if (inviters.contains(name) && isUp(state)) {
+            reached.add(addresses.get(name));
+          }
+        });
+    List<String> offered = keep.values().stream().filter(text -> !typed.contains(text)).toList();
+    return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress, reached);
+  }
+
+  /** Chooses between the states of two links to one address. */
+  private LinkStatus moreTelling(LinkStatus one, LinkStatus other) {
+    for (LinkStatus.State state : List.of(LinkStatus.State.UP, LinkStatus.State.CONNECTING)) {
+      if (one.state() == state || other.state() == state) {
+        return one.state() == state ? one : other;
+      }
+    }
+    return inviters.contains(one.name()) ? other : one;
+  }
+}

@@ -1,0 +1,136 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+/** Finds unsettled tasks, and adds them again in another swarm or for another node. */
+final class OpenTasks {
+  private static final int PAGE_MAX = 512;
+
+  private OpenTasks() {}
+
+  /**
+   * Returns the unsettled tasks that this node added, oldest first, each after the one that it
+   * waits for. Leaves out those that wait for a task of another node. On the node's thread.
+   */
+  static List<TaskView> own(SwarmNode node) {
+    Set<TaskId> ids = new TreeSet<>();
+    List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
+    own.removeIf(
+        task ->
+            !awaited(task).map(id -> ids.contains(id) || isDone(node, id)).orElse(true)
+                || !ids.add(task.id()));
+    return own;
+  }
+
+  /** Returns whether there is any task at all. On the node's thread. */
+  static boolean hasAny(SwarmNode node) {
+    return !node.ledger().reader().tasks(Optional.empty(), 1).isEmpty();
+  }
+
+  /**
+   * Returns the unsettled tasks for one member, oldest first; also those that were added before it
+   * joined. On the node's thread.
+   */
+  static List<TaskView> of(SwarmNode node, Member target) {
+    String label = labelOf(target.name());
+    return find(
+        node,
+        task ->
+            task.target().equals(Optional.of(target.author()))
+                || task.body().labels().contains(label));
+  }
+
+  private static String labelOf(NodeId name) {
+    return Settings.NODE_LABEL + "=" + name;
+  }
+
+  /** Returns the task that must be done first. */
+  private static Optional<TaskId> awaited(TaskView task) {
+    return Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
+  }
+
+  private static boolean isDone(SwarmNode node, TaskId id) {
+    return node.ledger().task(id.key()).filter(t -> t.status() == TaskStatus.DONE).isPresent();
+  }
+
+  /** Returns whether a task may move. An exclusive one that may have started must stay. */
+  private static boolean canMove(TaskView task) {
+    boolean begun = task.attempts() > 0 || task.holder().isPresent();
+    return task.counts() && !task.settled() && !(task.body().exclusive() && begun);
+  }
+
+  private static List<TaskView> find(SwarmNode node, Predicate<TaskView> which) {
+    List<TaskView> open = new ArrayList<>();
+    Optional<TaskKey> after = Optional.empty();
+    List<TaskKey> page;
+    do {
+      page = node.ledger().reader().tasks(after, PAGE_MAX);
+      for (TaskKey key : page) {
+        after = Optional.of(key);
+        node.ledger().task(key).filter(OpenTasks::canMove).filter(which).ifPresent(open::add);
+      }
+    } while (page.size() == PAGE_MAX);
+    open.sort((a, b) -> a.create().hlc().compareTo(b.create().hlc()));
+    return open;
+  }
+
+  /**
+   * Adds the same tasks again.
+   *
+   * @param node the name of their new node in the same swarm; empty: the tasks keep their target,
+   *     in another swarm
+   * @return the new IDs by the old ones, up to the first task that the store refuses
+   */
+  static Map<TaskId, TaskId> add(NodeDriver driver, List<TaskView> tasks, Optional<NodeId> node) {
+    Map<TaskId, TaskId> added = new LinkedHashMap<>();
+    for (TaskView task : tasks) {
+      Optional<TaskId> after =
+          awaited(task)
+              .flatMap(old -> Optional.ofNullable(added.get(old)).or(() -> node.map(same -> old)));
+      try {
+        Reply.Result result = driver.command(again(task, after, node)).join();
+        if (result instanceof Reply.Accepted accepted) {
+          accepted.task().ifPresent(id -> added.put(task.id(), id));
+        }
+      } catch (CompletionException e) {
+        return added; // the disk is full
+      }
+    }
+    return added;
+  }
+
+  private static Command.AddTask again(
+      TaskView task, Optional<TaskId> after, Optional<NodeId> node) {
+    Spec spec = task.spec();
+    return new Command.AddTask(
+        task.body().action(),
+        node.isPresent() ? Optional.empty() : task.target(),
+        node.map(name -> List.of(labelOf(name))).orElse(task.body().labels()),
+        after,
+        new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), spec.parameters()),
+        task.body().exclusive(),
+        task.body().exclusive(),
+        // A program that repeats its request then finds the task in the new swarm.
+        node.isPresent() ? Optional.empty() : Optional.of(task.body().salt()));
+  }
+}

@@ -1,0 +1,35 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.core.id.NodeId;
+import java.util.Locale;
+
+/** Checks what several commands need, and says what to do if it is missing. */
+final class Preconditions {
+  private Preconditions() {}
+
+  static ClosedSwarm closed(AgentNode node) throws AgentException {
+    return node.closed()
+        .orElseThrow(
+            () ->
+                new AgentException(
+                    Exit.FAILED,
+                    "the swarm of %s is open: it has no members"
+                        .formatted(node.settings().nodeId()),
+                    "close it: echofield swarm create NAME, or join another: echofield join CODE"));
+  }
+
+  static NodeId name(String text) {
+    try {
+      return new NodeId(text.toLowerCase(Locale.ROOT));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "a node's name has 1 to 32 letters a-z, digits and hyphens, but this is \"%s\"; for example %s"
+              .formatted(text, NodeId.nearest(text)),
+          e);
+    }
+  }
+}

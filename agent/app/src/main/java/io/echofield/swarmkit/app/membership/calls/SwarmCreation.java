@@ -1,0 +1,136 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.BrokerSetting;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.membership.Authority;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Closes the swarm of a node by creating a new one, with this node as its only member. */
+public final class SwarmCreation {
+  private final NodeHost agent;
+
+  public SwarmCreation(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  public Map<String, Object> create(Arguments arguments) throws AgentException, KeyException {
+    String title = arguments.text("title").strip();
+    if (!ClosedSwarm.isTitle(title)) {
+      throw new IllegalArgumentException(
+          Texts.format("a swarm's name has 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
+    }
+    AgentNode before = agent.node();
+    Optional<ClosedSwarm> closed = before.closed();
+    if (closed.isPresent()) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "%s belongs to the closed swarm \"%s\" already"
+              .formatted(before.settings().nodeId(), closed.get().title()),
+          "see: echofield swarm members");
+    }
+    Settings settings = before.settings();
+    String topicRoot = topicRoot(arguments, settings.topicRoot());
+    Map<String, Object> document = Documents.of("swarm.create");
+    document.put("title", title);
+    document.put("swarm", topicRoot);
+    document.put("node", settings.nodeId().text());
+    document.put("keys_dir", new NodeFolders(settings.dataDir()).keys().toString());
+    document.put("cut_off", before.driver().query(SwarmCreation::cutOff).join());
+    if (arguments.flag("dry_run")) {
+      return document;
+    }
+    int port =
+        (int) arguments.number("port", MqttLinkSetting.TLS_PORT_DEFAULT, 1, HostPort.PORT_MAX);
+    boolean keepAuthority = !arguments.flag("no_authority");
+    KeptSettings kept = KeptSettings.read(new NodeFolders(settings.dataDir()));
+    KeptSettings known =
+        topicRoot.equals(settings.topicRoot()) ? kept : kept.withTopics(topicRoot, settings.cell());
+    boolean opens = agent.brokers().isPresent() || !agent.isLive();
+    KeptSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
+    NewSwarm made = make(before, topicRoot);
+    SwarmMove.enter(
+        agent,
+        before,
+        fresh -> {
+          if (keepAuthority) {
+            made.keepAuthority(fresh.keys());
+          }
+          made.install(fresh.keys(), title);
+          next.write(fresh);
+        },
+        document);
+    AgentNode now = agent.node();
+    document.put("swarm_id", now.identity().swarm().swarmId().bytes().hex());
+    document.put("node_key", now.identity().signer().publicKey().hex());
+    document.put("authority_kept", keepAuthority);
+    document.put("roster_version", 1);
+    BrokerAnswer.add(document, now);
+    return document;
+  }
+
+  /**
+   * Returns the topic root of the new swarm. A configured one stays, since the configuration
+   * overrides stored settings.
+   */
+  private static String topicRoot(Arguments arguments, String present) {
+    String wanted = arguments.optionalText("topic_root").orElse(present);
+    if (!SwarmCredentials.isLegalName(wanted)) {
+      throw new IllegalArgumentException(
+          "a topic root has 1 to 8 letters a-z, digits and hyphens, but this is \"%s\""
+              .formatted(wanted));
+    } else if (!wanted.equals(present) && !present.equals(Settings.TOPIC_ROOT_DEFAULT)) {
+      throw new IllegalArgumentException(
+          "the configuration sets the topic root \"%s\"; change it there".formatted(present));
+    }
+    return wanted;
+  }
+
+  private static List<Object> cutOff(SwarmNode node) {
+    List<Object> rows = new ArrayList<>();
+    for (PeerView view : node.board().views(System.currentTimeMillis())) {
+      if (view.peer().isPresent()) {
+        rows.add(new Row().with("node", view.label()).with("next", "echofield join CODE"));
+      }
+    }
+    return rows;
+  }
+
+  private static NewSwarm make(AgentNode node, String topicRoot) throws KeyException {
+    Body.RosterItem.Member first =
+        new Body.RosterItem.Member(
+            node.settings().nodeId(),
+            node.identity().signer().publicKey(),
+            Authority.OPERATOR,
+            List.of(),
+            0);
+    return new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
+        .make(topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()));
+  }
+}

@@ -1,0 +1,166 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Makes the line with which a machine joins this node's closed swarm, and withdraws it. */
+public final class SwarmInvite {
+  /** Hub addresses in one code; each contains a whole key, which is long. */
+  private static final int HUB_ADDRESSES_MAX = 3;
+
+  /** Digits of an ID that tell invitations apart for people. */
+  private static final int ID_DIGITS = 8;
+
+  private final NodeHost agent;
+
+  public SwarmInvite(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  public Map<String, Object> invite(Arguments arguments) throws AgentException, KeyException {
+    if (arguments.flag("offline")) {
+      return new MembershipFile(agent).make(Preconditions.name(arguments.text("node")));
+    }
+    int uses = (int) arguments.number("uses", 1, 1, Invitation.USES_MAX);
+    Optional<NodeId> name = arguments.optionalText("node").map(Preconditions::name);
+    return invite("swarm.invite", name, uses);
+  }
+
+  /** Answers {@code verb} with a new invitation. */
+  Map<String, Object> invite(String verb, Optional<NodeId> name, int uses)
+      throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    ClosedSwarm swarm = Preconditions.closed(node);
+    Ed25519Signer unused = node.authority().signer();
+    if (!agent.isLive()) {
+      throw new AgentException(
+          Exit.UNAVAILABLE,
+          "no agent runs here, so the new machine would get no answer",
+          "echofield agent run");
+    }
+    if (uses > 1 && name.isPresent()) {
+      throw new IllegalArgumentException(
+          "a name is for one machine; leave it out to invite several, which keep their names");
+    }
+    if (name.equals(Optional.of(node.settings().nodeId()))) {
+      throw new IllegalArgumentException(name.get() + " is this machine; name the other one");
+    }
+    Invitation invitation =
+        node.admissions().invitations().make(name, uses, System.currentTimeMillis());
+    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    InviteCode code = code(node, swarm, invitation);
+    Map<String, Object> document = Documents.of(verb);
+    document.put("code", code.text());
+    document.put("command", "echofield join " + code.text());
+    name.ifPresent(known -> document.put("node", known.text()));
+    document.put("member_already", name.flatMap(node.authority()::named).isPresent());
+    document.put("uses", uses);
+    document.put("expires", Instant.ofEpochMilli(invitation.expiresWallMillis()).toString());
+    List<String> reach = new ArrayList<>();
+    code.own().forEach(each -> reach.add(new HostPort(each.address(), each.port()).text()));
+    reach.addAll(code.others());
+    document.put("reach", reach);
+    document.put("broker", node.broker().filter(BrokerHost::welcomesOthers).isPresent());
+    node.broker().ifPresent(broker -> BrokerAnswer.addProblem(document, broker));
+    return document;
+  }
+
+  private static InviteCode code(AgentNode node, ClosedSwarm swarm, Invitation invitation)
+      throws KeyException {
+    List<InviteCode.Endpoint> own = new ArrayList<>();
+    Bytes pin = Bytes.EMPTY;
+    Optional<BrokerHost> broker = node.broker().filter(BrokerHost::welcomesOthers);
+    if (broker.isPresent()) {
+      pin = broker.get().certificate().orElseThrow().pin();
+      int port = node.settings().broker().tls().orElseThrow().port();
+      OwnAddresses.all().forEach(each -> own.add(new InviteCode.Endpoint(each, port)));
+    }
+    List<String> others = new ArrayList<>();
+    // A hub's link has a whole key, so the code names only the first addresses.
+    node.hub().ifPresent(hub -> hub.links().stream().limit(HUB_ADDRESSES_MAX).forEach(others::add));
+    for (LinkSetting link : node.settings().links()) {
+      // Accounts belong to this node only, so a link with one is of no use to other machines.
+      if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty()) {
+        others.add(mqtt.address());
+      }
+    }
+    return new InviteCode(
+        InviteCode.wordOf(swarm.title()),
+        invitation.secret(),
+        own.isEmpty() ? Bytes.EMPTY : pin,
+        own,
+        node.settings().topicRoot() + "/" + node.settings().cell(),
+        own.isEmpty() ? others : List.of());
+  }
+
+  /** Withdraws the open invitations of a name, an ID or a code, or all. */
+  public Map<String, Object> withdraw(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    ClosedSwarm unused = Preconditions.closed(node);
+    Ed25519Signer unusedKey = node.authority().signer();
+    long now = System.currentTimeMillis();
+    Optional<String> which = arguments.optionalText("which");
+    Invitations all = node.admissions().invitations();
+    Predicate<Invitation> unwanted = which.map(SwarmInvite::isMeant).orElse(each -> true);
+    List<Invitation> gone = all.withdraw(unwanted, now);
+    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    if (gone.isEmpty() && which.isPresent()) {
+      throw new AgentException(
+          Exit.USAGE, "there is no open invitation " + which.get(), "see: echofield swarm members");
+    }
+    return Documents.of("swarm.withdraw").with("invitations", rows(gone));
+  }
+
+  private static Predicate<Invitation> isMeant(String typed) {
+    String word = typed.toLowerCase(Locale.ROOT);
+    if (word.length() > NodeId.CHARACTERS_MAX) {
+      Bytes secret = InviteCode.parse(typed).secret();
+      return each -> each.secret().equals(secret);
+    }
+    return each ->
+        id(each).equals(word) || each.node().map(NodeId::text).filter(word::equals).isPresent();
+  }
+
+  /** Describes open invitations. */
+  static List<Object> rows(List<Invitation> invitations) {
+    List<Object> rows = new ArrayList<>();
+    for (Invitation each : invitations) {
+      Map<String, Object> row = new LinkedHashMap<>();
+      row.put("id", id(each));
+      each.node().ifPresent(name -> row.put("node", name.text()));
+      row.put("uses_left", each.uses() - each.joined().size());
+      row.put("expires", Instant.ofEpochMilli(each.expiresWallMillis()).toString());
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private static String id(Invitation invitation) {
+    return invitation.id().hex().substring(0, ID_DIGITS);
+  }
+}

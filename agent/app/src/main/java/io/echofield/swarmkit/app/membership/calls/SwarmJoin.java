@@ -1,0 +1,198 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Joins a closed swarm with an invitation. An existing member of that swarm only gets another link,
+ * or the name in the invitation.
+ */
+public final class SwarmJoin {
+  private static final long ANSWER_MILLIS_MAX = 90_000;
+  private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+  private static final long CONNECT_LOOK_MILLIS = 50;
+
+  private final NodeHost agent;
+
+  /** Asks for membership, while that lasts. */
+  private volatile Optional<JoinClient> asking = Optional.empty();
+
+  public SwarmJoin(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  /** Answers which links a running {@link #join} tries. */
+  public Map<String, Object> progress(Arguments unused) {
+    List<Object> links = new ArrayList<>();
+    for (LinkStatus status : asking.map(JoinClient::tried).orElse(List.of())) {
+      links.add(
+          new Row()
+              .with("address", status.address())
+              .with("state", status.state().name().toLowerCase(Locale.ROOT))
+              .with("reason", status.reason()));
+    }
+    return Documents.of("join.progress").with("links", links);
+  }
+
+  public Map<String, Object> join(Arguments arguments) throws AgentException, KeyException {
+    Optional<String> membership = arguments.optionalText("membership");
+    if (membership.isPresent()) {
+      return new MembershipFile(agent)
+          .join(membership.get(), arguments.flag("leave"), arguments.flag("rename"));
+    }
+    InviteCode code = InviteCode.parse(arguments.text("code"));
+    Invitation invitation =
+        new Invitation(code.secret(), Optional.empty(), 1, Long.MAX_VALUE, List.of());
+    List<String> typed = arguments.list("links");
+    AgentNode before = agent.node();
+    if (before.admissions().invitations().named(invitation.id()).isPresent()) {
+      throw new IllegalArgumentException(
+          "this machine issued the code itself; type the command on the machine that should join");
+    }
+    boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
+    Optional<Map<String, Object>> left = Optional.empty();
+    if (belongs && arguments.flag("leave")) {
+      left = SwarmLeave.farewell(before);
+      belongs = false;
+    }
+    Optional<SwarmId> member =
+        belongs ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
+    JoinRoutes ways = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
+    JoinClient.Answer answer = ask(before, member, invitation, ways);
+    EnrolMessage.Grant grant = answer.grant();
+    if (!grant.error().isEmpty()) {
+      throw new AgentException(Exit.DENIED, grant.error(), grant.next());
+    }
+    NodeFolders folders = new NodeFolders(agent.configured().dataDir());
+    KeptSettings past = KeptSettings.read(folders).withNames(agent.configured());
+    boolean elsewhere = SwarmLeave.isOther(before, new SwarmId(grant.swarmId()));
+    if (elsewhere) {
+      past = SwarmLeave.withoutLinks(past, ways.addressOf(answer.link())::equals);
+    }
+    LinkRetention choice = ways.toKeep(answer.links(), member.isPresent());
+    List<String> links = choice.choose(ways.fresh(answer.link()), grant, past);
+    KeptSettings kept =
+        past.withName(new NodeId(grant.node()))
+            .withTopics(grant.topicRoot(), code.cell())
+            .withLinks(links);
+    Settings unused = kept.over(agent.configured()); // fails now rather than at the next start
+    Map<String, Object> document = Documents.of("join");
+    document.put("title", grant.title());
+    document.put("swarm", grant.topicRoot());
+    document.put("node", grant.node());
+    document.put("invited_by", grant.invitedBy());
+    document.put("node_before", before.settings().nodeId().text());
+    document.put("links", links);
+    document.put("link_states", choice.report(links));
+    document.put("member_already", member.isPresent());
+    left.filter(any -> elsewhere).ifPresent(old -> document.put("left", old));
+    if (member.isPresent()) {
+      agent.change(
+          before,
+          () -> {
+            kept.write(folders);
+            return null;
+          });
+      if (agent.isLive()) {
+        document.put("link_states", tried(links).report(links));
+      }
+    } else {
+      SwarmMove.enter(
+          agent,
+          before,
+          fresh -> {
+            SwarmKeyFile.write(fresh.keys(), swarm(grant));
+            kept.write(fresh);
+          },
+          document);
+    }
+    return document;
+  }
+
+  /** Returns the states of the node's new links after a moment to connect. */
+  private LinkRetention tried(List<String> links) {
+    AgentNode node = agent.node();
+    long begin = System.nanoTime();
+    while (true) {
+      Map<LinkName, LinkStatus> states = new HashMap<>();
+      node.driver().links().forEach(link -> states.put(link.name(), link.status()));
+      Map<String, LinkStatus> places = new HashMap<>();
+      for (LinkSetting link : node.settings().links()) {
+        Optional.ofNullable(states.get(link.name()))
+            .ifPresent(state -> places.put(link.address(), state));
+      }
+      LinkRetention ways = new LinkRetention(false, links, List.of(), Set.of(), places, Set.of());
+      if (ways.isSettled() || System.nanoTime() - begin > CONNECT_NANOS_MAX || !pause()) {
+        return ways;
+      }
+    }
+  }
+
+  /** Returns false if the caller was interrupted. */
+  private static boolean pause() {
+    try {
+      TimeUnit.MILLISECONDS.sleep(CONNECT_LOOK_MILLIS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private JoinClient.Answer ask(
+      AgentNode node, Optional<SwarmId> member, Invitation invitation, JoinRoutes ways)
+      throws AgentException {
+    JoinClient client =
+        new JoinClient(
+            invitation,
+            node.identity().signer(),
+            ways.links(),
+            ways.preferred(),
+            () -> ways.announced(node),
+            states -> ways.toKeep(states, member.isPresent()).isSettled());
+    asking = Optional.of(client);
+    try {
+      return client.ask(node.settings().nodeId(), member, ANSWER_MILLIS_MAX, agent::isClosed);
+    } finally {
+      asking = Optional.empty();
+      ways.tidy();
+    }
+  }
+
+  private static ClosedSwarm swarm(EnrolMessage.Grant grant) {
+    return ClosedSwarm.of(
+        grant.topicRoot(),
+        new SwarmId(grant.swarmId()),
+        grant.swarmKey(),
+        grant.authority(),
+        grant.title(),
+        grant.keyVersion());
+  }
+}

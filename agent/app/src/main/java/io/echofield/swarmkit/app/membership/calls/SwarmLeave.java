@@ -1,0 +1,120 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import static java.util.stream.Collectors.joining;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.links.KeptLink;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Lets a node leave its closed swarm, either for an open one or to join another. The last member
+ * thereby dissolves the swarm.
+ */
+public final class SwarmLeave {
+  private final NodeHost agent;
+
+  public SwarmLeave(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  /** Leaves for an open swarm; with {@code dry_run} only says what that means. */
+  public Map<String, Object> leave(Arguments arguments) throws AgentException, KeyException {
+    AgentNode before = agent.node();
+    ClosedSwarm unused = Preconditions.closed(before);
+    Map<String, Object> document = Documents.of("swarm.leave");
+    document.put("node", before.settings().nodeId().text());
+    document.put("left", farewell(before).orElseThrow());
+    if (arguments.flag("dry_run")) {
+      return document;
+    }
+    KeptSettings past = KeptSettings.read(new NodeFolders(agent.configured().dataDir()));
+    KeptSettings kept =
+        new KeptSettings(
+            Optional.of(before.settings().nodeId()),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            past.inboxes());
+    SwarmMove.enter(agent, before, kept::write, document);
+    return document;
+  }
+
+  /** Returns whether the node belongs or belonged to another closed swarm than this one. */
+  static boolean isOther(AgentNode node, SwarmId next) {
+    return node.closed().isPresent() && !node.identity().swarm().swarmId().equals(next);
+  }
+
+  /**
+   * Returns the settings without the links to the swarm that a node leaves.
+   *
+   * @param stays whether a link leads to the new swarm too, by its address
+   */
+  static KeptSettings withoutLinks(KeptSettings past, Predicate<String> stays) {
+    List<String> links =
+        past.links().stream().filter(link -> stays.test(new KeptLink(link).place())).toList();
+    return new KeptSettings(
+        past.name(), past.topicRoot(), past.cell(), past.broker(), links, past.inboxes());
+  }
+
+  /**
+   * Describes what the node leaves, and what the other members have to type then; empty if its
+   * swarm is open. Call before the node moves.
+   *
+   * @throws AgentException if it must not leave: it has the only authority, so the swarm could
+   *     never add or remove a machine again
+   */
+  static Optional<Map<String, Object>> farewell(AgentNode node)
+      throws AgentException, KeyException {
+    if (node.closed().isEmpty()) {
+      return Optional.empty();
+    }
+    Row left = new Row().with("title", node.closed().get().title());
+    List<Member> others = node.authority().hasLeft() ? List.of() : others(node);
+    List<Member> operators =
+        others.stream().filter(member -> member.may(Capability.OPERATOR)).toList();
+    if (!others.isEmpty() && operators.isEmpty() && node.authority().isHere()) {
+      throw new AgentException(
+          Exit.DENIED,
+          "only this machine can change the members of \"%s\", which still has: %s"
+              .formatted(node.closed().get().title(), names(others)),
+          "let one of them take over first: echofield swarm backup FILE, then there: echofield"
+              + " swarm recover FILE");
+    }
+    if (!others.isEmpty()) {
+      left.put("at", names(operators));
+      left.put("command", "echofield swarm remove " + node.settings().nodeId());
+    }
+    return Optional.of(left.with("dissolved", others.isEmpty() && !node.authority().hasLeft()));
+  }
+
+  private static List<Member> others(AgentNode node) {
+    return node.driver()
+        .query(
+            n ->
+                n.roster().members().stream()
+                    .filter(member -> !member.author().equals(n.self()))
+                    .toList())
+        .join();
+  }
+
+  private static String names(List<Member> members) {
+    return members.stream().map(member -> member.name().text()).sorted().collect(joining(", "));
+  }
+}

@@ -1,0 +1,182 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists, removes and replaces the members of this node's closed swarm. */
+public final class SwarmMembership {
+  private final NodeHost agent;
+
+  public SwarmMembership(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  public Map<String, Object> members(Arguments unused) throws AgentException {
+    AgentNode node = agent.node();
+    ClosedSwarm swarm = Preconditions.closed(node);
+    List<Author> removed =
+        node.driver().query(n -> List.copyOf(n.roster().revoked().keySet())).join();
+    return Documents.of("swarm.members")
+        .with("title", swarm.title())
+        .with("members", node.driver().query(n -> members(n, agent.isLive())).join())
+        .with(
+            "invitations",
+            SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())))
+        .with("removed", removed.stream().map(key -> Map.of("key", key.toString())).toList());
+  }
+
+  private static List<Object> members(SwarmNode node, boolean live) {
+    long now = System.currentTimeMillis();
+    List<Object> rows = new ArrayList<>();
+    List<Member> members = new ArrayList<>(node.roster().members());
+    members.sort(Comparator.comparing(member -> member.name().text()));
+    for (Member member : members) {
+
+      boolean self = member.author().equals(node.self());
+      Optional<PeerView> view = node.board().view(member.author(), now);
+      Row row =
+          new Row().with("node", member.name().text()).with("key", member.author().toString());
+      row.put("role", member.may(Capability.OPERATOR) ? "operator" : "member");
+      row.put(
+          "state",
+          self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent"));
+      view.flatMap(PeerView::peer)
+          .ifPresent(peer -> row.put("heard_ms", Math.max(0, now - peer.heardWallMillis())));
+      String version =
+          self ? node.version() : view.flatMap(PeerView::peer).map(Peer::version).orElse("");
+      rows.add(row.withSaid("version", version).with("self", self));
+    }
+    return rows;
+  }
+
+  /** Returns the same state as the list of nodes. */
+  static String ownState(Optional<HealthReport> report, boolean live) {
+    return live ? report.map(each -> each.state().word()).orElse("starting") : "stopped";
+  }
+
+  public Map<String, Object> remove(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    Preconditions.closed(node);
+    Member member = member(node, arguments.text("node"));
+    Removal removal = remove(node, member);
+    return Documents.of("swarm.remove")
+        .with("node", member.name().text())
+        .with("key", member.author().toString())
+        .with("roster_version", removal.rosterVersion())
+        .with("withdrawn", removal.withdrawn());
+  }
+
+  /**
+   * What a removal did.
+   *
+   * @param withdrawn invitations that other machines may have been about to use
+   */
+  private record Removal(long rosterVersion, List<Object> withdrawn) {}
+
+  /**
+   * Removes a member, and withdraws the invitations that it has used or could use: it may know
+   * their secret.
+   */
+  private static Removal remove(AgentNode node, Member member) throws AgentException, KeyException {
+    boolean self =
+        member.author().equals(node.identity().signer().author())
+            || member.name().equals(node.settings().nodeId());
+    if (self) {
+      throw new AgentException(
+          Exit.DENIED,
+          "this node cannot remove itself",
+          "let another member take over first: echofield swarm backup FILE, then there: echofield"
+              + " swarm recover FILE");
+    }
+    long version = node.authority().remove(member.author());
+    List<Invitation> withdrawn =
+        node.admissions()
+            .invitations()
+            .withdraw(
+                each ->
+                    each.joined().contains(member.author())
+                        || each.node().equals(Optional.of(member.name())),
+                System.currentTimeMillis());
+    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    return new Removal(version, SwarmInvite.rows(withdrawn));
+  }
+
+  public Map<String, Object> replace(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    Preconditions.closed(node);
+    Member old = member(node, arguments.text("old"));
+    NodeId name = Preconditions.name(arguments.text("new"));
+    Ed25519Signer unused = node.authority().signer();
+    if (node.authority().takenBy(name, old.author()).isPresent()) {
+      throw new IllegalArgumentException(name + " is a member already; choose another name");
+    }
+    node.admissions().invitations().requireRoom(System.currentTimeMillis());
+    Removal removal = remove(node, old);
+    List<TaskView> tasks = node.driver().query(n -> OpenTasks.of(n, old)).join();
+    Map<TaskId, TaskId> moved = OpenTasks.add(node.driver(), tasks, Optional.of(name));
+    for (TaskId gone : moved.keySet()) {
+      node.driver().command(new Command.CancelTask(gone.key(), "moved to " + name)).join();
+    }
+    Map<String, Object> document =
+        new SwarmInvite(agent).invite("swarm.replace", Optional.of(name), 1);
+    document.put("removed", old.name().text());
+    document.put("tasks_moved", moved.size());
+    document.put("withdrawn", removal.withdrawn());
+    return document;
+  }
+
+  public Map<String, Object> rotate(Arguments unused) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    Preconditions.closed(node);
+    long version = node.authority().rotate();
+    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    return Documents.of("swarm.rotate").with("roster_version", version);
+  }
+
+  /** Finds a member by its name or the beginning of its key. */
+  private static Member member(AgentNode node, String given) {
+    String typed = given.toLowerCase(Locale.ROOT);
+    List<Member> members = node.driver().query(n -> n.roster().members()).join();
+    List<Member> found =
+        members.stream()
+            .filter(each -> each.name().text().equals(typed) || isKey(each.author(), typed))
+            .toList();
+    if (found.size() != 1) {
+      List<String> names = members.stream().map(each -> each.name().text()).toList();
+      throw new IllegalArgumentException(
+          "there is no member \"%s\"; members: %s".formatted(typed, String.join(", ", names)));
+    }
+    return found.get(0);
+  }
+
+  private static boolean isKey(Author author, String typed) {
+    return typed.length() >= 8 && author.toString().startsWith(typed);
+  }
+}

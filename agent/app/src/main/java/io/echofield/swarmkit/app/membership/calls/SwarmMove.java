@@ -1,0 +1,215 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.FileErrors;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.membership.RecoveryMark;
+import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.machine.FolderRemoval;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Moves a node from one swarm to another, with the open tasks that it added. Entry IDs contain the
+ * swarm's ID, so the old ledger is useless in the new swarm: it is archived as a separate data
+ * folder, which commands can read.
+ *
+ * <p>After a crash the node is in one of the two swarms. The new files are written to {@code
+ * entering.new}; renaming that to {@code entering} decides. From then on, also at the next start,
+ * the old files move to {@code entering/past}, which becomes {@code past-TIME}, and the new files
+ * move into place. Each step can be repeated. The file {@code entered} has the time: if the node
+ * was in the new swarm before, its peers return its earlier entries, which is no sign of a loss.
+ */
+public final class SwarmMove {
+  /** Files in the keys folder that belong to the swarm, not to the node. */
+  private static final List<String> OF_SWARM =
+      List.of(
+          SwarmKeyFile.NAME,
+          RosterFile.NAME,
+          NewSwarm.AUTHORITY_FILE,
+          Invitations.NAME,
+          RecoveryMark.NAME);
+
+  private static final String PAST = "past";
+
+  /**
+   * Free space required: more than a new ledger needs, since without it the node could not start
+   * again.
+   */
+  private static final long ROOM_BYTES = 16 * 1024 * 1024;
+
+  private SwarmMove() {}
+
+  /** Writes the keys and stored settings of the new swarm to an empty folder. */
+  interface Entry {
+    void write(NodeFolders fresh) throws AgentException, KeyException;
+  }
+
+  /**
+   * Stops the node of an agent, moves it and starts it in the new swarm.
+   *
+   * @param before the node, as it was when this was decided
+   * @param answer receives the number of moved tasks, and the path of the old ledger if there is
+   *     one
+   * @throws AgentException if the node changed its swarm meanwhile, or the folder cannot be written
+   */
+  static void enter(NodeHost agent, AgentNode before, Entry entry, Map<String, Object> answer)
+      throws AgentException {
+    answer.put("tasks_kept", agent.withoutCalls(() -> move(agent, before, entry, answer)));
+  }
+
+  /** Returns the number of open tasks that moved along. */
+  private static int move(NodeHost agent, AgentNode before, Entry entry, Map<String, Object> answer)
+      throws AgentException {
+    NodeFolders folders = new NodeFolders(agent.configured().dataDir());
+    // Other nodes have taken over the tasks of a removed machine, and its later entries are not
+    // valid.
+    List<TaskView> tasks =
+        before.authority().hasLeft() ? List.of() : before.driver().query(OpenTasks::own).join();
+    boolean hadTasks = before.driver().query(OpenTasks::hasAny).join();
+    Optional<Path> archive = agent.change(before, () -> make(folders, entry));
+    archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));
+    return OpenTasks.add(agent.node().driver(), tasks, Optional.empty()).size();
+  }
+
+  /**
+   * Moves a node.
+   *
+   * @return the data folder with the old ledger; empty if there was none
+   * @throws AgentException if the new files cannot be written; the node then stays in its old swarm
+   */
+  static Optional<Path> make(NodeFolders folders, Entry entry) throws AgentException {
+    Path draft = draft(folders);
+    NodeFolders fresh = new NodeFolders(draft);
+    try {
+      if (Files.getFileStore(folders.root()).getUsableSpace() < ROOM_BYTES) {
+        throw new AgentException(
+            Exit.CANNOT_CREATE,
+            "there is no space for another ledger in " + folders.root(),
+            "free 16 MB there");
+      }
+      FolderRemoval.remove(draft);
+      PrivateText.folder(fresh.keys());
+      PrivateText.folder(new NodeFolders(draft.resolve(PAST)).keys());
+      entry.write(fresh);
+      PrivateText.write(fresh.entered(), System.currentTimeMillis() + "\n");
+      Files.move(draft, decided(folders));
+      FolderSync.force(folders.root());
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot write " + draft + ": " + FileErrors.of(e),
+          FileErrors.advice(draft, e),
+          e);
+    } catch (KeyException e) {
+      throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+    }
+    return finish(folders);
+  }
+
+  /**
+   * Completes a move that was decided, and discards one that was not.
+   *
+   * @return as {@link #make}
+   * @throws AgentException if a file cannot be moved
+   */
+  public static Optional<Path> finish(NodeFolders folders) throws AgentException {
+    Path decided = decided(folders);
+    Optional<Path> archive = Optional.empty();
+    try {
+      FolderRemoval.remove(draft(folders));
+      if (!Files.isDirectory(decided)) {
+        return Optional.empty();
+      }
+      Path aside = decided.resolve(PAST);
+      if (Files.isDirectory(aside)) {
+        NodeFolders past = new NodeFolders(aside);
+        move(folders.store(), past.store());
+        // It describes the old store and would be wrong beside a new one.
+        move(folders.continuity(), past.continuity());
+        move(folders.foldedTasks(), past.foldedTasks());
+        move(folders.kept(), past.kept());
+        move(folders.shared(), past.shared());
+        move(folders.entered(), past.entered());
+        moveKeys(folders, past);
+        if (Files.exists(nodeKey(new NodeFolders(decided)))) {
+          // A membership file brings the key of another node.
+          move(nodeKey(folders), nodeKey(past));
+        }
+        if (Files.exists(past.store())) {
+          archive = Optional.of(Files.move(aside, free(folders)));
+        } else {
+          FolderRemoval.remove(aside);
+        }
+        FolderSync.force(folders.root());
+      }
+      NodeFolders fresh = new NodeFolders(decided);
+      PrivateText.folder(folders.keys());
+      move(fresh.kept(), folders.kept());
+      move(fresh.entered(), folders.entered());
+      moveKeys(fresh, folders);
+      move(nodeKey(fresh), nodeKey(folders));
+      FolderSync.force(folders.keys());
+      FolderSync.force(folders.root());
+      FolderRemoval.remove(decided);
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot move the files in %s into place: %s".formatted(decided, FileErrors.of(e)),
+          "check the folder's owner and restart the agent",
+          e);
+    }
+    return archive;
+  }
+
+  private static Path draft(NodeFolders folders) {
+    return folders.root().resolve("entering.new");
+  }
+
+  private static Path decided(NodeFolders folders) {
+    return folders.root().resolve("entering");
+  }
+
+  private static Path free(NodeFolders folders) {
+    String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
+    Path archive = folders.root().resolve("past-" + time);
+    for (int number = 2; Files.exists(archive); number++) {
+      archive = folders.root().resolve("past-" + time + "-" + number);
+    }
+    return archive;
+  }
+
+  private static void moveKeys(NodeFolders from, NodeFolders to) throws IOException {
+    for (String name : OF_SWARM) {
+      move(from.keys().resolve(name), to.keys().resolve(name));
+    }
+  }
+
+  private static Path nodeKey(NodeFolders folders) {
+    return folders.keys().resolve(NodeKeyFile.NAME);
+  }
+
+  /** Does nothing if the file was moved already. */
+  private static void move(Path from, Path to) throws IOException {
+    if (Files.exists(from)) {
+      Files.move(from, to);
+    }
+  }
+}

@@ -1,2 +1,0 @@
-/** The web page: its files, its documents, its news, and who may read them. */
-package io.echofield.swarmkit.app.page;

@@ -1,0 +1,361 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
+import io.echofield.swarmkit.core.sync.engine.CatchUp;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds back the any-node tasks whose end may still be on its way to this node, and announces that
+ * to the peers (C-18). One thread; times are monotonic milliseconds.
+ */
+public final class BacklogGate {
+  /** The next file of a USB drive, which may have the ends, is read within this time. */
+  static final long NEXT_FILE_MILLIS = 5_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** A link that has cut off peers, and when. */
+  private record Outage(LinkName link, long mono) {}
+
+  /** From where a task, or the newest entry of another node about it, came. */
+  enum Kind {
+    /** This process created it. */
+    OWN,
+    /** It was open at the start, or a new roster made it open. */
+    FOUND,
+    FILE,
+    LINK
+  }
+
+  /** {@code link}: of the kind {@link Kind#LINK}. */
+  record Origin(Kind kind, Optional<LinkName> link, long mono) {}
+
+  // fixed
+  private final NodeContext node;
+  private final Distances distances;
+
+  // while the process runs
+  private final SortedMap<TaskKey, Origin> origins = new TreeMap<>();
+  private final SortedMap<LinkName, List<Trait>> announced = new TreeMap<>();
+
+  /** When the peers on each link were last told that this node is catching up, or no longer. */
+  private final SortedMap<LinkName, Long> skippedMono = new TreeMap<>();
+
+  /** The gateways that forward a backlog, and when each last said so. */
+  private final SortedMap<Author, Long> forwarding = new TreeMap<>();
+
+  private Optional<Outage> outage = Optional.empty();
+  private long startedMono = NEVER;
+  private boolean compared;
+  private long fileUntilMono = Long.MIN_VALUE;
+  private List<Object> state = List.of();
+
+  BacklogGate(NodeContext node, Distances distances) {
+    this.node = node;
+    this.distances = distances;
+  }
+
+  void resume(BacklogGate earlier) {
+    origins.putAll(earlier.origins);
+    announced.putAll(earlier.announced);
+    skippedMono.putAll(earlier.skippedMono);
+    forwarding.putAll(earlier.forwarding);
+    startedMono = earlier.startedMono;
+    compared = earlier.compared;
+    outage = earlier.outage;
+    fileUntilMono = earlier.fileUntilMono;
+  }
+
+  /** Notes from where news of an unsettled any-node task came. */
+  void came(TaskKey key, Kind kind, Optional<LinkName> link) {
+    origins.put(key, new Origin(kind, link, node.now.monoMillis()));
+  }
+
+  /** Notes a task about which nothing has arrived since the start. */
+  void found(TaskKey key) {
+    origins.putIfAbsent(key, new Origin(Kind.FOUND, Optional.empty(), node.now.monoMillis()));
+  }
+
+  void drop(TaskKey key) {
+    origins.remove(key);
+  }
+
+  Optional<Origin> origin(TaskKey key) {
+    return Optional.ofNullable(origins.get(key));
+  }
+
+  /**
+   * Notes a part of a file, after its entries were merged.
+   *
+   * @param heads what the file's maker had; it follows the entries
+   */
+  public void carried(List<Message.Heads> heads) {
+    boolean complete =
+        !heads.isEmpty()
+            && heads.stream()
+                .flatMap(part -> part.items().stream())
+                .allMatch(item -> node.ledger.log(item.log()).count() >= item.count());
+    fileUntilMono = node.now.monoMillis() + (complete ? NEXT_FILE_MILLIS : giveUpMillis());
+  }
+
+  /** Notes entries from a file that does not say what its maker had. */
+  public void imported() {
+    fileUntilMono = Math.max(fileUntilMono, node.now.monoMillis() + NEXT_FILE_MILLIS);
+  }
+
+  /** Takes a peer's newest live beacon. */
+  void heard(Author sender, Message.Beacon beacon) {
+    if (beacon.manner().has(Trait.FORWARDS_BACKLOG) && !beacon.goodbye()) {
+      forwarding.put(sender, node.now.monoMillis());
+    } else {
+      forwarding.remove(sender);
+    }
+  }
+
+  /** Returns why this node may not claim or start a task yet. */
+  Optional<Reason> holds(TaskView task) {
+    Origin origin = origins.get(task.id().key());
+    if (origin == null || origin.kind() == Kind.OWN || !hasRivals()) {
+      return Optional.empty();
+    } else if (origin.kind() == Kind.FILE && readsFile()) {
+      return Optional.of(WaitCode.WAIT_REST_OF_FILE.reason());
+    }
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (concerns(link, origin)) {
+        return Optional.of(WaitCode.WAIT_CATCH_UP.reason().with("link", link.name().text()));
+      }
+    }
+    if (!forwarding.isEmpty() && !cameFromCreator(task, origin)) {
+      String gateway = node.board.peer(forwarding.firstKey()).map(Peer::name).orElse("a gateway");
+      return Optional.of(WaitCode.WAIT_GATEWAY.reason().with("node", gateway));
+    }
+    return origin.kind() == Kind.FOUND && awaitsComparison()
+        ? Optional.of(WaitCode.WAIT_FIRST_SYNC.reason().withSpan("limit", giveUpMillis()))
+        : Optional.empty();
+  }
+
+  /** Call when a link has broken, and peers are no longer reachable without it. */
+  public void cutOff(LinkName link) {
+    long mono = node.now.monoMillis();
+    // A link that keeps breaking must leave time for work.
+    if (outage.filter(last -> mono < last.mono() + 2 * outageMillis()).isEmpty()) {
+      outage = Optional.of(new Outage(link, mono));
+    }
+  }
+
+  /**
+   * Returns why a task that the peers know is neither claimed nor settled now: a link has just
+   * broken, and a restart of its broker should not count as a partition.
+   */
+  Optional<Reason> awaitsLink(TaskView task) {
+    return currentOutage()
+        .filter(
+            now ->
+                hasRivals()
+                    && origin(task.id().key())
+                        .filter(origin -> origin.mono() < now.mono())
+                        .isPresent())
+        .map(
+            now ->
+                WaitCode.WAIT_LINK_BACK
+                    .reason()
+                    .with("link", now.link().text())
+                    .withSpan("limit", outageMillis()));
+  }
+
+  /** Whether {@link #awaitsLink} holds the tasks that were known before a link broke. */
+  boolean hasOutage() {
+    return currentOutage().isPresent();
+  }
+
+  private Optional<Outage> currentOutage() {
+    return outage
+        .filter(last -> node.now.monoMillis() < last.mono() + outageMillis())
+        .filter(
+            last ->
+                node.engine
+                    .claimLink(last.link())
+                    .filter(link -> !link.catchUp().compared() || !link.up())
+                    .isPresent());
+  }
+
+  /** Short enough for a claim to outlast it without a renewal. */
+  private long outageMillis() {
+    return node.settings.leaseMillis() / 2;
+  }
+
+  /** Whether the end of a task may be part of what is arriving on a link. */
+  private boolean concerns(ClaimLink link, Origin origin) {
+    CatchUp catchUp = link.catchUp();
+    if (origin.link().filter(link.name()::equals).isPresent()) {
+      return catchUp.behind();
+    } else if (link.limits().radio() && !distances.isRemote()) {
+      return false; // a radio holds up no task of a fast link
+    }
+    return origin.kind() == Kind.FOUND
+        ? catchUp.behind() || (catchUp.unsure() && !compared)
+        : catchUp.behind() && origin.mono() < catchUp.sinceMono();
+  }
+
+  /** Whether a neighbour created the task while the gateways were already forwarding. */
+  private boolean cameFromCreator(TaskView task, Origin origin) {
+    return origin.kind() == Kind.LINK
+        && task.term() == 0
+        && !forwarding.containsKey(task.creator())
+        && distances.fastLinkTo(task.creator()).isPresent();
+  }
+
+  private boolean readsFile() {
+    return node.now.monoMillis() < fileUntilMono;
+  }
+
+  private boolean awaitsComparison() {
+    return !compared && node.now.monoMillis() < comparedByMono();
+  }
+
+  /** In an open swarm only the creator runs a task. */
+  boolean hasRivals() {
+    return !node.roster.open() && node.roster.members().size() > 1;
+  }
+
+  /** A node without links has nobody to wait for. */
+  private long comparedByMono() {
+    return node.settings.links().isEmpty() ? Long.MIN_VALUE : startedMono + giveUpMillis();
+  }
+
+  private long giveUpMillis() {
+    return CatchUp.giveUpMillis(node.settings.sync());
+  }
+
+  /**
+   * Follows the links and announces new traits.
+   *
+   * @return whether a task may be held for another reason now, or no longer
+   */
+  public boolean update() {
+    long mono = node.now.monoMillis();
+    startedMono = Math.min(startedMono, mono);
+    forwarding.values().removeIf(saidMono -> mono - saidMono >= giveUpMillis());
+    List<ClaimLink> links = node.engine.claimLinks();
+    for (ClaimLink link : links) {
+      compared |= link.catchUp().compared();
+      if (link.up() && isNews(link)) {
+        announces(link, news(link));
+        link.announce(mono);
+      }
+    }
+    if (origins.isEmpty()) {
+      return false;
+    }
+    List<Object> before = state;
+    state =
+        List.of(
+            links.stream()
+                .map(link -> List.of(link.catchUp().behind(), link.catchUp().unsure()))
+                .toList(),
+            forwarding.isEmpty(),
+            readsFile(),
+            hasOutage(),
+            awaitsComparison());
+    return !state.equals(before);
+  }
+
+  private void announces(ClaimLink link, List<Trait> traits) {
+    if (isSkipped(link) || traits.contains(Trait.CATCHING_UP)) {
+      skippedMono.put(link.name(), node.now.monoMillis());
+    }
+    announced.put(link.name(), traits);
+  }
+
+  private boolean isNews(ClaimLink link) {
+    List<Trait> news = news(link);
+    List<Trait> before = announced.getOrDefault(link.name(), news);
+    // A node that became remote waits for all others, whatever they assume.
+    return link.slow() ? !before.containsAll(news) : !before.equals(news);
+  }
+
+  /** Returns the traits whose change is worth a beacon. */
+  private List<Trait> news(ClaimLink link) {
+    if (link.slow()) {
+      return distances.isRemote() ? List.of() : List.of(Trait.HAS_FAST_LINK);
+    } else if (origins.isEmpty()) {
+      return List.of();
+    }
+    List<Trait> traits = new ArrayList<>();
+    if (link.catchUp().farBehind()) {
+      traits.add(Trait.CATCHING_UP);
+    }
+    if (readsFile() || node.engine.claimLinks().stream().anyMatch(other -> forwards(other, link))) {
+      traits.add(Trait.FORWARDS_BACKLOG);
+    }
+    return traits;
+  }
+
+  /** Whether this node passes an incomplete backlog from one link to another. */
+  private boolean forwards(ClaimLink from, ClaimLink to) {
+    return !from.name().equals(to.name())
+        && (from.catchUp().behind()
+            || forwarding.keySet().stream().anyMatch(gateway -> isOnlyOn(from, to, gateway)));
+  }
+
+  /** Gateways in a ring must not keep each other's announcements alive. */
+  private boolean isOnlyOn(ClaimLink link, ClaimLink not, Author gateway) {
+    return link.peers().has(gateway, Trait.FORWARDS_BACKLOG)
+        && !not.peers().heardSince(gateway, Long.MIN_VALUE)
+        && node.now.monoMillis() < link.lastEntryMono() + CatchUp.QUIET_MILLIS;
+  }
+
+  /** Whether the peers on a link were told not to wait for this node. */
+  boolean isSkipped(ClaimLink link) {
+    return announced.getOrDefault(link.name(), List.of()).contains(Trait.CATCHING_UP);
+  }
+
+  /** Whether peers on a link may have been skipping this node at any time since this one. */
+  boolean wasSkipped(ClaimLink link, long sinceMono) {
+    long toldMono = skippedMono.getOrDefault(link.name(), Long.MIN_VALUE);
+    return isSkipped(link) || sinceMono < toldMono + node.settings.leaseMillis();
+  }
+
+  /** Returns the traits for a beacon that is sent on a link now. */
+  public List<Trait> traits(ClaimLink link) {
+    List<Trait> traits = new ArrayList<>(news(link));
+    announces(link, List.copyOf(traits));
+    if (!link.slow() && link.nearlyLarge()) {
+      traits.add(Trait.ANSWERS_CLAIMS);
+    }
+    return traits;
+  }
+
+  /** Returns when {@link #update} has something to do although nothing arrives. */
+  public long wakeMono(long nowMono) {
+    if (origins.isEmpty()) {
+      return NEVER;
+    }
+    List<Long> times = new ArrayList<>(List.of(fileUntilMono));
+    outage.ifPresent(last -> times.add(last.mono() + outageMillis()));
+    if (!compared) {
+      times.add(comparedByMono());
+    }
+    forwarding.values().forEach(saidMono -> times.add(saidMono + giveUpMillis()));
+    if (!forwarding.isEmpty()) {
+      node.engine
+          .claimLinks()
+          .forEach(link -> times.add(link.lastEntryMono() + CatchUp.QUIET_MILLIS));
+    }
+    return times.stream().filter(mono -> mono > nowMono).min(Long::compare).orElse(NEVER);
+  }
+}

@@ -1,0 +1,130 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Orders the candidates for an any-node task, and decides how long this node waits before it claims
+ * it (C-3). Nearer nodes go first; among equally near ones the rank decides, as it does between
+ * competing claims. One thread.
+ */
+final class Candidates {
+  /** Highest turn. In a larger swarm the last nodes claim together, and their ranks decide. */
+  static final int TURN_MAX = 63;
+
+  /** Shortest time between two updates of the reachable nodes. */
+  static final long FRESH_MILLIS = 1_000;
+
+  /** On fast links an entry usually needs this part of the longest delay. */
+  private static final int USUAL_DELAY_PART = 4;
+
+  // fixed
+  private final NodeContext node;
+  private final Distances distances;
+  // while the process runs
+  private List<Author> present = List.of();
+  private long freshUntilMono = Long.MIN_VALUE;
+
+  Candidates(NodeContext node, Distances distances) {
+    this.node = node;
+    this.distances = distances;
+  }
+
+  /** Returns the peers that are present (C-15) or just starting, as at most a second ago. */
+  List<Author> present() {
+    long mono = node.now.monoMillis();
+    if (mono >= freshUntilMono) {
+      SortedSet<Author> all = new TreeSet<>(node.board.present(node.now.wallMillis()));
+      for (ClaimLink link : node.engine.claimLinks()) {
+        if (!link.limits().radio()) {
+          all.addAll(
+              node.engine.heard(link.name(), mono).stream().filter(this::isStarting).toList());
+        }
+      }
+      present = List.copyOf(all);
+      freshUntilMono = mono + FRESH_MILLIS;
+    }
+    return present;
+  }
+
+  /** A node may claim tasks before its first health report. */
+  private boolean isStarting(Author author) {
+    return node.board
+        .peer(author)
+        .filter(peer -> !peer.goodbye() && (peer.report().isEmpty() || peer.hasLeft()))
+        .isPresent();
+  }
+
+  /** Call when a peer has appeared. */
+  void refresh() {
+    freshUntilMono = Long.MIN_VALUE;
+  }
+
+  /**
+   * Returns how long this node leaves a free task to others.
+   *
+   * @param without a holder that did not renew its lease, and gets no turn
+   */
+  long turnMillis(TaskView task, Optional<Author> without) {
+    Predicate<Author> precedes = precedes(task);
+    int turn = 0;
+    long slowestMillis = ClaimPlanner.SLOT_MILLIS;
+    for (Author other : present()) {
+      if (without.filter(other::equals).isEmpty() && mayRun(other, task) && precedes.test(other)) {
+        turn = Math.min(turn + 1, TURN_MAX);
+        long delay = distances.of(other).delayMillis();
+        slowestMillis =
+            Math.max(slowestMillis, distances.isLocal(other) ? delay / USUAL_DELAY_PART : delay);
+      }
+    }
+    return turn == 0 ? 0 : (turn - 1) * ClaimPlanner.SLOT_MILLIS + slowestMillis;
+  }
+
+  /**
+   * Returns which peers go before this node. Of any two nodes, at least one takes the other to go
+   * first; that one waits until the other knows its claim (C-17).
+   */
+  Predicate<Author> precedes(TaskView task) {
+    boolean remote = distances.isRemote();
+    boolean atHome = isAtHome(task);
+    Predicate<Author> outranks = outranks(task, node.self);
+    return other -> {
+      if (distances.way(other).isEmpty()) {
+        return outranks.test(other);
+      }
+      return switch (distances.of(other).reach()) {
+        case LOCAL -> remote || outranks.test(other);
+        case OTHER_SITE -> !atHome;
+        case REMOTE -> remote && outranks.test(other);
+      };
+    };
+  }
+
+  /** Whether this node and the creator of a task are at the same site. */
+  boolean isAtHome(TaskView task) {
+    return !distances.isRemote() && distances.isLocal(task.creator());
+  }
+
+  /** Returns which nodes have a higher rank for a task than this one (M-6). */
+  Predicate<Author> outranks(TaskView task, Author author) {
+    SwarmHash hash = node.parts.hash();
+    Bytes id = task.id().bytes();
+    long rank = hash.rank(id, author);
+    return other -> Long.compareUnsigned(hash.rank(id, other), rank) > 0;
+  }
+
+  /** Whether a peer may have the labels of a task, as far as its card shows. */
+  boolean mayRun(Author other, TaskView task) {
+    return task.body().labels().isEmpty()
+        || node.board.peer(other).flatMap(Labels::of).flatMap(own -> own.lacking(task)).isEmpty();
+  }
+}

@@ -1,0 +1,239 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.sync.Distance;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
+import io.echofield.swarmkit.core.sync.engine.CatchUp;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Decides when a claim of this node has settled: every candidate that goes first knows it, and
+ * whatever that one wrote before is known here (C-17). A neighbour on a fast link shows this by a
+ * receipt; for others the node waits for a round trip. One thread; times are monotonic
+ * milliseconds.
+ */
+final class ClaimSettling {
+  /** Until when a claim waits, and for which peer it waits longest. */
+  record Wait(long untilMono, Optional<Author> peer) {
+    Wait orLater(long mono, Author other) {
+      return mono > untilMono ? new Wait(mono, Optional.of(other)) : this;
+    }
+  }
+
+  // fixed
+  private final NodeContext node;
+  private final Distances distances;
+  private final Candidates candidates;
+  private final BacklogGate backlog;
+
+  /**
+   * Neighbours that let a claim time out, with that claim. Nobody waits for them until they have
+   * received it: one with a full disk sends beacons, but stores nothing.
+   */
+  private final SortedMap<Author, StoredEntry> silent = new TreeMap<>();
+
+  /** From when on nobody waits for each neighbour that is catching up. */
+  private final SortedMap<Author, Long> skippedFromMono = new TreeMap<>();
+
+  /** When each of these had caught up; for a while it needs receipts from all. */
+  private final SortedMap<Author, Long> caughtUpMono = new TreeMap<>();
+
+  /** When a radio last had entries that it could not send yet. */
+  private long unsentMono = Long.MIN_VALUE;
+
+  ClaimSettling(NodeContext node, Distances distances, Candidates candidates, BacklogGate backlog) {
+    this.node = node;
+    this.distances = distances;
+    this.candidates = candidates;
+    this.backlog = backlog;
+  }
+
+  /** Takes a peer's newest live beacon. */
+  void heard(ClaimLink link, Author peer, Message.Beacon beacon) {
+    if (beacon.manner().has(Trait.CATCHING_UP)) {
+      // A claim that it sent before may still be on its way.
+      skippedFromMono.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
+    } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()
+        && skippedFromMono.remove(peer) != null) {
+      caughtUpMono.put(peer, node.now.monoMillis());
+    }
+  }
+
+  /**
+   * Returns how long a claim waits if no further receipt arrives.
+   *
+   * @param sentMono when it was handed to the links
+   */
+  Wait waitOf(TaskView task, StoredEntry claim, long sentMono) {
+    if (!backlog.hasRivals()) {
+      return new Wait(sentMono, Optional.empty());
+    }
+    silent.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
+    Predicate<Author> precedes = candidates.precedes(task);
+    long timeoutMono = sentMono + node.settings.leaseMillis();
+    Wait wait = new Wait(strangersMono(task, sentMono), Optional.empty());
+    List<Author> neighbours = new ArrayList<>();
+    boolean witnessed = false;
+    for (Author peer : candidates.present()) {
+      Optional<ClaimLink> fast = distances.fastLinkTo(peer);
+      if (hasReceived(peer, claim)) {
+        witnessed |= fast.isPresent();
+      } else if (fast.isEmpty()) {
+        boolean awaited =
+            precedes.test(peer) || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
+        if (awaited && candidates.mayRun(peer, task)) {
+          wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
+        }
+      } else if (answers(fast.get(), peer, sentMono)) {
+        neighbours.add(peer);
+      }
+    }
+    for (Author peer : neighbours) {
+      boolean skips =
+          distances.fastLinkTo(peer).filter(link -> backlog.wasSkipped(link, sentMono)).isPresent();
+      boolean competes = candidates.mayRun(peer, task);
+      // Any receipt also proves that this node's own inbox does not lag.
+      if (!witnessed || (competes && (skips || precedes.test(peer)))) {
+        wait = wait.orLater(timeoutMono, peer);
+        if (node.now.monoMillis() >= timeoutMono) {
+          silent.put(peer, claim);
+        }
+      } else if (competes && isNewcomer(peer, sentMono)) {
+        wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
+      }
+    }
+    return wait;
+  }
+
+  private boolean hasReceived(Author peer, StoredEntry claim) {
+    return node.engine.claimLinks().stream()
+        .anyMatch(
+            link ->
+                link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
+  }
+
+  /** Whether a neighbour is expected to send a receipt. Two nodes never skip each other. */
+  private boolean answers(ClaimLink link, Author peer, long sentMono) {
+    boolean skipped =
+        node.now.monoMillis() >= skippedFromMono.getOrDefault(peer, Long.MAX_VALUE)
+            && link.peers().has(peer, Trait.CATCHING_UP)
+            && !backlog.wasSkipped(link, sentMono);
+    return !skipped
+        && !silent.containsKey(peer)
+        && (link.small() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
+  }
+
+  /** Whether a peer may not know yet that this node takes part again, and so not wait for it. */
+  private boolean isNewcomer(Author peer, long sentMono) {
+    return distances
+        .way(peer)
+        .flatMap(way -> node.engine.claimLink(way.link()))
+        .map(ClaimLink::catchUp)
+        .filter(
+            up -> up.unsure() || sentMono < up.endedMono() + distances.of(peer).roundTripMillis())
+        .isPresent();
+  }
+
+  /** Returns until when to wait for candidates behind slow links of which too little is known. */
+  private long strangersMono(TaskView task, long sentMono) {
+    Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
+    long settled = sentMono;
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (!link.up() || candidates.isAtHome(task)) {
+        continue;
+      }
+      // Until then a gateway may not have reported the other sites, nor every radio peer spoken.
+      long introducedMono = link.catchUp().upMono() + 2 * link.delayMillis();
+      if (!link.limits().metered()) {
+        settled = Math.max(settled, introducedMono);
+      }
+      if (link.slow()) {
+        boolean fromStranger =
+            cameOver.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
+        if (fromStranger || hasStrangers(link)) {
+          Distance across = new Distance(Distance.Reach.OTHER_SITE, link.delayMillis());
+          settled = Math.max(settled, roundTripMono(across, sentMono));
+        }
+      }
+    }
+    return settled;
+  }
+
+  private boolean hasStrangers(ClaimLink link) {
+    boolean justUp = link.catchUp().unsure() && !link.catchUp().compared();
+    boolean unreported =
+        link.limits().radio()
+            && link.peers().authors().stream()
+                .anyMatch(
+                    peer ->
+                        !isKnown(peer) && node.board.peer(peer).filter(Peer::hasLeft).isEmpty());
+    return unreported
+        || (distances.isRemote()
+            && (justUp || !candidates.present().stream().allMatch(this::isKnown)));
+  }
+
+  private boolean isKnown(Author peer) {
+    return distances.way(peer).isPresent() && candidates.present().contains(peer);
+  }
+
+  /** On a busy radio, a claim and the steps of others wait in queues before they travel. */
+  private long roundTripMono(Distance distance, long sentMono) {
+    long settled = sentMono + distance.roundTripMillis();
+    if (distance.reach() == Distance.Reach.LOCAL || distance.equals(Distance.UNKNOWN)) {
+      return settled;
+    }
+    long queuedMono = settled;
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (link.up() && link.slow() && link.mayMiss(sentMono, node.now.monoMillis())) {
+        queuedMono = Math.max(queuedMono, settled + CatchUp.giveUpMillis(node.settings.sync()));
+      }
+      if (link.up() && link.limits().radio()) {
+        unsentMono = link.hasUnsent() ? node.now.monoMillis() : unsentMono;
+        queuedMono = Math.max(queuedMono, unsentMono + distance.roundTripMillis());
+        queuedMono = Math.max(queuedMono, link.lastEntryMono() + link.delayMillis());
+      }
+    }
+    return Math.min(queuedMono, settled + CatchUp.RADIO_MILLIS_MAX);
+  }
+
+  /** Sends a receipt for a neighbour's claim if that neighbour waits for one from this node. */
+  void answer(TaskView task, Author claimer, ClaimLink link) {
+    if (link.slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
+      return;
+    }
+    boolean competes =
+        new Labels(node.settings.labels()).lacking(task).isEmpty()
+            || node.settings.card().filter(card -> !card.partial()).isEmpty();
+    boolean awaited =
+        candidates.outranks(task, claimer).test(node.self)
+            || node.now.monoMillis()
+                < caughtUpMono.getOrDefault(claimer, Long.MIN_VALUE)
+                    + 2 * node.settings.leaseMillis()
+            || skippedFromMono.containsKey(claimer);
+    if ((competes && awaited) || isWitness(task, claimer)) {
+      link.sendReceipt(node.now.monoMillis());
+    }
+  }
+
+  /** Whether this node has the highest rank among the claimer's neighbours, as far as it knows. */
+  private boolean isWitness(TaskView task, Author claimer) {
+    return candidates.present().stream()
+        .filter(
+            other ->
+                !other.equals(claimer)
+                    && distances.fastLinkTo(other).equals(distances.fastLinkTo(claimer)))
+        .noneMatch(candidates.outranks(task, node.self));
+  }
+}

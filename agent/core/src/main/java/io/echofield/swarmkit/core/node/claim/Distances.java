@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.sync.Distance;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Remembers how entries travel to each peer: from its live beacons, and from the reports of
+ * gateways (C-16). A peer that has gone keeps its last distance. One thread.
+ */
+public final class Distances {
+  /**
+   * One way to a peer.
+   *
+   * @param link the link of this node on which it begins
+   * @param next the peer itself, or the gateway that reported it
+   */
+  record Way(LinkName link, Author next, Distance distance, long heardMono) {}
+
+  private final NodeContext node;
+  private final SortedMap<Author, Way> ways = new TreeMap<>();
+
+  /** The peers that last said that they have only slow links. By radio only a status says so. */
+  private final SortedSet<Author> remote = new TreeSet<>();
+
+  Distances(NodeContext node) {
+    this.node = node;
+  }
+
+  void resume(Distances earlier) {
+    ways.putAll(earlier.ways);
+    remote.addAll(earlier.remote);
+  }
+
+  /** Takes a peer's newest live beacon. */
+  void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
+    boolean mayTell = !link.limits().radio() || beacon.health().isPresent();
+    if (beacon.manner().has(Message.Beacon.Trait.HAS_FAST_LINK)) {
+      remote.remove(sender);
+    } else if (mayTell && isSlow(link, beacon)) {
+      remote.add(sender);
+    }
+    offer(sender, new Way(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
+  }
+
+  /** Takes a gateway's report on a node behind it. */
+  public void reported(
+      ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.Far far) {
+    Distance whole = hop(link, gateway, beacon).then(far.distance());
+    offer(far.author(), new Way(link.name(), gateway, whole, node.now.monoMillis()));
+  }
+
+  private static boolean isSlow(ClaimLink link, Message.Beacon beacon) {
+    return link.slow() || beacon.manner().feeding().reads();
+  }
+
+  private Distance hop(ClaimLink link, Author sender, Message.Beacon beacon) {
+    if (!isSlow(link, beacon)) {
+      return new Distance(Distance.Reach.LOCAL, link.delayMillis());
+    }
+    boolean reads = beacon.manner().feeding().reads();
+    boolean site = !remote.contains(sender) || (link.limits().metered() && !reads);
+    long delay = Math.max(link.delayMillis(), reads ? ClaimLink.METERED_DELAY_MILLIS : 0);
+    return new Distance(site ? Distance.Reach.OTHER_SITE : Distance.Reach.REMOTE, delay);
+  }
+
+  /** Keeps the shortest way that still works. */
+  private void offer(Author peer, Way way) {
+    Way before = ways.get(peer);
+    if (before == null
+        ? node.board.peer(peer).isPresent()
+        : way.distance().compareTo(before.distance()) < 0
+            || (way.link().equals(before.link()) && way.next().equals(before.next()))
+            || !works(peer, before)) {
+      ways.put(peer, way);
+    }
+  }
+
+  private boolean works(Author peer, Way way) {
+    long mono = node.now.monoMillis();
+    return node.engine.hears(way.link(), way.next(), mono)
+        && (way.next().equals(peer)
+            || mono - way.heardMono() <= node.settings.healthMaxAgeMillis());
+  }
+
+  /** Returns the way to a peer; empty if nothing live has come from or about it. */
+  Optional<Way> way(Author peer) {
+    return Optional.ofNullable(ways.get(peer));
+  }
+
+  public Distance of(Author peer) {
+    return way(peer).map(Way::distance).orElse(Distance.UNKNOWN);
+  }
+
+  /** Whether fast links alone lead to a node, or last did. */
+  boolean isLocal(Author author) {
+    return author.equals(node.self) || of(author).reach() == Distance.Reach.LOCAL;
+  }
+
+  /** Returns the fast link on which a peer's own messages arrive. */
+  Optional<ClaimLink> fastLinkTo(Author peer) {
+    return way(peer)
+        .filter(way -> way.next().equals(peer) && isLocal(peer))
+        .flatMap(way -> node.engine.claimLink(way.link()))
+        .filter(ClaimLink::up);
+  }
+
+  /** Whether links are up, and all of them are slow. */
+  boolean isRemote() {
+    List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::up).toList();
+    return !up.isEmpty() && up.stream().allMatch(link -> link.slow());
+  }
+}

@@ -1,0 +1,40 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Whether a node has what a task asks for: all labels of the task, with equal values. Pure. */
+public final class Labels {
+  private final SortedMap<String, String> own;
+
+  Labels(SortedMap<String, String> own) {
+    this.own = new TreeMap<>(own);
+  }
+
+  /** Returns the labels of a peer; empty if its card does not show them all. */
+  public static Optional<Labels> of(Peer peer) {
+    return peer.card()
+        .filter(card -> !card.partial())
+        .map(
+            card -> {
+              Labels labels = new Labels(card.labels());
+              labels.own.putIfAbsent("node", peer.name());
+              return labels;
+            });
+  }
+
+  /** The first label of the task, as {@code name=value}, that this node lacks. */
+  public Optional<String> lacking(TaskView task) {
+    for (String label : task.body().labels()) {
+      int cut = label.indexOf('=');
+      String name = label.substring(0, Math.max(0, cut));
+      if (cut < 0 || !label.substring(cut + 1).equals(own.get(name))) {
+        return Optional.of(label);
+      }
+    }
+    return Optional.empty();
+  }
+}

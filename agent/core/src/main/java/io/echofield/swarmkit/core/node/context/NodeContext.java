@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.core.node.context;
+
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Proofs;
+import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.node.event.ContinuityFound;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.OutcomeBuilder;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.sync.SyncHost;
+import io.echofield.swarmkit.core.sync.engine.SyncEngine;
+import io.echofield.swarmkit.core.time.HybridClock;
+import io.echofield.swarmkit.core.time.HybridTime;
+
+/**
+ * What most parts of a node share: the ledger, the peers, the sync engine, and the event at hand
+ * with its outcome. Knows none of the parts that use it. One thread.
+ */
+public final class NodeContext {
+  // fixed
+  public final NodeParts parts;
+  public final NodeSettings settings;
+  public final Author self;
+  public final RosterBook roster;
+  public final Ledger ledger;
+  public final Proofs proofs;
+  public final HybridClock clock;
+  public final OwnLog own;
+  public final IncarnationDetector incarnations;
+  public final SyncEngine engine;
+  public final HealthBoard board;
+  public final Rejections rejections = new Rejections();
+  public final StoreMode mode = new StoreMode();
+  public final OutcomeBuilder out = new OutcomeBuilder();
+
+  /** The time of the event at hand. */
+  public Now now = new Now(0, 0);
+
+  /** {@code host} is not called before this returns. */
+  public NodeContext(
+      NodeSettings settings,
+      NodeParts parts,
+      Restored restored,
+      ContinuityFound found,
+      SyncHost host) {
+    this.parts = parts;
+    this.settings = settings;
+    self = parts.signer().author();
+    roster = new RosterBook(parts.hash(), parts.verifier(), parts.authorityKey(), parts.signer());
+    restored.peers().forEach(peer -> roster.learn(peer.publicKey()));
+    restored.logs().forEach(log -> log.signature().ifPresent(sig -> roster.learn(sig.publicKey())));
+    ledger =
+        new Ledger(
+            parts.hash(),
+            roster,
+            parts.reader(),
+            restored.logs(),
+            restored.live(),
+            restored.arrivals());
+    proofs = new Proofs(parts.hash(), ledger, roster, parts.verifier(), parts.signer());
+    clock = new HybridClock(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)));
+    own = new OwnLog(parts, ledger, proofs, clock, restored);
+    incarnations = new IncarnationDetector(own, ledger, restored, found.enteredWallMillis());
+    long session =
+        Math.min(ContinuityCheck.sessionFloor(restored, found) + 1, SyncEngine.SESSION_MAX);
+    out.counter(Write.Counter.Name.SESSION, session);
+    engine =
+        new SyncEngine(
+            self,
+            parts.hash(),
+            ledger,
+            parts.frameCodec(),
+            parts.random(),
+            settings.sync(),
+            host,
+            restored.cursors(),
+            session);
+    board = new HealthBoard(settings.healthMaxAgeMillis(), settings.sync().beaconMillis());
+    board.restore(restored.peers());
+  }
+}

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.core.node.context;
+
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SyncSettings;
+import io.echofield.swarmkit.core.time.Spans;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The settings of the core.
+ *
+ * @param healthMillis time between two health cycles, 100 to 86,400,000
+ * @param healthMaxAgeMillis an older report of a peer shows as silent
+ * @param expectedPeers names of nodes that show as silent until they are reachable
+ * @param links configured links
+ * @param labels of this node, for tasks that require some
+ * @param leaseMillis how long a claim on an any-node task is respected without a renewal; equal on
+ *     all nodes of a swarm, and at least {@value #BEACONS_A_LEASE} beacon intervals, so that a few
+ *     lost beacons lose no lease
+ * @param version the program version that peers see; empty: none
+ * @param card labels, mode and actions that peers see; empty: none
+ */
+public record NodeSettings(
+    NodeId node,
+    long healthMillis,
+    long healthMaxAgeMillis,
+    SyncSettings sync,
+    List<NodeId> expectedPeers,
+    List<LinkName> links,
+    List<Rule> rules,
+    SortedMap<String, String> labels,
+    long leaseMillis,
+    String version,
+    HealingSettings healing,
+    Optional<Card> card) {
+  /** Shortest lease, in beacon intervals of the slowest link. */
+  public static final int BEACONS_A_LEASE = 4;
+
+  /** The default lease, unless beacons are rarer than usual. */
+  public static final long LEASE_MILLIS = 60_000;
+
+  /** Four of the rarest beacons. */
+  public static final long LEASE_MILLIS_MAX = BEACONS_A_LEASE * 86_400_000L;
+
+  public NodeSettings {
+    expectedPeers = List.copyOf(expectedPeers);
+    links = List.copyOf(links);
+    rules = List.copyOf(rules);
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    if (healthMillis < 100 || healthMillis > 86_400_000L) {
+      throw new IllegalArgumentException(
+          "health interval must be 0.1 s to 24 h but was " + Spans.exact(healthMillis));
+    }
+    long leaseMin = BEACONS_A_LEASE * sync.beaconMillis();
+    if (leaseMillis < leaseMin || leaseMillis > LEASE_MILLIS_MAX) {
+      throw new IllegalArgumentException(
+          "a lease must last for "
+              + Spans.exact(leaseMin)
+              + " or more but was "
+              + Spans.exact(leaseMillis));
+    }
+    if (!Message.Beacon.isVersion(version)) {
+      throw new IllegalArgumentException("not a version that a beacon may tell: " + version);
+    }
+  }
+
+  /** {@link #LEASE_MILLIS}, or longer where beacons are rare. */
+  public static long usualLeaseMillis(long beaconMillis) {
+    return Math.max(LEASE_MILLIS, BEACONS_A_LEASE * beaconMillis);
+  }
+}

@@ -1,0 +1,172 @@
+package io.echofield.swarmkit.core.node.context;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Draft;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.Proofs;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.sync.Recent;
+import io.echofield.swarmkit.core.time.HybridClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * Numbers, stamps and signs the entries of this node, and opens a new epoch when the old one is in
+ * doubt.
+ *
+ * <p>Never uses a pair (epoch, seq) twice in one incarnation of the store. One thread.
+ */
+public final class OwnLog {
+  /** Older signatures are compared with this log up to this many entries back. */
+  private static final int LOOK_BACK_SEQS = 4_096;
+
+  /** Most older signatures remembered as made by this incarnation. */
+  private static final int OWN_MAX = 1_024;
+
+  // fixed
+  private final Signer signer;
+  private final EntryCodec codec;
+  private final SwarmHash hash;
+  private final Ledger ledger;
+  private final Proofs proofs;
+  private final HybridClock clock;
+  private final RandomGenerator random;
+  // durable: the counters EPOCH and OWN_SEQ
+  private int epoch;
+  private long lastSeq;
+  // from the log; empty if it is in doubt which entries this node wrote
+  private Optional<Bytes> chain;
+  // older signatures over the beginning of this chain
+  private final Recent<HeadSig> own = new Recent<>(OWN_MAX);
+
+  OwnLog(NodeParts parts, Ledger ledger, Proofs proofs, HybridClock clock, Restored restored) {
+    this.signer = parts.signer();
+    this.codec = parts.entryCodec();
+    this.hash = parts.hash();
+    this.ledger = ledger;
+    this.proofs = proofs;
+    this.clock = clock;
+    this.random = parts.random();
+    int before = (int) restored.counter(Write.Counter.Name.EPOCH);
+    this.epoch = before == 0 ? freshEpoch() : before;
+    this.lastSeq = restored.counter(Write.Counter.Name.OWN_SEQ);
+    this.chain = proofs.chainAt(id(), lastSeq);
+  }
+
+  Author author() {
+    return signer.author();
+  }
+
+  public LogId id() {
+    return new LogId(signer.author(), epoch);
+  }
+
+  /** Returns the number of this node's last entry in this epoch; 0 if there is none. */
+  public long lastSeq() {
+    return lastSeq;
+  }
+
+  /** Returns the chain value at {@link #lastSeq}; empty if a new epoch must be opened. */
+  public Optional<Bytes> chain() {
+    return chain;
+  }
+
+  /**
+   * Whether a valid head signature of the current epoch is from another incarnation: it covers more
+   * entries than this one wrote, or other ones. Signatures far behind are not compared.
+   */
+  public boolean contradictedBy(HeadSig genuine) {
+    if (genuine.seq() >= lastSeq) {
+      return genuine.seq() > lastSeq || chain.filter(genuine.chain()::equals).isEmpty();
+    }
+    if (lastSeq - genuine.seq() > LOOK_BACK_SEQS || chain.isEmpty() || own.contains(genuine)) {
+      return false;
+    }
+    boolean elsewhere = proofs.leadsElsewhere(genuine, lastSeq, chain.get());
+    if (!elsewhere) {
+      own.add(genuine);
+    }
+    return elsewhere;
+  }
+
+  /** Returns the epoch as an unsigned 32-bit number, never 0. */
+  public long epoch() {
+    return Integer.toUnsignedLong(epoch);
+  }
+
+  /**
+   * Composes the next entry; the caller must merge it immediately.
+   *
+   * @throws IllegalArgumentException if the body breaks a limit; no number is used then
+   */
+  public Entry compose(Bytes task, Body body, long wallMillis) {
+    Entry entry =
+        codec.compose(new Draft(id(), lastSeq + 1, 0, task, clock.stamp(wallMillis), body), signer);
+    lastSeq++;
+    chain = chain.map(before -> hash.chain(before, entry.id()));
+    return entry;
+  }
+
+  /**
+   * Composes an entry only to check it.
+   *
+   * @throws IllegalArgumentException if the body breaks a limit
+   */
+  public void check(Body body) {
+    codec.compose(new Draft(id(), lastSeq + 1, 0, Bytes.EMPTY, clock.last(), body), signer);
+  }
+
+  /**
+   * Opens a new epoch; its first entry lists where the earlier ones ended.
+   *
+   * @param known an earlier epoch and a number that it reached, even if the ledger has less of it
+   */
+  public Entry newEpoch(
+      Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known, long wallMillis) {
+    SortedMap<LogId, Long> ends = new TreeMap<>();
+    for (LogState state : ledger.logs().values()) {
+      if (state.log().author().equals(author())) {
+        ends.put(state.log(), state.log().equals(id()) ? lastSeq : state.maxSeq());
+      }
+    }
+    known.ifPresent(
+        end -> ends.merge(new LogId(author(), end.epoch()), end.seq(), (a, b) -> Math.max(a, b)));
+    List<Body.EpochStart.Earlier> earlier = new ArrayList<>();
+    // The latest epoch first, because there may not be room for all.
+    Optional.ofNullable(ends.remove(id())).ifPresent(seq -> addEnd(earlier, id(), seq));
+    ends.forEach((log, seq) -> addEnd(earlier, log, seq));
+    epoch = freshEpoch();
+    lastSeq = 0;
+    own.clear();
+    chain = Optional.of(SwarmHash.CHAIN_START);
+    return compose(Bytes.EMPTY, new Body.EpochStart(earlier, cause), wallMillis);
+  }
+
+  private static void addEnd(List<Body.EpochStart.Earlier> earlier, LogId log, long seq) {
+    if (seq > 0 && earlier.size() < Body.EpochStart.EARLIER_MAX) {
+      earlier.add(new Body.EpochStart.Earlier(log.epoch(), seq));
+    }
+  }
+
+  private int freshEpoch() {
+    int fresh = random.nextInt();
+    while (fresh == 0 || ledger.log(new LogId(author(), fresh)).count() > 0) {
+      fresh = random.nextInt();
+    }
+    return fresh;
+  }
+}

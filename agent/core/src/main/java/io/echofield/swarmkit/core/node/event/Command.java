@@ -1,0 +1,234 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.sync.Message;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A command of an operator or a program at this node. */
+public sealed interface Command {
+  /** Calls the method of the visitor that fits. */
+  Reply.Result accept(Visitor visitor);
+
+  /** One method for each kind. */
+  interface Visitor {
+    Reply.Result addTask(AddTask addTask);
+
+    Reply.Result checkTask(CheckTask checkTask);
+
+    Reply.Result cancelTask(CancelTask cancelTask);
+
+    Reply.Result retryTask(RetryTask retryTask);
+
+    Reply.Result reopenTask(ReopenTask reopenTask);
+
+    Reply.Result approveTask(ApproveTask approve);
+
+    Reply.Result recordTask(RecordTask recordTask);
+
+    Reply.Result addNote(AddNote addNote);
+
+    Reply.Result importEntries(ImportEntries importEntries);
+
+    Reply.Result takeCarried(TakeCarried carried);
+
+    Reply.Result forgetPeer(ForgetPeer forgetPeer);
+
+    Reply.Result checkNow(CheckNow checkNow);
+
+    Reply.Result goodbye(Goodbye goodbye);
+  }
+
+  /**
+   * A new task.
+   *
+   * @param target the node that must run it; empty: any member that has the labels
+   * @param labels {@code name=value} each, at most 4, ascending; none for a targeted task
+   * @param after a task that must be done first
+   * @param exclusive whether a second run does harm
+   * @param risked whether the operator accepts that an exclusive any-node task may run twice during
+   *     a partition
+   * @param salt distinguishes this task from all others; empty: the node chooses it
+   */
+  record AddTask(
+      ActionName action,
+      Optional<Author> target,
+      List<String> labels,
+      Optional<TaskId> after,
+      Spec spec,
+      boolean exclusive,
+      boolean risked,
+      Optional<Bytes> salt)
+      implements Command {
+    public static final int LABELS_MAX = 4;
+
+    public AddTask {
+      labels = List.copyOf(labels);
+    }
+
+    /** For one node. */
+    public AddTask(ActionName action, Author target, Spec spec, boolean exclusive) {
+      this(
+          action,
+          Optional.of(target),
+          List.of(),
+          Optional.empty(),
+          spec,
+          exclusive,
+          false,
+          Optional.empty());
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.addTask(this);
+    }
+  }
+
+  /** Check a task as {@link AddTask} does, without writing it. */
+  record CheckTask(AddTask task) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.checkTask(this);
+    }
+  }
+
+  /** Cancel the current generation of a task. */
+  record CancelTask(TaskKey task, String reason) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.cancelTask(this);
+    }
+  }
+
+  /** Give a failed task one more attempt. */
+  record RetryTask(TaskKey task) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.retryTask(this);
+    }
+  }
+
+  /** Start a new generation of a settled task. */
+  record ReopenTask(TaskKey task) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.reopenTask(this);
+    }
+  }
+
+  /** Approve the current generation of a task. */
+  record ApproveTask(TaskKey task) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.approveTask(this);
+    }
+  }
+
+  /**
+   * Write a finished task of this node: a fact that every version of the program forwards and
+   * lists.
+   */
+  record RecordTask(ActionName action, SortedMap<String, String> parameters) implements Command {
+    public RecordTask {
+      parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.recordTask(this);
+    }
+  }
+
+  /** Add a note to a task, whoever created it. */
+  record AddNote(TaskKey task, String text) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.addNote(this);
+    }
+  }
+
+  /** Merge the entries of a file, such as a roster or a snapshot. */
+  record ImportEntries(List<Entry> entries, List<HeadSig> proofs) implements Command {
+    public ImportEntries {
+      entries = List.copyOf(entries);
+      proofs = List.copyOf(proofs);
+    }
+
+    public ImportEntries(List<Entry> entries) {
+      this(entries, List.of());
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.importEntries(this);
+    }
+  }
+
+  /**
+   * Merge a part of a file that was carried here from another node.
+   *
+   * @param link the link that reads the carried medium; empty: none does
+   * @param maker the node that wrote the file
+   * @param makerName its name in the file; may be empty
+   * @param heads the logs that the maker had; comes after the entries
+   */
+  record TakeCarried(
+      Optional<LinkName> link,
+      Author maker,
+      String makerName,
+      List<Entry> entries,
+      List<HeadSig> proofs,
+      List<Message.Heads> heads)
+      implements Command {
+    public TakeCarried {
+      entries = List.copyOf(entries);
+      proofs = List.copyOf(proofs);
+      heads = List.copyOf(heads);
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.takeCarried(this);
+    }
+  }
+
+  /** Forget another node until it sends a live message. */
+  record ForgetPeer(Author peer) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.forgetPeer(this);
+    }
+  }
+
+  /** Start a health cycle now. */
+  record CheckNow() implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.checkNow(this);
+    }
+  }
+
+  /**
+   * Shut the node down: send a shutdown notice.
+   *
+   * @param planned whether a person asked for it; otherwise its peers expect the node back
+   */
+  record Goodbye(boolean planned) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.goodbye(this);
+    }
+  }
+}

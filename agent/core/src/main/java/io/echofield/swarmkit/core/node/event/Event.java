@@ -1,0 +1,260 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import java.util.List;
+import java.util.Optional;
+
+/** Something that happened outside the core. */
+public sealed interface Event {
+  Now now();
+
+  /** Calls the method of the visitor that fits. */
+  void accept(Visitor visitor);
+
+  /** One method for each kind. */
+  interface Visitor {
+    void tick(Tick tick);
+
+    void linkUp(LinkUp linkUp);
+
+    void linkDown(LinkDown linkDown);
+
+    void linkAdded(LinkAdded linkAdded);
+
+    void linkRemoved(LinkRemoved linkRemoved);
+
+    void linkRefused(LinkRefused linkRefused);
+
+    void linkSlowed(LinkSlowed linkSlowed);
+
+    void linkPaced(LinkPaced linkPaced);
+
+    void frame(FrameReceived frame);
+
+    void vanished(PeerVanished vanished);
+
+    void shown(NodeShown shown);
+
+    void checked(CheckFinished checked);
+
+    void remedied(RemedyFinished remedied);
+
+    void command(CommandReceived command);
+
+    void storeReadOnly(StoreReadOnly readOnly);
+
+    void storeWritable(StoreWritable writable);
+  }
+
+  /** Time passed. */
+  record Tick(Now now) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.tick(this);
+    }
+  }
+
+  /** A link can carry frames now. */
+  record LinkUp(Now now, LinkName link, LinkLimits limits) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkUp(this);
+    }
+  }
+
+  /** A link cannot carry frames any more. */
+  record LinkDown(Now now, LinkName link, String reason) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkDown(this);
+    }
+  }
+
+  /**
+   * A metered link has to save bytes.
+   *
+   * @param times how many times as long the pauses between periodic messages are, 1 = as usual
+   */
+  record LinkSlowed(Now now, LinkName link, int times) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkSlowed(this);
+    }
+  }
+
+  /** A radio that is up has a new share of its channel; its other limits are the same. */
+  record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkPaced(this);
+    }
+  }
+
+  /** The node got a link that its settings may not name; it is not up yet. */
+  record LinkAdded(Now now, LinkName link) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkAdded(this);
+    }
+  }
+
+  /** A link that was down is removed; nothing is pending on it until it is up again. */
+  record LinkRemoved(Now now, LinkName link) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkRemoved(this);
+    }
+  }
+
+  /** A link refused a frame because its queue is full. */
+  record LinkRefused(Now now, LinkName link) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.linkRefused(this);
+    }
+  }
+
+  /**
+   * A frame arrived.
+   *
+   * @param writer the name in the topic or file name
+   * @param retained whether the transport retained it, so that it may be out of date
+   */
+  record FrameReceived(
+      Now now,
+      LinkName link,
+      Channel channel,
+      Optional<NodeId> writer,
+      boolean retained,
+      Bytes bytes)
+      implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.frame(this);
+    }
+  }
+
+  /** A transport reports, without proof, that a node vanished in this session. */
+  record PeerVanished(Now now, LinkName link, NodeId node, long session) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.vanished(this);
+    }
+  }
+
+  /**
+   * A gateway's document arrived about a node that is not reachable on this link.
+   *
+   * @param via the gateway
+   * @param wallMillis time of the newest report in it
+   * @param offline whether the node is offline according to it
+   * @param retained whether the transport retained it, so that it may be out of date
+   */
+  record NodeShown(
+      Now now,
+      LinkName link,
+      NodeId node,
+      NodeId via,
+      long wallMillis,
+      boolean offline,
+      boolean retained)
+      implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.shown(this);
+    }
+  }
+
+  /**
+   * The checks of a cycle returned, or a late one did.
+   *
+   * @param findings the last findings of each check
+   * @param fresh the new part of them, which the rules use
+   * @param faults checks that failed to run, one line each
+   * @param late whether a check returned after its cycle had ended
+   * @param begunMono when the checks behind the new part began at the latest
+   * @param complete whether all checks have returned
+   */
+  record CheckFinished(
+      Now now,
+      Findings findings,
+      Findings fresh,
+      List<String> faults,
+      boolean late,
+      long begunMono,
+      boolean complete)
+      implements Event {
+    public CheckFinished {
+      faults = List.copyOf(faults);
+    }
+
+    /** A cycle in which all checks returned. */
+    public CheckFinished(Now now, Findings findings, List<String> faults) {
+      this(now, findings, findings, faults, false, now.monoMillis(), true);
+    }
+
+    public CheckFinished(Now now, List<Reading> readings, List<String> faults) {
+      this(now, Findings.of(readings), faults);
+    }
+
+    public List<Reading> readings() {
+      return findings.readings();
+    }
+
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.checked(this);
+    }
+  }
+
+  /**
+   * An action ended. While the store is read-only, the core ignores this event; its owner repeats
+   * it when the store takes writes again.
+   *
+   * @param text what was done; or a line on why it failed, and below it what the action printed
+   * @param untried whether nothing was done because the action's object does not exist
+   */
+  record RemedyFinished(
+      Now now, TaskKey task, int gen, int term, boolean done, String text, boolean untried)
+      implements Event {
+
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.remedied(this);
+    }
+  }
+
+  /**
+   * The store takes no writes until {@link StoreWritable}. Also the first event of a core that is
+   * rebuilt meanwhile, and repeated if the reason changes.
+   */
+  record StoreReadOnly(Now now, ReadOnly why) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.storeReadOnly(this);
+    }
+  }
+
+  /** The store takes writes again. */
+  record StoreWritable(Now now) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.storeWritable(this);
+    }
+  }
+
+  /** A command was given at this node; the reply has the same {@code id}. */
+  record CommandReceived(Now now, long id, Command command) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.command(this);
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.id.NodeId;
+import java.util.Optional;
+
+/**
+ * What a gateway publishes on a link about a node that is not reachable there.
+ *
+ * @param wallMillis of the node's newest report, by its own clock, in milliseconds since 1970
+ * @param session of the node; 0 if it is not known
+ * @param report empty: the node is offline
+ * @param version of its program; may be empty
+ */
+public record FarNode(
+    NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {}

@@ -1,0 +1,125 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Collects what follows from one event.
+ *
+ * <p>Of writes that replace each other (the live list of a task, the state of a log, a digest, a
+ * cursor, a counter) it keeps only the last. While the store is read-only, it holds writes outside
+ * the ledger back (cursors, peers, counters) and adds them to the first outcome afterwards. One
+ * thread.
+ */
+public final class OutcomeBuilder {
+  /**
+   * Most IDs in the live lists of one event, 2 MiB in the journal. Further entries of the frame are
+   * not taken; peers resend them.
+   */
+  static final int LIVE_IDS_MAX = 65_536;
+
+  // of the ledger
+  private final List<Write> appends = new ArrayList<>();
+  private final SortedMap<String, Write> replacing = new TreeMap<>();
+  private int liveIds;
+  // beside the ledger
+  private final SortedMap<String, Write> remembered = new TreeMap<>();
+  // what follows
+  private Optional<Continuity> kept = Optional.empty();
+  private final List<Send> sends = new ArrayList<>();
+  private final List<Reply> replies = new ArrayList<>();
+  private final List<Job> jobs = new ArrayList<>();
+
+  public void append(Write.Append write) {
+    appends.add(write);
+  }
+
+  public void live(Write.Live write) {
+    Write before = replacing.put("live " + write.task(), write);
+    liveIds += write.entries().size();
+    liveIds -= before instanceof Write.Live live ? live.entries().size() : 0;
+  }
+
+  public void log(Write.Log write) {
+    replacing.put("log " + write.state().log(), write);
+  }
+
+  public void digest(Write.Digest write) {
+    replacing.put("digest", write);
+  }
+
+  public void due(TaskKey task, boolean due) {
+    replacing.put("due " + task, new Write.Due(task, due));
+  }
+
+  public void cursor(Write.Cursor write) {
+    remembered.put("cursor " + write.link(), write);
+  }
+
+  public void peer(Write.PutPeer write) {
+    remembered.put("peer " + write.peer().author(), write);
+  }
+
+  public void forget(Write.ForgetPeer write) {
+    remembered.put("peer " + write.author(), write);
+  }
+
+  public void counter(Write.Counter.Name name, long value) {
+    remembered.put("counter " + name, new Write.Counter(name, value));
+  }
+
+  public void healing(Write.Healing write) {
+    remembered.put("healing", write);
+  }
+
+  /** Whether this event may cause no further ledger writes. */
+  public boolean full() {
+    return liveIds > LIVE_IDS_MAX;
+  }
+
+  public void keep(Continuity record) {
+    kept = Optional.of(record);
+  }
+
+  public void send(Send send) {
+    sends.add(send);
+  }
+
+  public void reply(Reply reply) {
+    replies.add(reply);
+  }
+
+  public void job(Job job) {
+    jobs.add(job);
+  }
+
+  /**
+   * Returns the outcome and empties the builder, except for writes that are held back.
+   *
+   * @param writable whether the store takes writes
+   * @throws IllegalStateException if the ledger changed although it does not
+   */
+  public Outcome take(long wakeAtMonoMillis, boolean writable) {
+    List<Write> writes = new ArrayList<>(appends);
+    writes.addAll(replacing.values());
+    if (writable) {
+      writes.addAll(remembered.values());
+      remembered.clear();
+    } else if (!writes.isEmpty()) {
+      throw new IllegalStateException("the ledger changed in a read-only store: " + writes.get(0));
+    }
+    Outcome outcome = new Outcome(writes, kept, sends, replies, jobs, wakeAtMonoMillis);
+    appends.clear();
+    replacing.clear();
+    liveIds = 0;
+    kept = Optional.empty();
+    sends.clear();
+    replies.clear();
+    jobs.clear();
+    return outcome;
+  }
+}

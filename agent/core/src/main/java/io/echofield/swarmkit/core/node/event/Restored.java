@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.heal.HealingState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.LiveDigest;
+import io.echofield.swarmkit.core.ledger.LogState;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The part of a store that the core keeps in memory, as read when the store is opened.
+ *
+ * @param arrivals the last arrival number, 0 if there is none
+ */
+public record Restored(
+    List<LogState> logs,
+    LiveDigest live,
+    List<TaskKey> due,
+    SortedMap<LinkName, Long> cursors,
+    List<Peer> peers,
+    Map<Write.Counter.Name, Long> counters,
+    long arrivals,
+    HealingState healing) {
+  public Restored {
+    logs = List.copyOf(logs);
+    due = List.copyOf(due);
+    cursors = Collections.unmodifiableSortedMap(new TreeMap<>(cursors));
+    peers = List.copyOf(peers);
+    EnumMap<Write.Counter.Name, Long> copy = new EnumMap<>(Write.Counter.Name.class);
+    copy.putAll(counters);
+    counters = Collections.unmodifiableMap(copy);
+  }
+
+  /** Returns a copy with the cursors of these links only. */
+  public Restored withLinks(Predicate<LinkName> kept) {
+    SortedMap<LinkName, Long> some = new TreeMap<>(cursors);
+    some.keySet().removeIf(kept.negate());
+    return new Restored(logs, live, due, some, peers, counters, arrivals, healing);
+  }
+
+  /** Returns a counter's value; 0 if it was never written. */
+  public long counter(Write.Counter.Name name) {
+    return counters.getOrDefault(name, 0L);
+  }
+}

@@ -1,0 +1,25 @@
+package io.echofield.swarmkit.core.node.event;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Listening;
+import java.util.Optional;
+
+/** A message for a link, to be sent when the outcome's writes are durable. */
+public sealed interface Send {
+  LinkName link();
+
+  /** A frame. */
+  record OfFrame(LinkName link, Channel channel, int slot, Bytes frame) implements Send {}
+
+  /** What a metered link is to receive from now on; after it came up, only the feed. */
+  record OfListening(LinkName link, Listening listening) implements Send {}
+
+  /** The health document of another node that only this one can publish there. */
+  record OfFarNode(LinkName link, FarNode node) implements Send {}
+
+  /** This node's health document; without a report the node goes offline. */
+  record OfHealth(LinkName link, long session, Optional<HealthReport> report) implements Send {}
+}

@@ -1,0 +1,267 @@
+package io.echofield.swarmkit.core.node.peer;
+
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.sync.Distance;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.engine.SyncEngine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reports to the members on one link the nodes that are reachable only on others (X-45). A node
+ * omits what another member has already reported there. A node with one link reports nothing. One
+ * thread.
+ */
+public final class FarNodeMonitor {
+  /**
+   * An unchanged report is repeated after this part of the maximum age. Each node on the way can
+   * add as much to its age.
+   */
+  private static final int AGAIN_PARTS = 5;
+
+  // fixed
+  private final NodeSettings settings;
+  private final HealthBoard board;
+  private final SyncEngine engine;
+  private final FeedSummary feeds;
+
+  // while the process runs: the links that were up
+  private final SortedSet<LinkName> links = new TreeSet<>();
+
+  // while the links are up
+  private final SortedMap<LinkName, Audience> audiences = new TreeMap<>();
+
+  /**
+   * The members on a link.
+   *
+   * @param max how many nodes one beacon can report there
+   * @param members the sessions of the members that sent something there
+   * @param reports the last report on each node there
+   */
+  private record Audience(
+      int max, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
+
+  /** The last report on a node on a link: by itself, by this node, or by another member. */
+  private record LastReport(Knowledge knowledge, News news, Reporter reporter, long atMono) {}
+
+  /** How new a report is. A node that missed a beacon has an older report under the same stamp. */
+  private record Knowledge(Message.Stamp stamp, long reportMillis)
+      implements Comparable<Knowledge> {
+    static Knowledge of(Peer peer) {
+      return of(new Message.Stamp(peer.session(), peer.counter()), peer.report());
+    }
+
+    static Knowledge of(Message.Stamp stamp, Optional<HealthReport> report) {
+      return new Knowledge(stamp, report.map(last -> last.time().wallMillis()).orElse(0L));
+    }
+
+    @Override
+    public int compareTo(Knowledge other) {
+      int byStamp = stamp.compareTo(other.stamp);
+      return byStamp != 0 ? byStamp : Long.compare(reportMillis, other.reportMillis);
+    }
+  }
+
+  private enum Reporter {
+    ITSELF,
+    THIS_NODE,
+    OTHERS
+  }
+
+  /** The part of a report whose changes are sent immediately. */
+  private record News(
+      String name,
+      Optional<HealthState> state,
+      List<String> critical,
+      boolean goodbye,
+      boolean suspect) {
+    static News of(Peer peer, boolean suspect) {
+      return of(peer.name(), peer.report(), peer.goodbye(), suspect);
+    }
+
+    static News of(String name, Optional<HealthReport> report, boolean goodbye, boolean suspect) {
+      return new News(
+          name,
+          report.map(HealthReport::state),
+          report.map(HealthReport::brief).map(HealthReport::critical).orElse(List.of()),
+          goodbye,
+          suspect);
+    }
+  }
+
+  public FarNodeMonitor(
+      NodeSettings settings, HealthBoard board, SyncEngine engine, FeedSummary feeds) {
+    this.settings = settings;
+    this.board = board;
+    this.engine = engine;
+    this.feeds = feeds;
+  }
+
+  public void linkUp(LinkName link, LinkLimits limits) {
+    links.add(link);
+    if (limits.farNodes() > 0) {
+      audiences.put(link, new Audience(limits.farNodes(), new TreeMap<>(), new TreeMap<>()));
+    }
+  }
+
+  public void linkDown(LinkName link) {
+    audiences.remove(link);
+  }
+
+  /**
+   * Takes note of a member's beacon on a link, after the board took it. A new member there has
+   * received no reports yet, so they are sent again.
+   */
+  public void spoke(LinkName link, Author sender, Message.Beacon beacon, Now now) {
+    Audience audience = audiences.get(link);
+    if (audience != null) {
+      Long session = audience.members().put(sender, beacon.stamp().session());
+      if (session == null || session != beacon.stamp().session()) {
+        audience.reports().values().removeIf(last -> last.reporter() == Reporter.THIS_NODE);
+      }
+      board
+          .peer(sender)
+          .ifPresent(
+              peer ->
+                  heard(
+                      audience,
+                      sender,
+                      new LastReport(
+                          Knowledge.of(beacon.stamp(), peer.report()),
+                          News.of(peer, false),
+                          Reporter.ITSELF,
+                          now.monoMillis())));
+    }
+    changed(sender, now);
+  }
+
+  /** Takes note of another member's report on a far node. */
+  public void reportedBy(LinkName link, Message.Beacon.Far far, Now now) {
+    Audience audience = audiences.get(link);
+    if (audience != null) {
+      News news = News.of(far.name(), far.health(), far.goodbye(), far.suspect());
+      heard(
+          audience,
+          far.author(),
+          new LastReport(
+              Knowledge.of(far.stamp(), far.health()), news, Reporter.OTHERS, now.monoMillis()));
+    }
+    changed(far.author(), now);
+  }
+
+  private static void heard(Audience audience, Author of, LastReport last) {
+    LastReport before = audience.reports().get(of);
+    if (before == null || before.knowledge().compareTo(last.knowledge()) <= 0) {
+      audience.reports().put(of, last);
+    }
+  }
+
+  /** Call when something changed for several nodes. */
+  public void changed(Now now) {
+    board.peers().forEach(peer -> changed(peer.author(), now));
+  }
+
+  private void changed(Author author, Now now) {
+    feeds.changed(author, now);
+    if (links.size() < 2) {
+      return;
+    }
+    Optional<Peer> peer = board.peer(author);
+    for (Map.Entry<LinkName, Audience> link : audiences.entrySet()) {
+      if (peer.filter(p -> isNews(link.getKey(), link.getValue(), p, now)).isPresent()) {
+        engine.beaconSoon(link.getKey(), now.monoMillis());
+      }
+    }
+  }
+
+  private boolean isNews(LinkName link, Audience audience, Peer peer, Now now) {
+    LastReport last = audience.reports().get(peer.author());
+    return isLacking(link, last, peer, now)
+        && (last == null
+            || last.reporter() == Reporter.ITSELF // its peers there take it for lost
+            || !last.news().equals(News.of(peer, board.isLost(peer, now.wallMillis()))));
+  }
+
+  /** Returns the reports for a beacon that is sent on this link now. */
+  public List<Message.Beacon.Far> reports(LinkName link, Now now) {
+    Audience audience = audiences.get(link);
+    if (audience == null || links.size() < 2) {
+      return List.of();
+    }
+    long againMillis = settings.healthMaxAgeMillis() / AGAIN_PARTS;
+    List<Peer> due = new ArrayList<>();
+    for (Peer peer : board.peers()) {
+      LastReport last = audience.reports().get(peer.author());
+      boolean again = last != null && now.monoMillis() - last.atMono() >= againMillis;
+      if (again ? isLacking(link, last, peer, now) : isNews(link, audience, peer, now)) {
+        due.add(peer);
+      }
+    }
+    due.sort(Comparator.comparing(peer -> lastReportMono(audience, peer)));
+    List<Message.Beacon.Far> far = new ArrayList<>();
+    for (Peer peer : due.subList(0, Math.min(audience.max(), due.size()))) {
+      boolean suspect = board.isLost(peer, now.wallMillis());
+      News news = News.of(peer, suspect);
+      audience
+          .reports()
+          .put(
+              peer.author(),
+              new LastReport(Knowledge.of(peer), news, Reporter.THIS_NODE, now.monoMillis()));
+      far.add(far(peer, suspect, now));
+    }
+    return far;
+  }
+
+  /**
+   * Whether a node is not reachable on a link, and this node has a newer report than the last one.
+   */
+  private boolean isLacking(LinkName link, LastReport last, Peer peer, Now now) {
+    long age = now.wallMillis() - peer.heardWallMillis();
+    if (Math.abs(age) > settings.healthMaxAgeMillis()
+        || engine.hears(link, peer.author(), now.monoMillis())) {
+      return false;
+    }
+    if (last != null && last.reporter() == Reporter.OTHERS && engine.isFed(link)) {
+      return false; // the node that sends the feed hears it there
+    }
+    int newer = last == null ? 1 : Knowledge.of(peer).compareTo(last.knowledge());
+    return newer > 0
+        || (newer == 0
+            && last.reporter() != Reporter.ITSELF
+            && !last.news().suspect()
+            && board.isLost(peer, now.wallMillis()));
+  }
+
+  private static long lastReportMono(Audience audience, Peer peer) {
+    LastReport last = audience.reports().get(peer.author());
+    return last == null ? Long.MIN_VALUE : last.atMono();
+  }
+
+  static Message.Beacon.Far far(Peer peer, boolean suspect, Now now) {
+    return new Message.Beacon.Far(
+        peer.author(),
+        new Message.Stamp(peer.session(), peer.counter()),
+        Math.max(0, now.wallMillis() - peer.heardWallMillis()) / 1_000,
+        peer.name(),
+        peer.report().map(HealthReport::brief),
+        peer.version(),
+        peer.goodbye(),
+        suspect,
+        Distance.UNKNOWN);
+  }
+}

@@ -1,0 +1,2 @@
+/** Tracks peers, also those behind gateways. */
+package io.echofield.swarmkit.core.node.peer;

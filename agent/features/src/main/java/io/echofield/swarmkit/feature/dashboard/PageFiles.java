@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reads the files of the page from the program's jar. They contain nothing secret. */
+final class PageFiles {
+  private static final String ROOT = "/io/echofield/swarmkit/page";
+
+  /** Only one dot, before the ending, so that no other file can be reached. */
+  private static final Pattern LEGAL = Pattern.compile("(/[a-zA-Z0-9_-]+)+\\.([a-z0-9]+)");
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "js", "text/javascript; charset=utf-8",
+          "svg", "image/svg+xml",
+          "txt", "text/plain; charset=utf-8");
+
+  private PageFiles() {}
+
+  /** A file and its media type. */
+  record Found(Bytes content, String type) {}
+
+  /** Returns the file for a path such as {@code /app.js}; {@code /} is the page itself. */
+  static Optional<Found> find(String path) throws IOException {
+    String name = path.equals("/") ? "/index.html" : path;
+    var matcher = LEGAL.matcher(name);
+    String type = matcher.matches() ? TYPES.get(matcher.group(2)) : null;
+    if (type == null) {
+      return Optional.empty();
+    }
+    try (InputStream in = PageFiles.class.getResourceAsStream(ROOT + name)) {
+      return in == null
+          ? Optional.empty()
+          : Optional.of(new Found(Bytes.copyOf(in.readAllBytes()), type));
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.web.CallThreads;
+import io.echofield.swarmkit.web.HttpPort;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers browsers: the dashboard's files to everybody, and read-only documents to requests with
+ * the reader's key. The key is in a header that no other web page can send, so neither a foreign
+ * page nor a form can read anything here.
+ */
+final class PageHandler implements HttpHandler, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PageHandler.class);
+
+  static final String DOCUMENTS = "/page/";
+
+  /** Smaller answers fit into one packet, so they are not compressed. */
+  private static final int PLAIN_BYTES_MAX = 1_400;
+
+  private static final String NEWS = DOCUMENTS + "events";
+
+  /** Loads nothing from other servers, and no other page can embed this one. */
+  private static final String POLICY =
+      "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline';"
+          + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+
+  private final AgentCalls calls;
+  private final Supplier<ReaderKey> key;
+  private final SseBroadcaster news;
+
+  PageHandler(AgentCalls calls, Supplier<ReaderKey> key) {
+    this.calls = calls;
+    this.key = key;
+    this.news = new SseBroadcaster(calls);
+  }
+
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    Headers headers = exchange.getResponseHeaders();
+    headers.set("X-Content-Type-Options", "nosniff");
+    headers.set("Referrer-Policy", "no-referrer");
+    headers.set("Content-Security-Policy", POLICY);
+    headers.set("Cache-Control", "no-cache");
+    if (!exchange.getRequestMethod().equals("GET")) {
+      headers.set("Allow", "GET");
+      refuse(exchange, 405, "this page is read-only", "echofield help");
+    } else if (!path.startsWith(DOCUMENTS)) {
+      file(exchange, path);
+    } else if (!mayRead(exchange)) {
+      refuse(exchange, 401, "the reader's key is missing or an old one", "echofield open");
+    } else if (path.equals(NEWS)) {
+      news(exchange);
+    } else {
+      document(exchange, path.substring(DOCUMENTS.length()));
+    }
+  }
+
+  /** Returns whether a request has the reader's key. */
+  boolean mayRead(HttpExchange exchange) {
+    return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
+        .filter(key.get()::matches)
+        .isPresent();
+  }
+
+  private static void file(HttpExchange exchange, String path) throws IOException {
+    Optional<PageFiles.Found> found = PageFiles.find(path);
+    if (found.isEmpty()) {
+      refuse(exchange, 404, "there is nothing at this address", "echofield open");
+      return;
+    }
+    answer(exchange, 200, found.get().type(), found.get().content().toArray());
+  }
+
+  private void document(HttpExchange exchange, String verb) throws IOException {
+    if (!ReadingCalls.isReadable(verb)) {
+      refuse(exchange, 404, "the page has no document " + verb, "");
+      return;
+    }
+    ApiAnswer answer;
+    try {
+      String query = exchange.getRequestURI().getRawQuery();
+      Map<String, Object> arguments = ReadingCalls.arguments(verb, query);
+      answer = CallThreads.work(() -> calls.call(verb, arguments));
+    } catch (IllegalArgumentException e) {
+      answer = ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
+    } catch (RuntimeException e) {
+      LOG.error("page={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
+      answer = ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
+    }
+    answer(exchange, answer.isError() ? 400 : 200, answer);
+  }
+
+  static void refuse(HttpExchange exchange, int status, String error, String next)
+      throws IOException {
+    answer(exchange, status, ApiAnswer.error(Exit.DENIED, error, next));
+  }
+
+  private static void answer(HttpExchange exchange, int status, ApiAnswer answer)
+      throws IOException {
+    answer(exchange, status, "application/json", JSON.std.asBytes(answer.document()));
+  }
+
+  static void answer(HttpExchange exchange, int status, String type, byte[] content)
+      throws IOException {
+    try (exchange) {
+      Headers headers = exchange.getResponseHeaders();
+      headers.set("Content-Type", type);
+      byte[] sent = content;
+      if (content.length > PLAIN_BYTES_MAX && takesGzip(exchange)) {
+        headers.set("Content-Encoding", "gzip");
+        headers.set("Vary", "Accept-Encoding");
+        sent = gzip(content);
+      }
+      HttpPort.send(exchange, status, sent);
+    }
+  }
+
+  private static boolean takesGzip(HttpExchange exchange) {
+    return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Accept-Encoding"))
+        .filter(said -> said.contains("gzip"))
+        .isPresent();
+  }
+
+  private static byte[] gzip(byte[] content) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(content.length / 3);
+    try (GZIPOutputStream packed = new GZIPOutputStream(bytes)) {
+      packed.write(content);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Answers in Prometheus' text format, if the agent has metrics. */
+  void metrics(HttpExchange exchange) throws IOException {
+    ApiAnswer answer = CallThreads.work(() -> calls.call("metrics", Map.of()));
+    try {
+      byte[] text = answer.text("text").getBytes(StandardCharsets.UTF_8);
+      answer(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", text);
+    } catch (NoSuchElementException e) {
+      refuse(exchange, 503, e.getMessage(), "");
+    }
+  }
+
+  /** Continues on its own thread, since it lasts as long as the dashboard is open. */
+  private void news(HttpExchange exchange) throws IOException {
+    Optional<SseBroadcaster.Reader> reader = news.admit();
+    if (reader.isEmpty()) {
+      exchange.getResponseHeaders().set("Retry-After", "10");
+      refuse(
+          exchange,
+          503,
+          SseBroadcaster.READERS_MAX + " pages are open already",
+          "close one of them");
+      return;
+    }
+    long last = last(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
+    exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+    // nginx and others that read this header then pass each event on at once.
+    exchange.getResponseHeaders().set("X-Accel-Buffering", "no");
+    Daemons.start("page-news", () -> sendNews(reader.get(), exchange, last));
+  }
+
+  private void sendNews(SseBroadcaster.Reader reader, HttpExchange exchange, long last) {
+    try (exchange;
+        OutputStream out = open(exchange)) {
+      news.send(reader, out, last);
+    } catch (IOException e) {
+      // the dashboard was closed
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.warn("page=events state=ended reason=\"{}\"", e.toString());
+    } finally {
+      news.leave(reader);
+    }
+  }
+
+  private static OutputStream open(HttpExchange exchange) throws IOException {
+    exchange.sendResponseHeaders(200, 0);
+    return exchange.getResponseBody();
+  }
+
+  private static long last(String header) {
+    return header != null && header.matches("[0-9]{1,18}") ? Long.parseLong(header) : -1;
+  }
+
+  @Override
+  public void close() {
+    news.close();
+  }
+}

@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.text.Texts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Describes when another node was away, and which of its history this node lacks.
+ *
+ * @param name of the other node
+ * @param command what a person types to fetch the period over a metered link
+ */
+public record CopyReport(HistoryCopy copy, String name, String command) {
+  /** What the summaries of a day need on a link, with some 30 readings; see ExcerptTest. */
+  static final long DAY_BYTES = 37_000;
+
+  /** Shorter times are not worth a line: the newest minute is nearly always missing. */
+  private static final long MISSING_MILLIS_MIN = TimeUnit.MINUTES.toMillis(1);
+
+  /**
+   * Adds to a document whether anything of a period is {@code known}, and the lists {@code away}
+   * and {@code missing}, newest first.
+   *
+   * @param why why the time that the other node still has was not fetched
+   */
+  public void add(long spanMillis, long nowMillis, HistoryGap why, Map<String, Object> document)
+      throws IOException {
+    Window period = new Window(nowMillis - spanMillis, nowMillis);
+    Optional<Long> first = copy.firstMillis();
+    document.put("known", first.isPresent() && !copy.missing(period).equals(List.of(period)));
+    List<Object> away = new ArrayList<>();
+    copy.absences().stream().filter(period::overlaps).forEach(each -> away.add(0, row(each)));
+    document.put("away", away);
+
+    long keptFrom = Math.max(period.from(), nowMillis - HistoryExchange.KEPT_MILLIS);
+    List<Window> lacking = copy.missing(new Window(keptFrom, nowMillis));
+    // Before its first summary the other node has nothing, as far as it has answered.
+    long emptyUntil =
+        Math.min(first.orElse(nowMillis), lacking.isEmpty() ? nowMillis : lacking.get(0).from());
+    List<Window> gone = new ArrayList<>(List.of(new Window(period.from(), emptyUntil)));
+    gone.addAll(copy.missing(new Window(Math.max(period.from(), emptyUntil), keptFrom)));
+    List<Object> rows = new ArrayList<>();
+    add(rows, gone, HistoryGap.NOT_KEPT);
+    add(rows, lacking, why);
+    document.put("missing", rows);
+  }
+
+  private void add(List<Object> rows, List<Window> missing, HistoryGap why) {
+    long bytes = missing.stream().mapToLong(CopyReport::bytes).sum();
+    for (Window window : missing) {
+      if (window.until() - window.from() >= MISSING_MILLIS_MIN) {
+        Map<String, Object> row = row(window);
+        row.put("code", why.word());
+        row.put("why", why.sentence(name));
+        if (why == HistoryGap.METERED) {
+          String cost =
+              Texts.format(
+                  " Each day costs up to about 37 kB; --since asks for fewer. To fetch up to %d kB:",
+                  bytes / 1_000);
+          row.put("why", why.sentence(name) + cost);
+          row.put("bytes", bytes(window));
+          row.put("command", command);
+        }
+        rows.add(0, row);
+      }
+    }
+  }
+
+  /** A request begins up to 75 minutes before the missing time. */
+  private static long bytes(Window missing) {
+    long minutes = TimeUnit.MILLISECONDS.toMinutes(missing.until() - missing.from()) + 75;
+    return DAY_BYTES * minutes / TimeUnit.DAYS.toMinutes(1);
+  }
+
+  private static Map<String, Object> row(Window window) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    Period.putTime(row, "from", window.from());
+    Period.putTime(row, "to", window.until());
+    row.put("seconds", (window.until() - window.from()) / 1_000);
+    return row;
+  }
+}

@@ -1,0 +1,136 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.time.WallTime;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** All summaries of a node that begin in a period, encoded, by the clock of a node that asked. */
+record Excerpt(Window window, Bytes summaries) {
+  /** Clocks that differ by less count as equal, because a request may take that long. */
+  static final long CLOCK_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+  /** Largest content of an excerpt when it is inflated. */
+  private static final int INFLATED_BYTES_MAX = 131_072;
+
+  /** Two days of ten minutes each. */
+  private static final int SUMMARIES_MAX = 288;
+
+  private static final long MINUTE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+  private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  /**
+   * Returns the newest part of a period of this node's own history.
+   *
+   * @param clockMillis the present time by the asking node's clock
+   * @param bytesMax the excerpt is larger only if it has a single summary
+   */
+  static Excerpt of(
+      HealthHistory history, Window asked, long clockMillis, long nowMillis, int bytesMax)
+      throws IOException {
+    List<Sample> found = history.read(() -> newest(history, asked, clockMillis, nowMillis));
+    int count = Math.min(found.size(), SUMMARIES_MAX);
+    while (true) {
+      long from = count == found.size() ? asked.from() : cut(found, found.size() - count);
+      // The period shrinks to a second at most, so that each answer is progress.
+      Window window = new Window(Math.min(from, asked.until() - 1_000), asked.until());
+      List<Sample> part = found.subList(found.size() - count, found.size());
+      part = part.stream().filter(sample -> window.has(sample.fromMillis())).toList();
+      Excerpt excerpt = new Excerpt(window, Bytes.copyOf(SampleCodec.encoded(part)));
+      int size = excerpt.summaries.size();
+      if (count == 0 || ((size <= bytesMax || count == 1) && excerpt.isValid())) {
+        return excerpt;
+      }
+      count =
+          (int)
+              Math.min(count - 1L, Math.max(1, count * 9L * Math.min(size, bytesMax) / 10 / size));
+    }
+  }
+
+  /**
+   * Returns the second from which an excerpt has the summaries from an index on. It must not claim
+   * the time before the first of them, which the summary before covers.
+   */
+  private static long cut(List<Sample> found, int index) {
+    long after = found.get(index - 1).fromMillis() + 1_000;
+    long first = index < found.size() ? found.get(index).fromMillis() : after;
+    return Math.max(after, first) / 1_000 * 1_000;
+  }
+
+  /** Returns the newest summaries of a period, and one more than an excerpt can have. */
+  private static List<Sample> newest(
+      HealthHistory history, Window asked, long clockMillis, long nowMillis) throws IOException {
+    long ahead = clockMillis - nowMillis;
+    long shift =
+        Math.abs(ahead) < CLOCK_MILLIS
+            ? 0
+            : Math.round(ahead / (double) MINUTE_MILLIS) * MINUTE_MILLIS;
+    boolean set = WallTime.isPossible(nowMillis);
+    SampleTimes times = new SampleTimes();
+    history.forEachSummary(times::learn);
+    List<Sample> found = new ArrayList<>();
+    history.forEachSummary(
+        sample -> {
+          // A clock that is not set says nothing about the times of earlier processes.
+          boolean unset = !set && history.isOfThisProcess(sample);
+          long from = unset ? sample.fromMillis() : times.from(sample);
+          long moved = from + (set || unset ? shift : 0);
+          if (from != SampleTimes.UNKNOWN && asked.has(moved) && isValid(sample)) {
+            found.add(sample.at(moved));
+            found.sort(Comparator.comparingLong(Sample::fromMillis));
+            found.subList(0, Math.max(0, found.size() - SUMMARIES_MAX - 1)).clear();
+          }
+        });
+    return found;
+  }
+
+  /**
+   * Returns the summaries, oldest first.
+   *
+   * @throws IOException if they break a limit, or are something else
+   */
+  List<Sample> samples() throws IOException {
+    List<Sample> samples = SampleCodec.decoded(summaries.toArray(), INFLATED_BYTES_MAX);
+    long before = window.from();
+    for (Sample sample : samples) {
+      if (sample.fromMillis() < before || !window.has(sample.fromMillis()) || !isValid(sample)) {
+        throw new IOException("not a summary of this period");
+      }
+      before = sample.fromMillis();
+    }
+    return samples;
+  }
+
+  boolean isValid() {
+    try {
+      return summaries.size() <= HistoryMessenger.SUMMARIES_BYTES_MAX
+          && samples().size() <= SUMMARIES_MAX;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean isValid(Sample sample) {
+    return isShort(sample.toMillis() - sample.fromMillis())
+        && sample.spans().size() <= Sample.SPANS_MAX
+        && sample.spans().stream().allMatch(Excerpt::isValid)
+        && sample.reasons().values().stream()
+            .allMatch(reason -> reason.length() <= Sample.REASON_CHARACTERS_MAX);
+  }
+
+  private static boolean isValid(ReadingSummary span) {
+    return Reading.isLegalName(span.name())
+        && span.looks() > 0
+        && isShort(span.badFromMillis())
+        && isShort(span.badToMillis());
+  }
+
+  /** Negative if the clock was set back. */
+  private static boolean isShort(long millis) {
+    return -HOUR_MILLIS <= millis && millis <= HOUR_MILLIS;
+  }
+}

@@ -1,0 +1,228 @@
+package io.echofield.swarmkit.feature.history;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Stores the summaries that another node has sent, in a folder named by its key ID.
+ *
+ * <p>Each excerpt is a file {@code part-FROM-UNTIL}, which appears complete or not at all. So the
+ * names say which time is known, also after a crash. Empty files {@code away-FROM-UNTIL} say when
+ * the node was out of contact, and {@code wanted} that its history is still to be fetched. Any
+ * thread.
+ */
+public final class HistoryCopy extends SampleStore {
+  /** Of one node; the oldest excerpts are deleted first. */
+  static final int BYTES_MAX = 1 << 20;
+
+  static final int PARTS_MAX = 500;
+  static final int ABSENCES_MAX = 32;
+
+  /** A further node takes the place of the one that sent nothing for the longest time. */
+  static final int NODES_MAX = 100;
+
+  private static final String PART = "part";
+  private static final String AWAY = "away";
+  private static final String WANTED = "wanted";
+  private static final Pattern NAME = Pattern.compile("([a-z]+)-([0-9]{1,16})-([0-9]{1,16})");
+  private static final Pattern KEY = Pattern.compile("[0-9a-f]{12}");
+
+  private final Path folder;
+  private final Object lock;
+
+  /** {@code lock}: the same for all copies in {@code root}. */
+  HistoryCopy(Path root, Author of, Object lock) {
+    this.folder = root.resolve(of.bytes().hex());
+    this.lock = lock;
+  }
+
+  /** Returns the nodes whose history is still to be fetched. */
+  static List<Author> wanted(Path root) {
+    return nodes(root)
+        .filter(node -> new File(node, WANTED).exists())
+        .map(node -> new Author(Bytes.ofHex(node.getName())))
+        .toList();
+  }
+
+  /** Notes that the node was out of contact, and that its history is to be fetched. */
+  void returned(Window away) throws IOException {
+    synchronized (lock) {
+      create();
+      Files.write(folder.resolve(WANTED), new byte[0]);
+      Files.write(file(AWAY, away), new byte[0]);
+      List<Window> all = windows(AWAY);
+      for (Window old : all.subList(0, Math.max(0, all.size() - ABSENCES_MAX))) {
+        Files.delete(file(AWAY, old));
+      }
+    }
+  }
+
+  void notWanted() throws IOException {
+    Files.deleteIfExists(folder.resolve(WANTED));
+  }
+
+  /** Returns when the node was out of contact, oldest first. */
+  List<Window> absences() {
+    return windows(AWAY);
+  }
+
+  /** Returns the parts of a period about which the node has sent nothing, oldest first. */
+  List<Window> missing(Window period) {
+    List<Window> missing = new ArrayList<>();
+    long known = period.from();
+    for (Window part : windows(PART)) {
+      if (part.from() > known && part.from() < period.until()) {
+        missing.add(new Window(known, part.from()));
+      }
+      known = part.from() < period.until() ? Math.max(known, part.until()) : known;
+    }
+    if (known < period.until()) {
+      missing.add(new Window(known, period.until()));
+    }
+    return missing;
+  }
+
+  /** Stores an excerpt in place of those that it contains. */
+  void add(Excerpt excerpt) throws IOException {
+    synchronized (lock) {
+      create();
+      Path draft = folder.resolve("draft");
+      Files.write(draft, excerpt.summaries().toArray(), CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
+      Files.move(draft, file(PART, excerpt.window()), StandardCopyOption.ATOMIC_MOVE);
+      List<Window> parts = windows(PART);
+      long bytes = 0;
+      int count = 0;
+      for (int i = parts.size() - 1; i >= 0; i--) {
+        Window part = parts.get(i);
+        boolean replaced = excerpt.window().contains(part) && !part.equals(excerpt.window());
+        bytes += replaced ? 0 : Files.size(file(PART, part));
+        if (replaced || ++count > PARTS_MAX || bytes > BYTES_MAX) {
+          Files.delete(file(PART, part));
+        }
+      }
+    }
+  }
+
+  /** Deletes all excerpts if one ends after this time: the clock by which they came was wrong. */
+  void forgetIfAfter(long millis) {
+    synchronized (lock) {
+      List<Window> parts = windows(PART);
+      if (parts.stream().anyMatch(part -> part.until() > millis)) {
+        parts.forEach(part -> file(PART, part).toFile().delete());
+      }
+    }
+  }
+
+  private void create() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Comparator<File> newest = Comparator.comparingLong(File::lastModified).reversed();
+      for (File old : nodes(folder.getParent()).sorted(newest).skip(NODES_MAX - 1).toList()) {
+        for (File file : list(old).toList()) {
+          Files.delete(file.toPath());
+        }
+        Files.delete(old.toPath());
+      }
+      Files.createDirectories(folder);
+    }
+  }
+
+  @Override
+  <T> T read(Callable<T> reader) throws IOException {
+    synchronized (lock) {
+      try {
+        return reader.call();
+      } catch (IOException | RuntimeException e) {
+        throw e;
+      } catch (Exception e) {
+        throw new IOException(e);
+      }
+    }
+  }
+
+  /** Where two excerpts overlap, the later one applies: the earlier one may end in a summary. */
+  @Override
+  void forEach(Consumer<Sample> use) throws IOException {
+    List<Window> parts = windows(PART);
+    for (int i = 0; i < parts.size(); i++) {
+      long next = i + 1 < parts.size() ? parts.get(i + 1).from() : Long.MAX_VALUE;
+      samples(parts.get(i)).stream().filter(sample -> sample.fromMillis() < next).forEach(use);
+    }
+  }
+
+  /** Returns when the oldest summary begins. */
+  Optional<Long> firstMillis() throws IOException {
+    synchronized (lock) {
+      for (Window part : windows(PART)) {
+        Optional<Long> first = samples(part).stream().findFirst().map(Sample::fromMillis);
+        if (first.isPresent()) {
+          return first;
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Deletes a damaged file, so that its time is fetched again. */
+  private List<Sample> samples(Window part) throws IOException {
+    Path file = file(PART, part);
+    boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
+    Excerpt excerpt =
+        new Excerpt(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
+    try {
+      return excerpt.samples();
+    } catch (IOException e) {
+      Files.delete(file);
+      return List.of();
+    }
+  }
+
+  /** The other node may check its health less often than this one. */
+  @Override
+  long pauseMillis(long ownMillis) {
+    return Math.max(ownMillis, TimeUnit.HOURS.toMillis(1));
+  }
+
+  private Path file(String kind, Window window) {
+    return folder.resolve(kind + "-" + window.from() + "-" + window.until());
+  }
+
+  private List<Window> windows(String kind) {
+    synchronized (lock) {
+      return list(folder.toFile())
+          .map(file -> NAME.matcher(file.getName()))
+          .filter(Matcher::matches)
+          .filter(name -> name.group(1).equals(kind))
+          .map(name -> new Window(Long.parseLong(name.group(2)), Long.parseLong(name.group(3))))
+          .sorted(Comparator.comparingLong(Window::from).thenComparingLong(Window::until))
+          .toList();
+    }
+  }
+
+  private static Stream<File> nodes(Path root) {
+    return list(root.toFile()).filter(file -> KEY.matcher(file.getName()).matches());
+  }
+
+  private static Stream<File> list(File folder) {
+    return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
+  }
+}

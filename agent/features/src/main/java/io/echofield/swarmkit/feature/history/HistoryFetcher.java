@@ -1,0 +1,195 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.wire.HistoryMessage;
+import io.echofield.swarmkit.wire.HistoryMessage.Kind;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Requests what this node lacks of other nodes' histories, the newest part first, and stores the
+ * answers. It also uses answers to other nodes, and does not ask while these come. One thread.
+ */
+final class HistoryFetcher {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryFetcher.class);
+
+  /** Wait for an answer, doubled after each request in vain. Metered links may be slow. */
+  private static final long RETRY_MILLIS = 2_000;
+
+  private static final long PAID_RETRY_MILLIS = 10_000;
+
+  /** Unanswered requests in a row for a person, and after a return: 14 s, and 17 minutes. */
+  private static final int TRIES = 3;
+
+  private static final int TRIES_AFTER_RETURN = 9;
+
+  /** By then all nodes have noticed a return, so that they use the same answers. */
+  private static final long NOTICE_MILLIS = 2 * SilenceTracker.LOOK_MILLIS;
+
+  private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  // fixed
+  private final Author self;
+  private final HistoryMessenger post;
+  private final Function<Author, HistoryCopy> copies;
+  private final Consumer<Author> settled;
+
+  private final Map<Author, Wish> wishes = new LinkedHashMap<>();
+
+  /** A period that is being fetched. */
+  private static final class Wish {
+    final boolean paid;
+    final boolean afterReturn;
+    Window period;
+    long dueMono;
+    int tries;
+    int answers;
+
+    /** Completes with the reason why something is still missing; ASKING if nothing is. */
+    CompletableFuture<HistoryGap> outcome = new CompletableFuture<>();
+
+    Wish(Window period, boolean paid, boolean afterReturn, long dueMono) {
+      this.period = period;
+      this.paid = paid;
+      this.afterReturn = afterReturn;
+      this.dueMono = dueMono;
+    }
+  }
+
+  /** {@code settled}: gets the nodes that returned and are not to be asked again. */
+  HistoryFetcher(
+      Author self,
+      HistoryMessenger post,
+      Function<Author, HistoryCopy> copies,
+      Consumer<Author> settled) {
+    this.self = self;
+    this.post = post;
+    this.copies = copies;
+    this.settled = settled;
+  }
+
+  boolean wishes(Author about) {
+    return wishes.containsKey(about);
+  }
+
+  /** Fetches a period of a node that returned, unless something of it is being fetched. */
+  void afterReturn(Author about, Window period, long nowMono) {
+    long spread = NOTICE_MILLIS + 500L * wishes.size();
+    long dueMono = nowMono + NOTICE_MILLIS + ThreadLocalRandom.current().nextLong(spread);
+    wishes.putIfAbsent(about, new Wish(period, false, true, dueMono));
+  }
+
+  /** Fetches a period for a person who waits. */
+  CompletableFuture<HistoryGap> forPerson(Author about, Window period, boolean paid, long nowMono) {
+    Wish wish = wishes.get(about);
+    if (wish == null || (paid && !wish.paid)) {
+      Optional.ofNullable(wish).ifPresent(before -> before.outcome.complete(HistoryGap.ASKING));
+      wish = new Wish(period, paid, false, nowMono);
+      wishes.put(about, wish);
+    } else if (paid == wish.paid) { // what nobody pays for must not widen a paid period
+      wish.period = new Window(Math.min(period.from(), wish.period.from()), period.until());
+      if (wish.outcome.isDone() || wish.answers + wish.tries == 0) {
+        wish.outcome = wish.outcome.isDone() ? new CompletableFuture<>() : wish.outcome;
+        wish.tries = 0;
+        wish.dueMono = nowMono;
+      }
+    }
+    return wish.outcome;
+  }
+
+  /** Takes a verified reply about a node for which {@link #wishes} holds. */
+  void take(HistoryMessage reply, long nowMillis, long nowMono) {
+    Author about = reply.about();
+    Wish wish = wishes.get(about);
+    boolean mine = reply.to().equals(self);
+    if (Math.abs(reply.clockMillis() - nowMillis) >= Excerpt.CLOCK_MILLIS) {
+      return; // it is old, or its times are by another clock
+    } else if (reply.kind() != Kind.ANSWER) {
+      if (mine) {
+        end(about, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
+      }
+      return;
+    }
+    HistoryCopy copy = copies.apply(about);
+    Excerpt excerpt =
+        new Excerpt(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
+    if (copy.missing(wish.period).stream().noneMatch(excerpt.window()::overlaps)
+        || !excerpt.isValid()) {
+      return;
+    }
+    try {
+      copy.add(excerpt);
+    } catch (IOException e) {
+      LOG.info("health-history=not-kept of={} reason=\"{}\"", about, e.toString());
+      end(about, HistoryGap.DISK, true);
+      return;
+    }
+    wish.tries = 0;
+    boolean complete = copy.missing(wish.period).isEmpty();
+    long pause = RETRY_MILLIS + ThreadLocalRandom.current().nextLong(RETRY_MILLIS);
+    wish.dueMono = nowMono + (mine || complete ? 0 : pause);
+    if (++wish.answers > HistoryCopy.PARTS_MAX) {
+      end(about, HistoryGap.LIMIT, true);
+    }
+  }
+
+  /** Sends the requests that are due; returns when to call again. */
+  long pump(long nowMillis, long nowMono) {
+    for (Author about : List.copyOf(wishes.keySet())) {
+      if (wishes.get(about).dueMono <= nowMono) {
+        ask(about, wishes.get(about), nowMillis / 1_000 * 1_000, nowMono);
+      }
+    }
+    return wishes.values().stream().mapToLong(wish -> wish.dueMono).min().orElse(Long.MAX_VALUE);
+  }
+
+  private void ask(Author about, Wish wish, long nowMillis, long nowMono) {
+    HistoryCopy copy = copies.apply(about);
+    copy.forgetIfAfter(nowMillis + 2 * Excerpt.CLOCK_MILLIS);
+    List<Window> missing = copy.missing(wish.period);
+    if (missing.isEmpty()) {
+      end(about, HistoryGap.ASKING, true);
+      return;
+    } else if (wish.tries >= (wish.afterReturn ? TRIES_AFTER_RETURN : TRIES)) {
+      end(about, HistoryGap.NO_ANSWER, true);
+      return;
+    } else if (wish.tries == TRIES - 1) {
+      wish.outcome.complete(HistoryGap.NO_ANSWER);
+    }
+    Window newest = missing.get(missing.size() - 1);
+    // The summary in which the known time ends has grown since. From a full hour on, so that
+    // frequent requests replace each other's files.
+    long from = Math.max(0, newest.from() - 3 * Excerpt.CLOCK_MILLIS) / HOUR_MILLIS * HOUR_MILLIS;
+    long until = newest.until() == wish.period.until() ? nowMillis : newest.until();
+    wish.dueMono = nowMono + ((wish.paid ? PAID_RETRY_MILLIS : RETRY_MILLIS) << wish.tries++);
+    try {
+      post.request(
+              new HistoryMessage(
+                  Kind.REQUEST, about, about, wish.paid, nowMillis, from, until, Bytes.EMPTY),
+              nowMono)
+          .ifPresent(why -> end(about, HistoryGap.valueOf(why.name()), false));
+    } catch (IOException e) {
+      // The node is busy or stops: this counts as a request in vain.
+    }
+  }
+
+  /** {@code forGood}: otherwise a node that returned is asked when there is news of it. */
+  private void end(Author about, HistoryGap why, boolean forGood) {
+    Wish wish = wishes.remove(about);
+    if (wish.afterReturn && forGood) {
+      settled.accept(about);
+    }
+    wish.outcome.complete(why);
+  }
+}

@@ -1,0 +1,240 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.core.time.TokenBucket;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.wire.HistoryMessage;
+import io.echofield.swarmkit.wire.HistoryMessage.Kind;
+import io.echofield.swarmkit.wire.HistoryWire;
+import io.echofield.swarmkit.wire.HistoryWire.Part;
+import io.echofield.swarmkit.wire.HistoryWire.Signed;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Sends and receives messages about past health, answers requests for this node's own, and forwards
+ * those of others. All that others can make it send is rate-limited. One thread.
+ */
+final class HistoryMessenger {
+  /** Leaves room for the other fields of a message. */
+  static final int SUMMARIES_BYTES_MAX = HistoryWire.MESSAGE_BYTES_MAX - 256;
+
+  /** What others can make this node send: on metered links in a day, on others in an hour. */
+  static final int METERED_BYTES_MAX = 1_000_000;
+
+  static final int FREE_BYTES_MAX = 4_000_000;
+
+  /** An answer is short, because a lost frame loses all of it. */
+  private static final int ANSWER_BYTES = 16_384;
+
+  private static final int ANSWER_FRAMES = 32;
+
+  /** Reading the history counts like sending this much, so that empty answers are limited too. */
+  private static final int READ_BYTES = 2_048;
+
+  /** For this long an answer is in transit to all that ask on its link. */
+  private static final long ANSWERED_MILLIS = 1_500;
+
+  /** Senders whose messages are incomplete; the oldest one is dropped and requested again. */
+  private static final int INCOMPLETE_MAX = 16;
+
+  private static final long QUERY_SECONDS = 5;
+
+  // fixed
+  private final Author self;
+  private final HistoryWire wire;
+  private final NodeDriver driver;
+  private final HealthHistory history;
+
+  // what others may still cause
+  private final TokenBucket checks = new TokenBucket(256, 16);
+  private final TokenBucket free = new TokenBucket(FREE_BYTES_MAX, FREE_BYTES_MAX / 3_600);
+  private final TokenBucket metered =
+      new TokenBucket(METERED_BYTES_MAX, METERED_BYTES_MAX / 86_400);
+  private final TokenBucket excuses = new TokenBucket(4_096, 1);
+
+  private final Map<Author, Bytes> incomplete = new LinkedHashMap<>();
+  private final Map<LinkName, Answered> answered = new LinkedHashMap<>();
+
+  private record Answered(HistoryMessage answer, long atMono) {}
+
+  HistoryMessenger(Author self, HistoryWire wire, NodeDriver driver, HealthHistory history) {
+    this.self = self;
+    this.wire = wire;
+    this.driver = driver;
+    this.history = history;
+  }
+
+  /**
+   * Takes a frame, and answers or forwards the message that it completes.
+   *
+   * @param wished whether this node waits for the history of a node
+   * @return a verified reply about such a node, whoever asked for it
+   */
+  Optional<HistoryMessage> take(LinkName link, Bytes frame, Predicate<Author> wished, long nowMono)
+      throws IOException {
+    if (!(wire.part(frame) instanceof Decoded.Accepted<Part> part)
+        || !(join(part.value()).map(wire::decode).orElse(null)
+            instanceof Decoded.Accepted<Signed> decoded)) {
+      return Optional.empty();
+    }
+    Signed signed = decoded.value();
+    HistoryMessage message = signed.message();
+    boolean mine = part.value().next().equals(self);
+    boolean request = message.kind() == Kind.REQUEST;
+    boolean news = !request && wished.test(message.about());
+    if (!(mine || news) || !isOfMember(signed, nowMono)) {
+      return Optional.empty();
+    }
+    if (mine && request) {
+      Route back = query(node -> Route.back(signed.author(), link, part.value().sender(), node));
+      Optional<Kind> refusal =
+          message.to().equals(self)
+              ? answer(message, signed.author(), back, nowMono)
+              : pass(signed, part.value().hops() + 1, nowMono);
+      refusal.ifPresent(why -> refuse(message, signed.author(), back, why, nowMono));
+    } else if (mine && !message.to().equals(self)) {
+      Optional<Kind> unused = pass(signed, part.value().hops() + 1, nowMono);
+    }
+    return Optional.of(message).filter(reply -> news);
+  }
+
+  /** Returns the message that a part completes. Parts must arrive in their order. */
+  private Optional<Bytes> join(Part part) {
+    Bytes before =
+        part.offset() == 0 ? Bytes.EMPTY : incomplete.getOrDefault(part.sender(), Bytes.EMPTY);
+    if (before.size() != part.offset()) {
+      return Optional.empty();
+    }
+    Bytes all = before.concat(part.bytes());
+    incomplete.remove(part.sender());
+    if (all.size() == part.total()) {
+      return Optional.of(all);
+    }
+    incomplete.put(part.sender(), all);
+    if (incomplete.size() > INCOMPLETE_MAX) {
+      incomplete.remove(incomplete.keySet().iterator().next());
+    }
+    return Optional.empty();
+  }
+
+  private boolean isOfMember(Signed signed, long nowMono) throws IOException {
+    Author author = signed.author();
+    return !author.equals(self)
+        && checks.take(1, nowMono)
+        && wire.isValid(signed)
+        && query(
+            node ->
+                node.roster().open()
+                    || node.roster()
+                        .member(author)
+                        .filter(member -> member.publicKey().equals(signed.publicKey()))
+                        .isPresent());
+  }
+
+  /** Forwards a message; returns why it cannot, if so. */
+  private Optional<Kind> pass(Signed signed, int hops, long nowMono) throws IOException {
+    return hops > HistoryWire.HOPS_MAX
+        ? Optional.of(Kind.UNREACHABLE)
+        : send(signed.message(), signed.bytes(), hops, nowMono);
+  }
+
+  /** Answers a request; returns a refusal if the asking node is to get one. */
+  private Optional<Kind> answer(HistoryMessage request, Author asker, Route route, long nowMono)
+      throws IOException {
+    if (route.refusal(request.paid()).isPresent()) {
+      return Optional.empty();
+    }
+    Hop hop = route.hop().orElseThrow();
+    answered.values().removeIf(last -> nowMono - last.atMono() > ANSWERED_MILLIS);
+    if (answered.containsKey(hop.link()) && serves(answered.get(hop.link()).answer(), request)) {
+      return Optional.empty();
+    }
+    if (free.take(READ_BYTES, nowMono)) {
+      Excerpt excerpt =
+          Excerpt.of(
+              history,
+              new Window(request.fromMillis(), request.untilMillis()),
+              request.clockMillis(),
+              System.currentTimeMillis(),
+              Math.min(ANSWER_BYTES, ANSWER_FRAMES * hop.frameBytesMax()));
+      HistoryMessage answer =
+          request.reply(Kind.ANSWER, asker, excerpt.window().from(), excerpt.summaries());
+      if (send(wire.sign(answer), hop, 0, budget(hop), nowMono)) {
+        answered.put(hop.link(), new Answered(answer, nowMono));
+        return Optional.empty();
+      }
+    }
+    return Optional.of(Kind.LIMIT);
+  }
+
+  /** Whether an answer has the newest part of what a request asks for. */
+  private static boolean serves(HistoryMessage answer, HistoryMessage request) {
+    return Math.abs(answer.clockMillis() - request.clockMillis()) < Excerpt.CLOCK_MILLIS
+        && answer.fromMillis() < request.untilMillis()
+        && request.untilMillis() < answer.untilMillis() + Excerpt.CLOCK_MILLIS;
+  }
+
+  private void refuse(HistoryMessage request, Author asker, Route route, Kind why, long nowMono) {
+    if (route.refusal(request.paid()).isEmpty()) {
+      Hop hop = route.hop().orElseThrow();
+      Bytes refusal = wire.sign(request.reply(why, asker, request.fromMillis(), Bytes.EMPTY));
+      boolean unused = send(refusal, hop, 0, why == Kind.LIMIT ? excuses : budget(hop), nowMono);
+    }
+  }
+
+  /** Sends a request of this node; returns why it cannot, if so. */
+  Optional<Kind> request(HistoryMessage request, long nowMono) throws IOException {
+    return send(request, wire.sign(request), 0, nowMono);
+  }
+
+  private Optional<Kind> send(HistoryMessage message, Bytes signed, int hops, long nowMono)
+      throws IOException {
+    Route route = query(node -> Route.to(message.to(), node));
+    Optional<Kind> refusal = route.refusal(message.paid());
+    if (refusal.isPresent()) {
+      return refusal;
+    }
+    Hop hop = route.hop().orElseThrow();
+    return send(signed, hop, hops, budget(hop), nowMono)
+        ? Optional.empty()
+        : Optional.of(Kind.LIMIT);
+  }
+
+  private boolean send(Bytes message, Hop hop, int hops, TokenBucket budget, long nowMono) {
+    List<Bytes> frames = wire.frames(message, hop.next(), hops, hop.frameBytesMax());
+    boolean allowed = budget.take(frames.stream().mapToInt(Bytes::size).sum(), nowMono);
+    if (allowed) {
+      driver.post(hop.link(), hop.channel(), frames);
+    }
+    return allowed;
+  }
+
+  private TokenBucket budget(Hop hop) {
+    return hop.cost() == Hop.Cost.NONE ? free : metered;
+  }
+
+  private <T> T query(Function<SwarmNode, T> question) throws IOException {
+    try {
+      return driver.query(question).get(QUERY_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("the node does not answer", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+}

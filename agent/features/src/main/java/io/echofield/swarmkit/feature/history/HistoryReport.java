@@ -1,0 +1,117 @@
+package io.echofield.swarmkit.feature.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Builds documents from a health history. */
+public final class HistoryReport {
+  private static final int PERIODS_MAX = 200;
+
+  private final SampleStore history;
+  private final boolean live;
+  private final long nowMillis;
+  private final long gapMillis;
+
+  /**
+   * Reads a history at a given time.
+   *
+   * @param live whether the node is running, so that present problems continue
+   * @param gapMillis a longer time without a cycle is an absence of the node
+   */
+  public HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
+    this.history = history;
+    this.live = live;
+    this.nowMillis = nowMillis;
+    this.gapMillis = gapMillis;
+  }
+
+  /** Adds the problems within a period to a document, newest first. */
+  public void periods(long spanMillis, Map<String, Object> document) throws IOException {
+    List<Object> rows = new ArrayList<>();
+    document.put("periods", rows);
+    Periods periods =
+        history.read(
+            () -> {
+              SampleTimes times = new SampleTimes();
+              history.forEach(times::learn);
+              Periods found =
+                  new Periods(
+                      times,
+                      nowMillis - spanMillis,
+                      gapMillis,
+                      history.pauseMillis(gapMillis),
+                      PERIODS_MAX);
+              history.forEach(found::add);
+              return found;
+            });
+    periods.all(live, nowMillis).forEach(period -> rows.add(period.document()));
+    if (periods.leftOut() > 0) {
+      document.put("left_out", periods.leftOut());
+    }
+  }
+
+  /** Returns since when each unwell reading has been so, by name, as RFC 3339 times. */
+  public SortedMap<String, String> lasting(long spanMillis) throws IOException {
+    SortedMap<String, String> since = new TreeMap<>();
+    Map<String, Object> document = new LinkedHashMap<>();
+    periods(spanMillis, document);
+    for (Object each : (List<?>) document.get("periods")) {
+      Map<?, ?> period = (Map<?, ?>) each;
+      if (Boolean.TRUE.equals(period.get("lasting")) && period.get("from") != null) {
+        since.put(String.valueOf(period.get("reading")), period.get("from").toString());
+      }
+    }
+    return since;
+  }
+
+  /** The readings of a history. */
+  private static final class Known {
+    final SampleTimes times = new SampleTimes();
+    final SortedSet<String> names = new TreeSet<>();
+    long first = Long.MAX_VALUE;
+
+    void learnNames(Sample sample, String name, long sinceMillis) {
+      for (ReadingSummary span : sample.spans()) {
+        names.add(span.name());
+        long from = times.from(sample);
+        if (span.name().equals(name)
+            && from != SampleTimes.UNKNOWN
+            && times.to(sample) >= sinceMillis) {
+          first = Math.min(first, Math.max(from, sinceMillis));
+        }
+      }
+    }
+  }
+
+  /**
+   * Adds the values of one reading over a period to a document, oldest first.
+   *
+   * @return the names of all readings, if this one is not among them
+   */
+  public Optional<SortedSet<String>> points(
+      String name, long spanMillis, int pointsMax, Map<String, Object> document)
+      throws IOException {
+    Known known = new Known();
+    List<Map<String, Object>> rows =
+        history.read(
+            () -> {
+              history.forEach(known.times::learn);
+              history.forEach(sample -> known.learnNames(sample, name, nowMillis - spanMillis));
+              long from = Math.min(known.first, nowMillis);
+              Points points = new Points(known.times, name, from, nowMillis, pointsMax);
+              history.forEach(points::add);
+              return points.documents();
+            });
+    document.put("reading", name);
+    document.put("points", rows);
+    return known.names.contains(name) ? Optional.empty() : Optional.of(known.names);
+  }
+}

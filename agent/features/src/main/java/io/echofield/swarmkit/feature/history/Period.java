@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Map;
+
+/** A period in which one reading was not ok, or no cycle ended. Grows while it lasts. */
+final class Period {
+  /** Replaces the state if the node did not run, or hung. */
+  static final String ABSENT = "absent";
+
+  private final String name;
+  private final long from;
+  private long to;
+  private HealthState state = HealthState.OK;
+  private long milli;
+  private String why = "";
+  private boolean lasting;
+
+  Period(String name, long from, long to) {
+    this.name = name;
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Extends the period: the reading was still not ok at this time. */
+  void grow(ReadingSummary span, String reason, long until) {
+    to = until;
+    if (span.state().compareTo(state) > 0) {
+      state = span.state();
+      milli = span.mean();
+      why = reason;
+    } else if (why.isEmpty()) {
+      why = reason;
+    }
+  }
+
+  /** Ends the period: the reading was ok again at this time. */
+  void end(long until) {
+    to = until;
+  }
+
+  void last() {
+    lasting = true;
+  }
+
+  boolean endsBefore(long millis) {
+    return !lasting && to != SampleTimes.UNKNOWN && to < millis;
+  }
+
+  Map<String, Object> document() {
+    Row document = new Row();
+    putTime(document, "from", from);
+    if (!lasting) {
+      putTime(document, "to", to);
+    }
+    if (from != SampleTimes.UNKNOWN && to != SampleTimes.UNKNOWN) {
+      document.put("seconds", Math.max(0, to - from) / 1_000);
+    }
+    document.put("lasting", lasting);
+    if (state == HealthState.OK) {
+      document.put("state", ABSENT);
+    } else {
+      document.put("reading", name);
+      document.put("state", state.word());
+      document.put("value", new BigDecimal(Reading.decimal(milli)));
+    }
+    return document.withSaid("why", why);
+  }
+
+  static void putTime(Map<String, Object> document, String name, long millis) {
+    if (millis != SampleTimes.UNKNOWN) {
+      document.put(name, Instant.ofEpochMilli(millis).toString());
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.health.Reading;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Summarises one reading in a limited number of equal steps. Takes samples in their order. */
+final class Points {
+  private final SampleTimes times;
+  private final String name;
+  private final long fromMillis;
+  private final long stepMillis;
+  private final int max;
+  private final List<Point> points = new ArrayList<>();
+
+  private static final class Point {
+    final long place;
+    final long from;
+    long to;
+    ReadingSummary span;
+
+    Point(long place, long from, long to, ReadingSummary span) {
+      this.place = place;
+      this.from = from;
+      this.to = to;
+      this.span = span;
+    }
+  }
+
+  Points(SampleTimes times, String name, long fromMillis, long toMillis, int max) {
+    this.times = times;
+    this.name = name;
+    this.fromMillis = fromMillis;
+    this.stepMillis = Math.max(1, (toMillis - fromMillis) / max + 1);
+    this.max = max;
+  }
+
+  void add(Sample sample) {
+    long to = times.to(sample);
+    if (to != SampleTimes.UNKNOWN && to < fromMillis) {
+      return;
+    }
+    sample.spans().stream()
+        .filter(span -> span.name().equals(name))
+        .forEach(span -> add(span, times.from(sample), to));
+  }
+
+  private void add(ReadingSummary span, long from, long to) {
+    long place = to == SampleTimes.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
+    Point last = points.isEmpty() ? null : points.get(points.size() - 1);
+    // A clock that was set back starts new steps, but only a limited number.
+    if (last == null || (last.place != place && points.size() < 2 * max)) {
+      points.add(new Point(place, from, to, span));
+    } else {
+      last.span = last.span.and(span, 0);
+      last.to = to;
+    }
+  }
+
+  List<Map<String, Object>> documents() {
+    List<Map<String, Object>> documents = new ArrayList<>();
+    for (Point point : points) {
+      Map<String, Object> document = new LinkedHashMap<>();
+      Period.putTime(document, "from", point.from);
+      Period.putTime(document, "to", point.to);
+      document.put("low", decimal(point.span.low()));
+      document.put("mean", decimal(point.span.mean()));
+      document.put("high", decimal(point.span.high()));
+      document.put("state", point.span.state().word());
+      document.put("looks", point.span.looks());
+      documents.add(document);
+    }
+    return documents;
+  }
+
+  private static BigDecimal decimal(long milli) {
+    return new BigDecimal(Reading.decimal(milli));
+  }
+}

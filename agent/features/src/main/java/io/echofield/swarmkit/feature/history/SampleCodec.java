@@ -1,0 +1,220 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.health.HealthState;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
+
+/**
+ * Encodes several samples as bytes: each text once, numbers as differences from the previous
+ * sample, all of it deflated.
+ */
+final class SampleCodec {
+  /** Version of this format; any change needs a new one. */
+  static final int VERSION = 1;
+
+  private static final int FLAT = 4;
+
+  /** States in the order of their numbers on disk. */
+  private static final List<HealthState> STATES =
+      List.of(HealthState.OK, HealthState.DEGRADED, HealthState.CRITICAL, HealthState.OFFLINE);
+
+  /** More elements than any node writes in one block. */
+  private static final int COUNT_MAX = 1 << 20;
+
+  /** More than the cycles that wait for a failing disk, with all readings. */
+  private static final int INFLATED_BYTES_MAX = 64 << 20;
+
+  private static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
+
+  private SampleCodec() {}
+
+  static byte[] encoded(List<Sample> samples) throws IOException {
+    Map<String, Integer> texts = new LinkedHashMap<>();
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(body);
+    SortedMap<String, Long> means = new TreeMap<>();
+    Sample before = NONE;
+    for (Sample sample : samples) {
+      signed(out, sample.first() - before.number());
+      signed(out, sample.number() - sample.first());
+      signed(out, sample.run() - before.run());
+      signed(out, sample.fromMillis() - before.fromMillis());
+      signed(out, sample.toMillis() - sample.fromMillis());
+      signed(out, sample.monoMillis() - before.monoMillis());
+      number(out, sample.spans().size());
+      for (ReadingSummary span : sample.spans()) {
+        span(out, span, index(texts, span.name()), means.getOrDefault(span.name(), 0L));
+        means.put(span.name(), span.mean());
+      }
+      number(out, sample.reasons().size());
+      for (Map.Entry<String, String> reason : sample.reasons().entrySet()) {
+        number(out, index(texts, reason.getKey()));
+        number(out, index(texts, reason.getValue()));
+      }
+      before = sample;
+    }
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
+    try (DataOutputStream packed = new DataOutputStream(new DeflaterOutputStream(all, deflater))) {
+      number(packed, texts.size());
+      for (String text : texts.keySet()) {
+        packed.writeUTF(text);
+      }
+      number(packed, samples.size());
+      body.writeTo(packed);
+    } finally {
+      deflater.end();
+    }
+    return all.toByteArray();
+  }
+
+  private static void span(DataOutputStream out, ReadingSummary span, int name, long before)
+      throws IOException {
+    boolean flat = span.low() == span.high() && span.looks() == 1;
+    number(out, name);
+    out.writeByte(STATES.indexOf(span.state()) | (flat ? FLAT : 0));
+    signed(out, span.mean() - before);
+    if (!flat) {
+      signed(out, span.mean() - span.low());
+      signed(out, span.high() - span.mean());
+      number(out, span.looks());
+      if (span.isBad()) {
+        signed(out, span.badFromMillis());
+        signed(out, span.badToMillis());
+      }
+    }
+  }
+
+  /**
+   * Reads the result of {@link #encoded}.
+   *
+   * @throws IOException if it is something else
+   */
+  static List<Sample> decoded(byte[] bytes) throws IOException {
+    return decoded(bytes, INFLATED_BYTES_MAX);
+  }
+
+  /** The same, if the content ends within so many bytes when it is inflated. */
+  static List<Sample> decoded(byte[] bytes, int inflatedBytesMax) throws IOException {
+    Inflater inflater = new Inflater(true);
+    try (InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater)) {
+      DataInputStream in =
+          new DataInputStream(new ByteArrayInputStream(packed.readNBytes(inflatedBytesMax)));
+      String[] texts = new String[count(in)];
+      for (int i = 0; i < texts.length; i++) {
+        texts[i] = in.readUTF();
+      }
+      int count = count(in);
+      List<Sample> samples = new ArrayList<>();
+      SortedMap<String, Long> means = new TreeMap<>();
+      Sample before = NONE;
+      for (int i = 0; i < count; i++) {
+        before = sample(in, texts, means, before);
+        samples.add(before);
+      }
+      return samples;
+    } catch (IndexOutOfBoundsException e) {
+      throw new IOException("not a health history", e);
+    } finally {
+      inflater.end();
+    }
+  }
+
+  private static Sample sample(
+      DataInputStream in, String[] texts, SortedMap<String, Long> means, Sample before)
+      throws IOException {
+    long first = before.number() + signed(in);
+    long number = first + signed(in);
+    long run = before.run() + signed(in);
+    long from = before.fromMillis() + signed(in);
+    long to = from + signed(in);
+    long mono = before.monoMillis() + signed(in);
+    int count = count(in);
+    List<ReadingSummary> spans = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      String name = texts[count(in)];
+      ReadingSummary span = span(in, name, means.getOrDefault(name, 0L));
+      means.put(name, span.mean());
+      spans.add(span);
+    }
+    SortedMap<String, String> reasons = new TreeMap<>();
+    int reasonCount = count(in);
+    for (int i = 0; i < reasonCount; i++) {
+      reasons.put(texts[count(in)], texts[count(in)]);
+    }
+    return new Sample(first, number, run, from, to, mono, spans, reasons);
+  }
+
+  private static ReadingSummary span(DataInputStream in, String name, long before)
+      throws IOException {
+    int flags = in.readUnsignedByte();
+    HealthState state = STATES.get(flags & 3);
+    long mean = before + signed(in);
+    if ((flags & FLAT) != 0) {
+      return new ReadingSummary(name, mean, mean, mean, 1, state, 0, 0);
+    }
+    long low = mean - signed(in);
+    long high = mean + signed(in);
+    int looks = count(in);
+    boolean bad = state != HealthState.OK;
+    return new ReadingSummary(
+        name, low, mean, high, looks, state, bad ? signed(in) : 0, bad ? signed(in) : 0);
+  }
+
+  private static int index(Map<String, Integer> texts, String text) {
+    Integer known = texts.putIfAbsent(text, texts.size());
+    return known == null ? texts.size() - 1 : known;
+  }
+
+  private static void signed(DataOutputStream out, long value) throws IOException {
+    number(out, (value << 1) ^ (value >> 63));
+  }
+
+  private static long signed(DataInputStream in) throws IOException {
+    long value = number(in);
+    return (value >>> 1) ^ -(value & 1);
+  }
+
+  private static void number(DataOutputStream out, long value) throws IOException {
+    long rest = value;
+    while ((rest & ~0x7FL) != 0) {
+      out.writeByte((int) (rest & 0x7F) | 0x80);
+      rest >>>= 7;
+    }
+    out.writeByte((int) rest);
+  }
+
+  private static long number(DataInputStream in) throws IOException {
+    long value = 0;
+    for (int shift = 0; shift < 64; shift += 7) {
+      int next = in.readUnsignedByte();
+      value |= (long) (next & 0x7F) << shift;
+      if (next < 0x80) {
+        return value;
+      }
+    }
+    throw new IOException("a number without end");
+  }
+
+  private static int count(DataInputStream in) throws IOException {
+    long value = number(in);
+    if (value < 0 || value > COUNT_MAX) {
+      throw new IOException("not a count: " + value);
+    }
+    return (int) value;
+  }
+}

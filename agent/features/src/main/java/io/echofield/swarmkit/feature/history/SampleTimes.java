@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.time.WallTime;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds out when samples were taken. If a machine started without a clock, its earlier samples get
+ * their time from the first one that the same process took with a valid clock.
+ */
+final class SampleTimes {
+  /** Unknown, because the process ended before its clock was set. */
+  static final long UNKNOWN = Long.MIN_VALUE;
+
+  private final SortedMap<Long, Long> starts = new TreeMap<>();
+
+  /** Learns from a sample; takes all samples before the first query. */
+  void learn(Sample sample) {
+    if (WallTime.isPossible(sample.toMillis())) {
+      starts.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());
+    }
+  }
+
+  long to(Sample sample) {
+    if (WallTime.isPossible(sample.toMillis())) {
+      return sample.toMillis();
+    }
+    Long start = starts.get(sample.run());
+    return start == null ? UNKNOWN : start + sample.monoMillis();
+  }
+
+  long from(Sample sample) {
+    if (WallTime.isPossible(sample.fromMillis())) {
+      return sample.fromMillis();
+    }
+    long to = to(sample);
+    return to == UNKNOWN || WallTime.isPossible(sample.toMillis())
+        ? to
+        : to - (sample.toMillis() - sample.fromMillis());
+  }
+}

@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Reports for how long each peer was silent before its newest message. Only operators look, and all
+ * nodes of an open swarm. It never wakes the node. The node's thread.
+ */
+final class SilenceTracker {
+  static final long LOOK_MILLIS = 2_000;
+
+  private final SortedMap<Author, Long> heard = new TreeMap<>();
+  private long nextMono = Long.MIN_VALUE;
+
+  /** The first call sees what the store had, so a restart of this node hides no absence. */
+  void look(SwarmNode node, Now now, BiConsumer<Author, Window> silence) {
+    if (now.monoMillis() < nextMono) {
+      return;
+    }
+    nextMono = now.monoMillis() + LOOK_MILLIS;
+    boolean operator =
+        node.roster().member(node.self()).filter(self -> self.may(Capability.OPERATOR)).isPresent();
+    if (operator || node.roster().open()) {
+      List<Peer> peers = node.board().peers();
+      if (heard.size() > peers.size()) {
+        heard.keySet().removeIf(author -> node.board().peer(author).isEmpty());
+      }
+      for (Peer peer : peers) {
+        Long last = heard.put(peer.author(), peer.heardWallMillis());
+        if (last != null && peer.heardWallMillis() > last && !peer.hasLeft()) {
+          silence.accept(peer.author(), new Window(last, peer.heardWallMillis()));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,273 @@
+package io.echofield.swarmkit.feature.homeassistant;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.node.DueRepairs;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which nodes are devices in Home Assistant at one broker: those with a health document
+ * there, until they are forgotten or removed.
+ *
+ * <p>Several nodes may do this at one broker: they publish equal messages, and none reacts to the
+ * others' messages. If Home Assistant loses a device, it also loses the names and rooms that people
+ * gave it, so silent nodes stay. One thread.
+ */
+public final class HomeDevices {
+  /** Further nodes get no device. */
+  static final int NODES_MAX = 1_000;
+
+  /** Readings of one node; further ones get no sensor. */
+  static final int READINGS_MAX = 64;
+
+  /** A reading that a present node has not sent for this time is removed. */
+  static final long READING_MILLIS = 86_400_000;
+
+  /** Time to receive the retained messages first, so that existing devices keep their parts. */
+  static final long SETTLE_MILLIS = 2_000;
+
+  /** Numbers in the health document that get no sensor. */
+  private static final Set<String> NO_READINGS =
+      Set.of(
+          DueRepairs.READING,
+          HealthReport.UNPLANNED_STOP,
+          "v",
+          "score",
+          "outbox",
+          "peers",
+          "tasks_open",
+          "uptime_s",
+          "session");
+
+  // fixed
+  private final String deviceBeginning;
+  private final String idBeginning;
+  private final String healthBeginning;
+  private final long expireSeconds;
+
+  // as the broker has it since the connection began
+  private final SortedMap<String, Health> health = new TreeMap<>();
+  private final SortedMap<String, Standing> standing = new TreeMap<>();
+  private final SortedSet<String> cleared = new TreeSet<>();
+  private long connectedMillis;
+
+  // by this process
+  private final Map<String, SortedMap<String, Long>> told = new HashMap<>();
+  private final Map<String, DeviceText.Device> sent = new HashMap<>();
+  private boolean again;
+
+  /** What the newest health document says about the node itself. */
+  private record Health(String version) {}
+
+  /** A device that the broker retains, and the key of its node. */
+  private record Standing(Bytes payload, String key) {}
+
+  /**
+   * A node of the swarm.
+   *
+   * @param key its key id
+   * @param page where browsers find its web page; empty if they do not
+   */
+  public record Member(String key, String page) {}
+
+  /** A message for the broker to retain; an empty one removes the device. */
+  public record Announcement(String topic, Bytes payload) {}
+
+  /**
+   * Knows no nodes yet.
+   *
+   * @param prefix Home Assistant's discovery prefix
+   * @param root the part before {@code /health/} in the swarm's topics
+   * @param expireSeconds after which a node's health is too old to show
+   */
+  public HomeDevices(String prefix, String root, long expireSeconds) {
+    this.deviceBeginning = prefix + "/device/";
+    this.idBeginning = "echofield_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_";
+    this.healthBeginning = root + "/health/";
+    this.expireSeconds = expireSeconds;
+  }
+
+  /** Topic filter of the health documents. */
+  public String healthFilter() {
+    return healthBeginning + "+";
+  }
+
+  /** Topic filter of the devices. */
+  public String deviceFilter() {
+    return deviceBeginning + "+/config";
+  }
+
+  private String id(String node) {
+    return idBeginning + node;
+  }
+
+  private String topic(String id) {
+    return deviceBeginning + id + "/config";
+  }
+
+  /** Starts again: the broker now sends all retained messages. */
+  public void connected(long monoMillis) {
+    health.clear();
+    standing.clear();
+    cleared.clear();
+    sent.clear();
+    connectedMillis = monoMillis;
+  }
+
+  /** Whether the retained messages have had time to arrive. */
+  public boolean isSettled(long monoMillis) {
+    return monoMillis - connectedMillis >= SETTLE_MILLIS;
+  }
+
+  /** Returns the key IDs of the nodes that have a device at the broker. */
+  public Set<String> keys() {
+    return standing.values().stream().map(Standing::key).collect(Collectors.toSet());
+  }
+
+  /** Home Assistant has started and gets all devices again. */
+  public void born() {
+    again = true;
+  }
+
+  /** Takes a message from one of the two topic filters. */
+  public void arrived(String topic, Bytes payload, long monoMillis) {
+    if (topic.startsWith(healthBeginning)) {
+      health(topic.substring(healthBeginning.length()), payload, monoMillis);
+    } else if (topic.startsWith(deviceBeginning + idBeginning)) {
+      device(
+          topic.substring(deviceBeginning.length(), topic.lastIndexOf('/')), payload, monoMillis);
+    }
+  }
+
+  private void health(String node, Bytes payload, long monoMillis) {
+    if (payload.size() == 0) { // a user had the broker forget
+      health.remove(node);
+      cleared.add(node);
+      return;
+    }
+    Map<String, Object> document = read(payload);
+    if (!node.equals(document.get("node"))
+        || (!health.containsKey(node) && health.size() >= NODES_MAX)) {
+      return;
+    }
+    Object version = document.getOrDefault("version", "");
+    String before = health.containsKey(node) ? health.get(node).version() : "";
+    // A document that a broker wrote, as the will, has no version.
+    health.put(node, new Health(version.equals("") ? before : String.valueOf(version)));
+    cleared.remove(node);
+    document.forEach(
+        (name, value) -> {
+          if (value instanceof Number && !NO_READINGS.contains(name)) {
+            reading(node, name, monoMillis);
+          }
+        });
+  }
+
+  private void reading(String node, String name, long monoMillis) {
+    SortedMap<String, Long> readings = told.computeIfAbsent(node, any -> new TreeMap<>());
+    if (Reading.isLegalName(name)
+        && (readings.containsKey(name) || readings.size() < READINGS_MAX)) {
+      readings.put(name, monoMillis);
+    }
+  }
+
+  private void device(String id, Bytes payload, long monoMillis) {
+    Map<String, Object> document = read(payload);
+    if (!(document.get(DeviceText.DEVICE) instanceof Map<?, ?> about)) {
+      standing.remove(id);
+      return;
+    }
+    if (!standing.containsKey(id) && standing.size() >= NODES_MAX) {
+      return;
+    }
+    standing.put(id, new Standing(payload, String.valueOf(about.get(DeviceText.SERIAL_NUMBER))));
+    if (document.get(DeviceText.COMPONENTS) instanceof Map<?, ?> components) {
+      String node = id.substring(idBeginning.length());
+      components.forEach(
+          (name, component) -> {
+            boolean whole = component instanceof Map<?, ?> fields && fields.size() > 1;
+            SortedMap<String, Long> readings = told.getOrDefault(node, new TreeMap<>());
+            if (whole
+                && DeviceText.isReading(String.valueOf(name))
+                && !readings.containsKey(String.valueOf(name))) {
+              reading(node, String.valueOf(name), monoMillis);
+            }
+          });
+    }
+  }
+
+  /**
+   * Returns the messages to publish now.
+   *
+   * @param known nodes of the swarm by name, as this node knows them
+   * @param gone returns whether the node with a key ID was forgotten or removed
+   */
+  public List<Announcement> look(
+      Map<String, Member> known, Predicate<String> gone, long monoMillis) {
+    List<Announcement> announcements = new ArrayList<>();
+    if (!isSettled(monoMillis)) {
+      return announcements;
+    }
+    health.forEach(
+        (node, newest) -> {
+          if (known.containsKey(node)) {
+            announce(device(node, known.get(node), newest, monoMillis), announcements);
+          }
+        });
+    again = false;
+    for (Map.Entry<String, Standing> entry : new TreeMap<>(standing).entrySet()) {
+      String node = entry.getKey().substring(idBeginning.length());
+      boolean left = !known.containsKey(node) && gone.test(entry.getValue().key());
+      if (left || cleared.contains(node)) {
+        announcements.add(new Announcement(topic(entry.getKey()), Bytes.EMPTY));
+        standing.remove(entry.getKey());
+        sent.remove(node);
+        told.remove(node);
+      }
+    }
+    return announcements;
+  }
+
+  private DeviceText.Device device(String node, Member member, Health newest, long monoMillis) {
+    SortedMap<String, Boolean> readings = new TreeMap<>();
+    SortedMap<String, Long> times = told.getOrDefault(node, new TreeMap<>());
+    long last = times.values().stream().mapToLong(Long::longValue).max().orElse(monoMillis);
+    times.forEach((name, when) -> readings.put(name, last - when < READING_MILLIS));
+    return new DeviceText.Device(
+        id(node), node, member, newest.version(), healthBeginning + node, readings, expireSeconds);
+  }
+
+  private void announce(DeviceText.Device device, List<Announcement> to) {
+    if (!again && device.equals(sent.get(device.node()))) {
+      return;
+    }
+    Bytes payload = DeviceText.of(device);
+    Standing there = standing.get(device.id());
+    if (again || there == null || !there.payload().equals(payload)) {
+      to.add(new Announcement(topic(device.id()), payload));
+    }
+    sent.put(device.node(), device);
+  }
+
+  /** Returns an empty map for anything but a JSON object: any client may publish there. */
+  private static Map<String, Object> read(Bytes payload) {
+    try {
+      return payload.size() == 0 ? Map.of() : JSON.std.mapFrom(payload.toArray());
+    } catch (IOException e) {
+      return Map.of();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.echofield.swarmkit.feature.homeassistant;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Announcement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Shows this node's list of problems in Home Assistant: one sensor whose state is the number of
+ * those that need a person, and whose attributes are the list. One thread.
+ */
+public final class ProblemSensor {
+  static final long LOOK_MILLIS = 10_000;
+
+  /** An unchanged list is repeated after this time, and expires after three such times. */
+  static final long REPEAT_MILLIS = 120_000;
+
+  /** Home Assistant records no attributes above 16 kB. */
+  static final int PROBLEMS_MAX = 20;
+
+  private static final List<String> FIELDS =
+      List.of("code", "nodes", "state", "who", "since", "what", "next", "command", "known_until");
+
+  private final String node;
+  private final String id;
+  private final String beginning;
+  private final Supplier<ApiAnswer> overview;
+
+  /** Empty until the device was announced on this connection. */
+  private Bytes sent = Bytes.EMPTY;
+
+  private long sentMillis;
+  private long lookedMillis;
+
+  /**
+   * Has announced nothing yet.
+   *
+   * @param prefix Home Assistant's discovery prefix
+   * @param root the beginning of the swarm's topics
+   */
+  public ProblemSensor(String prefix, String root, String node, Supplier<ApiAnswer> overview) {
+    this.node = node;
+    this.id = "echofield-problems_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_" + node;
+    this.beginning = prefix + "/device/" + id;
+    this.overview = overview;
+  }
+
+  /** The topic of the list. */
+  public String topic() {
+    return beginning + "/problems";
+  }
+
+  /** Call when the connection or Home Assistant has started. */
+  public void again() {
+    sent = Bytes.EMPTY;
+  }
+
+  /** Returns the messages to publish now. */
+  public List<Announcement> look(long monoMillis) {
+    List<Announcement> messages = new ArrayList<>();
+    if (!sent.isEmpty() && monoMillis - lookedMillis < LOOK_MILLIS) {
+      return messages;
+    }
+    ApiAnswer answer = overview.get();
+    lookedMillis = monoMillis;
+    if (answer.isError()) {
+      return messages;
+    } else if (sent.isEmpty()) {
+      messages.add(new Announcement(beginning + "/config", device()));
+    }
+    Bytes state = state(answer);
+    if (!state.equals(sent) || monoMillis - sentMillis >= REPEAT_MILLIS) {
+      messages.add(new Announcement(topic(), state));
+      sent = state;
+      sentMillis = monoMillis;
+    }
+    return messages;
+  }
+
+  private Bytes device() {
+    Map<String, Object> sensor = new LinkedHashMap<>();
+    sensor.put(DeviceText.PLATFORM, "sensor");
+    sensor.put("name", "Needs you");
+    sensor.put("unique_id", id + "_needs");
+    sensor.put("state_class", "measurement");
+    sensor.put("value_template", "{{ value_json.needs }}");
+    sensor.put("json_attributes_topic", topic());
+    sensor.put("expire_after", 3 * REPEAT_MILLIS / 1_000);
+    Row about =
+        new Row().with("identifiers", List.of(id)).with("name", "Swarm as " + node + " sees it");
+    return DeviceText.of(about, topic(), Map.of("needs", sensor));
+  }
+
+  private static Bytes state(ApiAnswer overview) {
+    List<Map<String, Object>> problems =
+        overview.rows("problems").stream().limit(PROBLEMS_MAX).toList();
+    problems.forEach(row -> row.keySet().retainAll(FIELDS));
+    Map<String, Object> state = new LinkedHashMap<>();
+    state.put("needs", overview.document().get("needs"));
+    state.put("problems", problems);
+    return DeviceText.json(state);
+  }
+}

@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.feature.homeassistant;
+
+import io.echofield.swarmkit.api.Row;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Describes how Home Assistant shows a reading, from its name and the unit at the end of the name.
+ * Pure.
+ */
+final class ReadingSensor {
+  private static final String UP = "_up";
+
+  /**
+   * The number of links that are up. Every other name with this ending says whether something
+   * works.
+   */
+  private static final String LINKS_UP = "links_up";
+
+  private static final String UNIT = "unit_of_measurement";
+  private static final String DEVICE_CLASS = "device_class";
+  private static final String PERCENT = "%";
+
+  private static final Map<String, String> NAMES =
+      Map.of(
+          "disk_pct", "Disk used",
+          "disk_free_pct", "Disk free",
+          "disk_free_mb", "Disk space free",
+          "mem_pct", "Memory used",
+          "load1", "Load",
+          "temp_c", "Temperature",
+          "battery_pct", "Battery");
+
+  /** The end of a name, its unit, and its device class or an empty text. */
+  private record Unit(String ending, String text, String deviceClass) {}
+
+  private static final List<Unit> UNITS =
+      List.of(
+          new Unit("battery_pct", PERCENT, "battery"),
+          new Unit("_pct", PERCENT, ""),
+          new Unit("temp_c", "°C", "temperature"),
+          new Unit("_c", "°C", "temperature"),
+          new Unit("_mb", "MB", "data_size"),
+          new Unit("_ms", "ms", "duration"),
+          new Unit("_s", "s", "duration"),
+          new Unit("_min", "min", "duration"));
+
+  private ReadingSensor() {}
+
+  /** Returns the part for a reading, without the fields that all parts have. */
+  static Map<String, Object> of(String reading) {
+    Row sensor = new Row();
+    if (reading.endsWith(UP) && !reading.equals(LINKS_UP)) {
+      sensor.put("platform", "binary_sensor");
+      sensor.put("name", words(reading.substring(0, reading.length() - UP.length())));
+      sensor.put(DEVICE_CLASS, "problem");
+      sensor.put("payload_on", "0");
+      sensor.put("payload_off", "1");
+    } else {
+      sensor.put("platform", "sensor");
+      sensor.put("name", NAMES.getOrDefault(reading, words(reading)));
+      sensor.put("state_class", "measurement");
+      for (Unit unit : UNITS) {
+        if (reading.endsWith(unit.ending())) {
+          sensor.with(UNIT, unit.text()).withSaid(DEVICE_CLASS, unit.deviceClass());
+          break;
+        }
+      }
+    }
+    // Home Assistant shows None as unknown. Without it, the last value would stay for ever.
+    sensor.put("value_template", "{{ value_json." + reading + " | default('None') }}");
+    return sensor;
+  }
+
+  private static String words(String name) {
+    String words = name.replace('_', ' ');
+    return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+  }
+}

@@ -1,0 +1,2 @@
+/** Shows nodes as devices in Home Assistant, by its MQTT discovery. */
+package io.echofield.swarmkit.feature.homeassistant;

@@ -1,0 +1,467 @@
+package io.echofield.swarmkit.machine.service;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.fixtures.TestMachine;
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import io.echofield.swarmkit.machine.process.Uptime;
+import io.echofield.swarmkit.machine.service.Service.Kind;
+import io.echofield.swarmkit.machine.service.Service.Life;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Waits;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests real daemons below a folder that represents the machine. Scripts stand in for systemd and
+ * Docker.
+ */
+@Needs.Python
+@Needs.Tools
+class ServicesIT {
+  private TestMachine machine;
+  private Services services;
+
+  @BeforeEach
+  void make(@TempDir Path root) throws IOException {
+    machine = new TestMachine(root);
+    services = new Services(root);
+  }
+
+  @AfterEach
+  void end() throws IOException {
+    machine.close();
+  }
+
+  @Test
+  void aKillIsDistinguishedFromAnIntendedStop() throws Exception {
+    assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
+    long beforeMillis = Uptime.millis();
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    Service runs = look("ef-web");
+    assertThat(runs.kind()).isEqualTo(Kind.INIT_SCRIPT);
+    assertThat(runs.pids()).containsExactly(machine.pid());
+    // Its process is there before its program.
+    await().until(() -> Services.memoryBytes(runs) > 1_000_000);
+    assertThat(Services.memoryBytes(runs)).isLessThan(100_000_000);
+    assertThat(runs.ageMillis()).isLessThanOrEqualTo(Uptime.millis() - beforeMillis);
+    machine.signal("KILL");
+    awaitLife(Life.DOWN);
+    assertThat(look("ef-web").reason()).isEqualTo("no process");
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    machine.web("stop");
+    awaitLife(Life.STOPPED);
+  }
+
+  @Test
+  void anUnconfiguredPidFileShowsAStopAndLetsAHungServiceBeKilled() throws Exception {
+    String file = machine.pidFile().toString();
+    machine.plain("&\n echo $! > " + file, "kill $(cat " + file + "); rm -f " + file);
+    assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    long old = machine.pid();
+    machine.signal("STOP");
+    awaitLife(Life.DOWN);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
+        .containsExactly(machine.pid())
+        .doesNotContain(old);
+    assertThat(ProcessTable.stat(old)).isEmpty();
+    machine.web("stop");
+    awaitLife(Life.STOPPED);
+  }
+
+  /** Its state is unknown, but a restart still works. */
+  @Test
+  void aScriptWithoutStatusGivesNoStateButCanRestartItsService() throws Exception {
+    machine.plain("&", machine.kill());
+    for (String action : List.of("start", "stop")) {
+      machine.web(action);
+      awaitLife(Life.UNSEEN);
+    }
+    services.restart("ef-web", Waits.ampleDeadlineNanos());
+    await().until(this::answers);
+    machine.web("stop");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "echo runs, RUNS",
+    "echo ef-web is NOT running, STOPPED",
+    "exit 1, STOPPED",
+    "exit 3, STOPPED",
+    "echo ef-web is dead but pid file exists; exit 1, DOWN"
+  })
+  void aStatusAnswerIsTrustedAsFarAsItIsConclusive(String status, Life life) throws Exception {
+    machine.program("etc/init.d/ef-web", "case $1 in start) : ;; status) " + status + "\n;; esac");
+    assertThat(look("ef-web").life()).isEqualTo(life);
+  }
+
+  /** The service is recognised although its script has neither a status nor a pid file. */
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"env", "exec"})
+  void aServiceWhoseStartDoesNotReturnIsLeftRunning(String how) throws Exception {
+    machine.plain("", machine.kill());
+    Path script = machine.root().resolve("etc/init.d/ef-web");
+    Files.writeString(script, Files.readString(script).replace("start) ", "start) " + how + " "));
+    Services.Restarted restarted = services.restart("ef-web", in(5));
+    assertThat(restarted.remark()).startsWith("its start does not return: end the line");
+    await().until(this::answers);
+    List<Long> old = restarted.service().pids();
+    assertThat(old).hasSize(how.equals("exec") ? 1 : 2);
+    assertThat(look("ef-web").pids()).isEqualTo(old);
+
+    new ProcessBuilder("/bin/kill", "-STOP", String.valueOf(old.get(0))).start().waitFor();
+    assertThat(services.restart("ef-web", in(14)).service().pids())
+        .doesNotContainAnyElementsOf(old);
+    assertThat(ProcessTable.stats(old)).isEmpty();
+    machine.web("stop");
+    await().until(() -> look("ef-web").life() == Life.UNSEEN);
+  }
+
+  @Test
+  void aStartThatOnlyWaitsIsKilled() throws Exception {
+    machine.program("etc/init.d/bad", "case $1 in start) while :; do sleep 0.2; done ;; esac");
+    assertThatThrownBy(() -> services.restart("bad", in(3)))
+        .hasMessageEndingWith("etc/init.d/bad start did not end in time and was killed");
+  }
+
+  @Test
+  void aPidOfAnotherProgramIsNotTheService() throws Exception {
+    Process other = new ProcessBuilder("/bin/sleep", "50").start();
+    Files.writeString(machine.pidFile(), other.pid() + "\n");
+    Files.setLastModifiedTime(machine.pidFile(), FileTime.fromMillis(0));
+    Service service = look("ef-web");
+    assertThat(service.life()).isEqualTo(Life.DOWN);
+    assertThat(service.reason())
+        .matches(
+            "no python3 process; its number "
+                + other.pid()
+                + " is sleep now, started [0-2][0-9]:[0-5][0-9] UTC");
+    Services.Restarted after = services.restart("ef-web", Waits.ampleDeadlineNanos());
+    assertThat(after.service().life()).isEqualTo(Life.RUNS);
+    Path old = Path.of(machine.pidFile() + ".old");
+    assertThat(after.remark()).isEqualTo("its old pid file is " + old + " now");
+    assertThat(old).hasContent(other.pid() + "\n");
+    assertThat(other.isAlive()).as("a stranger is not killed").isTrue();
+    other.destroyForcibly();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "start-stop-daemon --start -b -m -p $PIDFILE -a $WRAPPER",
+        "start-stop-daemon --start -b -m -p $PIDFILE -x $WRAPPER",
+        "nohup $WRAPPER >/dev/null 2>&1 & echo $! >$PIDFILE"
+      })
+  void aWrapperThatBecomesTheServerIsTheService(String start) throws Exception {
+    String wrapper = machine.wrapper().toString();
+    String stop = "start-stop-daemon --stop --oknodo -p $PIDFILE -x " + wrapper + "; rm $PIDFILE";
+    machine.daemon("ef-web", start.replace("$WRAPPER", wrapper), stop);
+    assertItIsRestartedOnce("python3");
+  }
+
+  @Test
+  void aDaemonThatRenamesItselfIsTheService() throws Exception {
+    Path daemon = machine.program("usr/sbin/renamed", "");
+    Files.writeString(daemon, "#!/usr/bin/perl\n$0 = 'renamed - sleeping';\nsleep 1 while 1;\n");
+    machine.daemon(
+        "ef-web",
+        "start-stop-daemon --start -b -m -p $PIDFILE -x " + daemon,
+        "start-stop-daemon --stop --oknodo -p $PIDFILE --remove-pidfile");
+    assertItIsRestartedOnce("renamed - sleep");
+  }
+
+  /** The script's own stop may not find the process. */
+  private void assertItIsRestartedOnce(String nameNow) throws Exception {
+    machine.web("start");
+    awaitName(nameNow);
+    long old = machine.pid();
+    assertThat(look("ef-web").pids()).containsExactly(old);
+    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+    Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
+    assertThat(after.pids()).containsExactly(machine.pid()).doesNotContain(old);
+    assertThat(ProcessTable.stat(old)).isEmpty();
+    awaitName(nameNow);
+    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+  }
+
+  private void awaitName(String name) {
+    await()
+        .ignoreExceptions()
+        .until(() -> ProcessTable.stat(machine.pid()).orElseThrow().name().equals(name));
+  }
+
+  /** The second copy finds the port in use and ends, but leaves its number in the pid file. */
+  @Test
+  void aSecondStartDoesNotHideTheServiceThatRuns() throws Exception {
+    String start = "nohup " + machine.wrapper() + " >/dev/null 2>&1 & echo $! >$PIDFILE";
+    machine.daemon("ef-web", start, "kill $(cat $PIDFILE); rm $PIDFILE");
+    machine.web("start");
+    awaitName("python3");
+    long first = machine.pid();
+    assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
+    await().until(this::answers);
+    machine.web("start");
+    await().until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
+    assertThat(look("ef-web").pids()).containsExactly(first);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
+        .doesNotContain(first);
+    assertThat(ProcessTable.stat(first)).isEmpty();
+    await().until(this::answers);
+  }
+
+  private boolean answers() {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), machine.port())) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false; // not yet
+    }
+  }
+
+  /** Otherwise, anyone who may write the file could have any process killed. */
+  @Test
+  void aPidFileThatOthersMayWriteIsNotTrusted() throws Exception {
+    Process other = otherPython();
+    Files.writeString(machine.pidFile(), other.pid() + "\n");
+    Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
+    String reason =
+        "cannot tell whether process "
+            + other.pid()
+            + " (python3) is ef-web: others may write "
+            + machine.pidFile();
+    awaitName("python3");
+    assertThat(look("ef-web").life()).isEqualTo(Life.UNKNOWN);
+    assertThat(look("ef-web").reason()).isEqualTo(reason);
+    assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+        .hasMessage(reason + "; restart it by hand");
+    assertThat(other.isAlive()).isTrue();
+    other.destroyForcibly();
+  }
+
+  /** It may be the service, or not: only its arguments differ. */
+  private static Process otherPython() throws IOException {
+    return new ProcessBuilder("/usr/bin/python3", "-c", "import time; time.sleep(50)").start();
+  }
+
+  /** Many services write their pid file as a user without rights. */
+  @Test
+  void anotherProgramInAPidFileThatOthersMayWriteIsNoService() throws Exception {
+    Process other = new ProcessBuilder("/bin/sleep", "50").start();
+    Files.writeString(machine.pidFile(), other.pid() + "\n");
+    Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
+    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
+        .isEqualTo(Life.RUNS);
+    assertThat(other.isAlive()).isTrue();
+    other.destroyForcibly();
+  }
+
+  /** A mistake in a script must not kill the first process of the machine. */
+  @Test
+  void theFirstProcessAndTheAgentAreNoServices() throws Exception {
+    for (long pid : List.of(1L, ProcessHandle.current().pid())) {
+      Files.writeString(machine.pidFile(), pid + "\n");
+      assertThat(look("ef-web").life()).isEqualTo(Life.UNKNOWN);
+    }
+    Files.delete(machine.pidFile());
+  }
+
+  @Test
+  void aHaltedServiceIsKilledAndStartedOnce() throws Exception {
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    long old = machine.pid();
+    machine.signal("STOP");
+    awaitLife(Life.DOWN);
+    assertThat(look("ef-web").reason()).isEqualTo("its process " + old + " is halted by a signal");
+    Service after = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
+    assertThat(after.life()).isEqualTo(Life.RUNS);
+    assertThat(after.pids()).doesNotContain(old);
+    assertThat(ProcessTable.stat(old).filter(stat -> !stat.isDead())).isEmpty();
+  }
+
+  @Test
+  void anUnknownServiceIsReported() throws Exception {
+    for (String name : List.of("none", "../ef-web", "-x", "a b", "")) {
+      assertThat(services.look(name, Waits.ampleDeadlineNanos())).as(name).isEmpty();
+    }
+    assertThatThrownBy(() -> services.restart("none", Waits.ampleDeadlineNanos()))
+        .isInstanceOf(IOException.class)
+        .hasMessage("no service none here: no unit, init script or container");
+  }
+
+  @Test
+  void aScriptThatFailsToStartSaysSo() throws Exception {
+    machine.program("etc/init.d/bad", "PIDFILE=/run/ef-none.pid\n[ $1 = start ] && exit 6; exit 0");
+    assertThatThrownBy(() -> services.restart("bad", Waits.ampleDeadlineNanos()))
+        .hasMessageEndingWith("etc/init.d/bad start failed with exit code 6");
+  }
+
+  /** Otherwise, a rule would stop the service for good. */
+  @Test
+  void aServiceWhoseRestartFailedIsDownUntilItRunsAgain() throws Exception {
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    Path jammed = Files.createFile(machine.jam());
+    assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+        .hasMessageContaining("code 6");
+    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
+    assertThat(look("ef-web").reason()).isEqualTo("its restart failed");
+
+    Files.delete(jammed);
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    machine.web("stop");
+    awaitLife(Life.STOPPED);
+  }
+
+  /**
+   * Simulates an agent that died between stop and start, after the script has forgotten the
+   * process.
+   */
+  @Test
+  void processesLeftByAnInterruptedRestartAreKilledByTheNextOne() throws Exception {
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    long old = machine.pid();
+    machine.signal("STOP");
+    Thread restart =
+        new Thread(
+            () ->
+                assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
+                    .isNotNull());
+    restart.start();
+    await().until(() -> !Files.exists(machine.pidFile()));
+    restart.interrupt();
+    restart.join();
+    assertThat(ProcessTable.stat(old)).isPresent();
+    assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
+
+    assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().life())
+        .isEqualTo(Life.RUNS);
+    assertThat(ProcessTable.stat(old)).isEmpty();
+  }
+
+  @Test
+  void aServiceThatWasRestartedCanBeStopped() throws Exception {
+    machine.web("start");
+    awaitLife(Life.RUNS);
+    services.restart("ef-web", Waits.ampleDeadlineNanos());
+    machine.web("stop");
+    awaitLife(Life.STOPPED);
+  }
+
+  @Test
+  void systemdDistinguishesInactiveFromFailed() throws Exception {
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    Path state = machine.root().resolve("state");
+    Path calls = machine.root().resolve("calls");
+    machine.program(
+        "usr/bin/systemctl",
+        "echo \"$*\" >>"
+            + calls
+            + "\n[ $1 = restart ] && echo 'ActiveState=active\nSubState=exited' >"
+            + state
+            + "\n[ $1 = show ] && cat "
+            + state
+            + "; exit 0");
+    Files.writeString(state, "LoadState=not-found\nActiveState=inactive\n");
+    assertThat(services.look("ef-none", Waits.ampleDeadlineNanos())).isEmpty();
+    Files.writeString(state, "LoadState=loaded\nActiveState=inactive\nSubState=dead\n");
+    assertThat(look("app").life()).isEqualTo(Life.STOPPED);
+    Files.writeString(state, "ActiveState=activating\nSubState=auto-restart\n");
+    assertThat(look("app").life()).isEqualTo(Life.STARTING);
+    Files.writeString(
+        state, "ActiveState=failed\nResult=signal\nExecMainCode=2\nExecMainStatus=11\n");
+    assertThat(look("app").life()).isEqualTo(Life.DOWN);
+    assertThat(look("app").reason()).isEqualTo("failed: signal 11");
+    Files.delete(calls);
+    assertThat(services.restart("app", Waits.ampleDeadlineNanos()).service().reason())
+        .isEqualTo("active (exited)");
+    assertThat(Files.readAllLines(calls).stream().filter(line -> !line.startsWith("show")))
+        .containsExactly("stop --no-block -- app", "reset-failed -- app", "restart -- app");
+  }
+
+  @Test
+  void aContainerIsAskedOnceWhileItRuns() throws Exception {
+    Path state = machine.root().resolve("state");
+    Path calls = machine.root().resolve("calls");
+    machine.program("usr/bin/podman", "echo $1 >>" + calls + "; cat " + state);
+    Process main = new ProcessBuilder("/bin/sleep", "50").start();
+    Files.writeString(state, "abc {\"Status\":\"running\",\"Pid\":" + main.pid() + "}");
+    assertThat(look("box").kind()).isEqualTo(Kind.CONTAINER);
+    assertThat(look("box").pids()).containsExactly(main.pid());
+    assertThat(Files.readAllLines(calls)).hasSize(1);
+    main.destroyForcibly().waitFor();
+    Files.writeString(state, "abc {\"Status\":\"exited\",\"Pid\":0,\"ExitCode\":137}");
+    assertThat(look("box").life()).isEqualTo(Life.DOWN);
+    Files.writeString(
+        state, "abc {\"Status\":\"exited\",\"Pid\":0,\"ExitCode\":137,\"StoppedByUser\":true}");
+    assertThat(look("box").life()).isEqualTo(Life.STOPPED);
+  }
+
+  @Test
+  void aContainerKeepsRunningAfterItsRestart() throws Exception {
+    Path pid = machine.root().resolve("pid");
+    machine.program(
+        "usr/bin/podman",
+        """
+        PID=%s
+        if [ $1 = restart ]; then
+          rm $PID
+          env -i setsid -f sh -c "echo \\$\\$ >$PID; exec sleep 50"
+          until [ -s $PID ]; do :; done
+        fi
+        echo "abc {\\"Status\\":\\"running\\",\\"Pid\\":$(cat $PID)}"
+        """
+            .formatted(pid));
+    Process old = new ProcessBuilder("/bin/sleep", "50").start();
+    Files.writeString(pid, old.pid() + "\n");
+    services.restart("box", Waits.ampleDeadlineNanos());
+    Service box = look("box");
+    assertThat(box.life()).isEqualTo(Life.RUNS);
+    box.pids()
+        .forEach(number -> ProcessHandle.of(number).ifPresent(ProcessHandle::destroyForcibly));
+    old.destroyForcibly();
+  }
+
+  @Test
+  void everyManagerNamesItsServices() throws Exception {
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    String units = "app.service enabled enabled\\nwg-quick@.service disabled enabled\\n";
+    machine.program("usr/bin/systemctl", "printf '" + units + "'");
+    machine.program("usr/bin/podman", "echo box");
+    assertThat(services.names(Waits.ampleDeadlineNanos())).containsExactly("app", "box", "ef-web");
+  }
+
+  private Service look(String name) throws IOException, InterruptedException {
+    return services.look(name, Waits.ampleDeadlineNanos()).orElseThrow();
+  }
+
+  private void awaitLife(Life life) {
+    await().until(() -> look("ef-web").life() == life);
+  }
+
+  private static long in(int seconds) {
+    return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+  }
+}

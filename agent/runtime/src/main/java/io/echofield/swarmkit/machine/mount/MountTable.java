@@ -1,0 +1,158 @@
+package io.echofield.swarmkit.machine.mount;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The mounts of this machine, either the current or the configured ones. Reading them never waits
+ * for a disk. Empty on a system without {@code /proc/self/mountinfo}.
+ */
+public final class MountTable {
+  private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
+
+  /** A device, or what identifies one. */
+  private static final Pattern DISK = Pattern.compile("^/dev/|^(PART)?(UUID|LABEL)=|^ID=");
+
+  /** Most bytes read: machines with containers have hundreds of mounts of 200 bytes. */
+  private static final int BYTES_MAX = 1_048_576;
+
+  private final List<Mount> all;
+
+  private MountTable(List<Mount> all) {
+    this.all = all;
+  }
+
+  /**
+   * One mount.
+   *
+   * @param automatic whether the first access will mount something here
+   */
+  public record Mount(Path point, boolean readOnly, boolean automatic) {}
+
+  /** Returns what is mounted now. Format: proc(5), {@code /proc/pid/mountinfo}. */
+  public static MountTable now(Path proc) {
+    List<Mount> found = new ArrayList<>();
+    String text = text(proc.resolve("self/mountinfo"));
+    for (String line : text.split("\n")) {
+      String[] words = line.split(" ");
+      int dash = 6;
+      while (dash < words.length && !words[dash].equals("-")) {
+        dash++;
+      }
+      if (dash + 3 < words.length) {
+        // Not the options of the mount: a hardened service sees system folders read-only.
+        boolean readOnly = has(words[dash + 3], "ro");
+        boolean automatic = words[dash + 1].equals("autofs");
+        path(words[4]).ifPresent(point -> found.add(new Mount(point, readOnly, automatic)));
+      }
+    }
+    return new MountTable(found);
+  }
+
+  /** Returns what the table of file systems mounts at each start of the machine. */
+  public static MountTable planned(Path fstab) {
+    return read(fstab, words -> !has(words[3], "noauto"));
+  }
+
+  /**
+   * Returns all that the table of file systems can mount, also what is mounted later or by hand.
+   *
+   * @param inContainer whether this is a container. Its table may be that of a machine: systemd
+   *     then mounts no disk either
+   */
+  public static MountTable listed(Path fstab, boolean inContainer) {
+    return read(fstab, words -> !inContainer || !DISK.matcher(words[0]).find());
+  }
+
+  /** Reads the lines that name a folder and have these words. Format: fstab(5). */
+  private static MountTable read(Path fstab, Predicate<String[]> wanted) {
+    List<Mount> found = new ArrayList<>();
+    for (String line : text(fstab).split("\n")) {
+      String[] words = line.strip().split("\\s+");
+      if (words.length > 3
+          && !words[0].startsWith("#")
+          && words[1].startsWith("/")
+          && wanted.test(words)) {
+        boolean readOnly = has(words[3], "ro");
+        path(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false)));
+      }
+    }
+    return new MountTable(found);
+  }
+
+  /** Returns the table with other mount points. */
+  MountTable map(UnaryOperator<Path> change) {
+    return new MountTable(
+        all.stream()
+            .map(each -> new Mount(change.apply(each.point()), each.readOnly(), each.automatic()))
+            .toList());
+  }
+
+  /**
+   * Returns the mount that contains a path: the deepest one, and of several at the same place the
+   * last.
+   */
+  public Optional<Mount> of(Path path) {
+    Optional<Mount> found = Optional.empty();
+    for (Mount mount : all) {
+      boolean covers = path.startsWith(mount.point());
+      if (covers && found.filter(other -> !mount.point().startsWith(other.point())).isEmpty()) {
+        found = Optional.of(mount);
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the mount points directly below a folder, without automatic mounts that are not in use.
+   */
+  public List<Path> below(Path folder) {
+    return all.stream()
+        .map(Mount::point)
+        .filter(point -> folder.equals(point.getParent()))
+        .distinct()
+        .filter(point -> of(point).filter(mount -> !mount.automatic()).isPresent())
+        .sorted()
+        .toList();
+  }
+
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  boolean has(Path point) {
+    return all.stream().anyMatch(mount -> mount.point().equals(point));
+  }
+
+  private static String text(Path file) {
+    return KernelFiles.text(file, BYTES_MAX).orElse("");
+  }
+
+  private static boolean has(String options, String option) {
+    return List.of(options.split(",")).contains(option);
+  }
+
+  /** Empty if this process cannot name the place: a damaged table, or letters of another locale. */
+  private static Optional<Path> path(String text) {
+    String plain =
+        OCTAL
+            .matcher(text)
+            .replaceAll(
+                code ->
+                    Matcher.quoteReplacement(
+                        String.valueOf((char) Integer.parseInt(code.group(1), 8))));
+    try {
+      return Optional.of(Path.of(plain));
+    } catch (InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+}

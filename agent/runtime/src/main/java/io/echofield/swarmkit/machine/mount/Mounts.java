@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.machine.mount;
+
+import io.echofield.swarmkit.machine.mount.MountTable.Mount;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Notices a missing disk below a path. The folder under its mount point is then visible, with files
+ * that belong to something else. Any thread.
+ */
+public final class Mounts {
+  private final Path proc;
+  private final Path fstab;
+  private final Map<Path, Path> remembered = new ConcurrentHashMap<>();
+
+  /** Uses the mounts of this machine. */
+  public Mounts() {
+    this(Path.of("/proc"), Path.of("/etc/fstab"));
+  }
+
+  Mounts(Path proc, Path fstab) {
+    this.proc = proc;
+    this.fstab = fstab;
+  }
+
+  /** Remembers on which disk a path is, to notice later if that disk is missing. */
+  public void remember(Path path) {
+    holder(path, MountTable.now(proc))
+        .filter(point -> missing(path).isEmpty())
+        .ifPresent(point -> remembered.put(path, point));
+  }
+
+  /** Returns the mount point above a path whose disk is missing; empty if none is. */
+  public Optional<Path> missing(Path path) {
+    MountTable now = MountTable.now(proc);
+    if (now.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(remembered.get(path))
+        .or(() -> holder(path, MountTable.planned(fstab)))
+        .filter(point -> !now.has(point));
+  }
+
+  /** Returns the mount point above a path, unless it is the root of the machine. */
+  private static Optional<Path> holder(Path path, MountTable table) {
+    return table.of(path).map(Mount::point).filter(point -> point.getNameCount() > 0);
+  }
+}

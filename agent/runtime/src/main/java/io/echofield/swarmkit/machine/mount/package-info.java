@@ -1,0 +1,2 @@
+/** Mounted file systems. */
+package io.echofield.swarmkit.machine.mount;

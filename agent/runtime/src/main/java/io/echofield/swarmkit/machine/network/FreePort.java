@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.machine.network;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Finds a port for a server that starts later. */
+public final class FreePort {
+  private static final int PORT_MIN = 12_000;
+  private static final int PORT_END = 32_000;
+
+  private FreePort() {}
+
+  /**
+   * Returns a loopback port on which nothing listens. The system does not assign it to a connection
+   * or another server before it is used, because those get ports from 32,768.
+   */
+  public static int find() throws IOException {
+    while (true) {
+      int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_END);
+      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        return socket.getLocalPort();
+      } catch (BindException e) {
+        // The next one may be free.
+      }
+    }
+  }
+}

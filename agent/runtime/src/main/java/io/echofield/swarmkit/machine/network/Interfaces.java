@@ -1,0 +1,148 @@
+package io.echofield.swarmkit.machine.network;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+
+/**
+ * Restarts the network interfaces of this machine. Any thread.
+ *
+ * <p>When an interface goes down, the kernel drops its routes and restores only those to its own
+ * network. A static default route would be lost, in any table. So this class remembers the routes
+ * while the interface is up, and restores them after a restart.
+ */
+public final class Interfaces {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@:-]{0,14}");
+  private static final int UP = 0x1;
+  private static final int LOOPBACK = 0x8;
+  private static final long CARRIER_MILLIS_MAX = 5_000;
+  private static final long PAUSE_MILLIS = 50;
+
+  private final Path root;
+  private final Path folder;
+  private final Lock restarting = new ReentrantLock();
+
+  /** Guarded by the lock. */
+  private final Map<String, NetworkSetup> remembered = new TreeMap<>();
+
+  /** Uses the interfaces of this machine. */
+  public Interfaces() {
+    this(Path.of("/"));
+  }
+
+  /**
+   * Uses the interfaces of this machine with other programs and settings.
+   *
+   * @param root contains etc, run and usr
+   */
+  public Interfaces(Path root) {
+    this.root = root;
+    this.folder = Path.of("/sys/class/net");
+  }
+
+  /** Whether there is an interface with this name. */
+  public boolean has(String name) {
+    return NAME.matcher(name).matches() && Files.exists(folder.resolve(name).resolve("flags"));
+  }
+
+  /**
+   * Remembers the routes of an interface that is up. Runs a program only if they have changed, and
+   * every few minutes. Does nothing during a restart, when half of them are missing.
+   */
+  public void remember(String name, long deadlineNanos) throws IOException, InterruptedException {
+    if (restarting.tryLock()) {
+      try {
+        read(name, deadlineNanos);
+      } finally {
+        restarting.unlock();
+      }
+    }
+  }
+
+  private void read(String name, long deadlineNanos) throws IOException, InterruptedException {
+    if (!has(name) || (flags(name) & UP) == 0) {
+      return;
+    }
+    String mark = NetworkSetup.mark(name);
+    Optional<NetworkSetup> old = Optional.ofNullable(remembered.get(name));
+    if (old.isEmpty() || !old.get().mark().equals(mark)) {
+      remembered.put(name, NetworkSetup.read(name, mark, deadlineNanos));
+    }
+  }
+
+  /**
+   * Takes an interface down and up, through the network manager that controls it, if any.
+   *
+   * @return how it was done, in a few words
+   * @throws IOException if there is no such interface, it is the loopback, or it does not come up
+   */
+  public String restart(String name, long deadlineNanos) throws IOException, InterruptedException {
+    restarting.lock();
+    try {
+      return restartAlone(name, deadlineNanos);
+    } finally {
+      restarting.unlock();
+    }
+  }
+
+  private String restartAlone(String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    if (!has(name)) {
+      throw new IOException("there is no network interface " + name);
+    }
+    if ((flags(name) & LOOPBACK) != 0) {
+      throw new IOException(name + " is the loopback, which this machine itself needs");
+    }
+    if ((flags(name) & UP) != 0) {
+      remembered.remove(name);
+    }
+    read(name, deadlineNanos);
+    Optional<NetworkManager> manager = NetworkManager.of(name, index(name), root, deadlineNanos);
+    if (manager.isPresent()) {
+      manager.get().restart(deadlineNanos);
+      return "by " + manager.get().up().get(0);
+    }
+    NetworkSetup.ip(deadlineNanos, "link", "set", "dev", name, "down");
+    NetworkSetup.ip(deadlineNanos, "link", "set", "dev", name, "up");
+    boolean carrier = awaitCarrier(name, deadlineNanos);
+    NetworkSetup before = remembered.get(name);
+    int back = before == null ? 0 : before.restore(name, deadlineNanos);
+    return (carrier ? "it has a carrier" : "it has no carrier, look at the cable or the radio")
+        + (before == null ? ", its earlier routes are unknown" : "")
+        + (back == 0 ? "" : ", restored " + back + (back == 1 ? " route" : " routes"));
+  }
+
+  /** Waits until the interface has a carrier. While it is down, the file cannot be read. */
+  private boolean awaitCarrier(String name, long deadlineNanos) throws InterruptedException {
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CARRIER_MILLIS_MAX);
+    while (!text(name, "carrier").equals("1")) {
+      if (System.nanoTime() - until >= 0 || System.nanoTime() - deadlineNanos >= 0) {
+        return false;
+      }
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    }
+    return true;
+  }
+
+  private int flags(String name) {
+    String text = text(name, "flags");
+    return text.isEmpty() ? 0 : Integer.decode(text);
+  }
+
+  private String index(String name) {
+    return text(name, "ifindex");
+  }
+
+  /** Returns an empty text if the interface is down or gone. */
+  private String text(String name, String file) {
+    return KernelFiles.whole(folder.resolve(name).resolve(file)).strip();
+  }
+}

@@ -1,0 +1,81 @@
+package io.echofield.swarmkit.machine.network;
+
+import io.echofield.swarmkit.machine.process.Program;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A program that controls a network interface and knows its addresses and routes.
+ *
+ * @param down the command that takes the interface down
+ * @param up the command that brings it up
+ */
+record NetworkManager(List<String> down, List<String> up) {
+  /**
+   * Returns the program that controls an interface, if there is one.
+   *
+   * @param index the interface's number
+   * @param root contains run, sbin and usr
+   */
+  static Optional<NetworkManager> of(String name, String index, Path root, long deadlineNanos)
+      throws IOException, InterruptedException {
+    String nmcli = root.resolve("usr/bin/nmcli").toString();
+    if (isThere(nmcli) && Files.isDirectory(root.resolve("run/NetworkManager"))) {
+      List<String> ask = List.of(nmcli, "-g", "GENERAL.STATE", "device", "show", name);
+      Program.Ended state = Program.run(ask, deadlineNanos);
+      // State 10 is "unmanaged".
+      if (state.exit() == 0 && !state.output().startsWith("10 ")) {
+        return Optional.of(
+            new NetworkManager(
+                List.of(nmcli, "device", "disconnect", name),
+                List.of(nmcli, "device", "connect", name)));
+      }
+    }
+    String networkctl = root.resolve("usr/bin/networkctl").toString();
+    Path link = root.resolve("run/systemd/netif/links").resolve(index);
+    if (isThere(networkctl)
+        && Files.isReadable(link)
+        && !Files.readString(link).contains("ADMIN_STATE=unmanaged")) {
+      return Optional.of(
+          new NetworkManager(List.of(networkctl, "down", name), List.of(networkctl, "up", name)));
+    }
+    String ifup = root.resolve("sbin/ifup").toString();
+    Path state = root.resolve("run/network/ifstate");
+    if (isThere(ifup)
+        && Files.isReadable(state)
+        && Files.readAllLines(state, StandardCharsets.ISO_8859_1).contains(name + "=" + name)) {
+      String ifdown = root.resolve("sbin/ifdown").toString();
+      return Optional.of(
+          new NetworkManager(List.of(ifdown, "--force", name), List.of(ifup, "--force", name)));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isThere(String program) {
+    return Files.isExecutable(Path.of(program));
+  }
+
+  /**
+   * Brings the interface up even if it could not be taken down. The program may start a DHCP
+   * client.
+   */
+  void restart(long deadlineNanos) throws IOException, InterruptedException {
+    Program.launch(down, deadlineNanos);
+    check(up, Program.launch(up, deadlineNanos));
+  }
+
+  /** Fails unless the program ended in time and successfully. */
+  static void check(List<String> command, Program.Ended ended) throws IOException {
+    if (ended.late() || ended.exit() != 0) {
+      throw new IOException(
+          String.join(" ", command)
+              + (ended.late()
+                  ? " did not end in time"
+                  : " failed with exit code " + ended.exit() + ": " + ended.lastLine()));
+    }
+  }
+}

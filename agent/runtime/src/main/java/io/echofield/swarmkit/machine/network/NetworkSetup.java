@@ -1,0 +1,243 @@
+package io.echofield.swarmkit.machine.network;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.process.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * What an interface loses when it goes down: its routes in all tables, and its fixed IPv6
+ * addresses. The rules that choose a table stay, even if they name the interface.
+ *
+ * @param mark summary of the routes as the kernel lists them, to notice changes cheaply
+ * @param routes of IPv4 and IPv6, those without a gateway first
+ * @param addresses of IPv6 with their prefix length
+ */
+record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
+  /** Words about a route's state that {@code ip} prints but does not accept. */
+  private static final Set<String> STATES =
+      new TreeSet<>(List.of("linkdown", "dead", "offload", "trap", "rt_offload", "rt_trap"));
+
+  private static final List<String> PROGRAMS =
+      List.of("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip", "/bin/ip");
+
+  private static final String NEXT_HOP = "nexthop";
+
+  /**
+   * Interval after which the routes are read again, because {@link #mark} misses gateways of other
+   * IPv4 tables.
+   */
+  private static final long READ_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /**
+   * One route.
+   *
+   * @param words as {@code ip route} prints and accepts them; they name the interface only if there
+   *     are several next hops
+   */
+  record Route(String family, List<String> words) {
+    boolean hasGateway() {
+      return words.contains("via");
+    }
+
+    private boolean hasSeveralHops() {
+      return words.contains(NEXT_HOP);
+    }
+
+    /** Returns the same route with only the next hops of this interface. */
+    private Route through(String name) {
+      List<String> own = new ArrayList<>();
+      int begin = 0;
+      for (int i = 1; i <= words.size(); i++) {
+        if (i == words.size() || words.get(i).equals(NEXT_HOP)) {
+          List<String> part = words.subList(begin, i);
+          if (begin == 0 || isThrough(part, name)) {
+            own.addAll(part);
+          }
+          begin = i;
+        }
+      }
+      return new Route(family, own);
+    }
+  }
+
+  /** Runs {@code ip}, which must succeed, and returns its output. */
+  static String ip(long deadlineNanos, String... words) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program()));
+    command.addAll(List.of(words));
+    Program.Ended ended = Program.run(command, deadlineNanos);
+    NetworkManager.check(command, ended);
+    return ended.output();
+  }
+
+  private static String program() throws IOException {
+    return PROGRAMS.stream()
+        .filter(program -> Files.isExecutable(Path.of(program)))
+        .findFirst()
+        .orElseThrow(() -> new IOException("there is no program ip; install iproute2"));
+  }
+
+  /**
+   * Returns target, gateway, mask and metric of each route, without the columns that count its use.
+   * For IPv4 these are the routes of the main table; for the other tables the kernel lists only
+   * targets, and those of all interfaces.
+   */
+  static String mark(String name) {
+    return lines("/proc/net/route", name).map(words -> pick(words, 1, 2, 6, 7)).toList()
+        + ";"
+        + lines("/proc/net/ipv6_route", name).map(words -> pick(words, 0, 1, 4, 5)).toList()
+        + ";"
+        + lines("/proc/net/fib_trie").map(words -> pick(words, 0, 1, 2)).toList().hashCode()
+        + ";"
+        + System.nanoTime() / READ_AGAIN_NANOS;
+  }
+
+  private static Stream<String[]> lines(String file, String name) {
+    return lines(file)
+        .filter(words -> words[0].equals(name) || words[words.length - 1].equals(name));
+  }
+
+  private static Stream<String[]> lines(String file) {
+    return KernelFiles.rows(Path.of(file)).stream();
+  }
+
+  private static String pick(String[] words, int... columns) {
+    StringBuilder text = new StringBuilder();
+    for (int column : columns) {
+      text.append(column < words.length ? words[column] : "").append(' ');
+    }
+    return text.toString();
+  }
+
+  static NetworkSetup read(String name, String mark, long deadlineNanos)
+      throws IOException, InterruptedException {
+    List<Route> routes = new ArrayList<>(routes(name, "-4", deadlineNanos));
+    routes.addAll(routes(name, "-6", deadlineNanos));
+    routes.sort((one, other) -> Boolean.compare(one.hasGateway(), other.hasGateway()));
+    List<String> addresses = new ArrayList<>();
+    String shown =
+        ip(deadlineNanos, "-o", "-6", "addr", "show", "dev", name, "scope", "global", "permanent");
+    for (String line : shown.lines().toList()) {
+      List<String> words = List.of(line.strip().split("\\s+"));
+      int at = words.indexOf("inet6");
+      if (at >= 0 && at + 1 < words.size()) {
+        addresses.add(words.get(at + 1));
+      }
+    }
+    return new NetworkSetup(mark, routes, addresses);
+  }
+
+  /**
+   * Returns the routes of all tables, except those that the kernel or a router's advertisement
+   * restores.
+   */
+  private static List<Route> routes(String name, String family, long deadlineNanos)
+      throws IOException, InterruptedException {
+    String all = ip(deadlineNanos, "-o", family, "route", "show", "table", "all");
+    Stream<String> lines = all.lines();
+    if (all.length() >= Program.OUTPUT_BYTES_MAX) {
+      // The output was cut. The list of one interface is shorter, but does not name the interface
+      // and lacks the routes with several next hops.
+      String own = ip(deadlineNanos, "-o", family, "route", "show", "table", "all", "dev", name);
+      lines = own.lines().map(line -> line + " dev " + name);
+    }
+    return lines
+        .filter(line -> !line.contains("proto kernel") && !line.contains("proto ra"))
+        // A program that sets temporary routes sets them again.
+        .filter(line -> !line.contains(" expires "))
+        .map(line -> words(line, name))
+        .filter(words -> !words.isEmpty())
+        .map(words -> new Route(family, words))
+        .toList();
+  }
+
+  /**
+   * Returns the part of a printed line that {@code ip} accepts; nothing if the route belongs to
+   * other interfaces.
+   */
+  private static List<String> words(String line, String name) {
+    List<String> words = new ArrayList<>(List.of(line.replace('\\', ' ').strip().split("\\s+")));
+    words.removeIf(STATES::contains);
+    // The number of a next hop is lost with the link; the line contains the hop itself too.
+    cut(words, "nhid");
+    if (!isThrough(words, name)) {
+      return List.of();
+    }
+    if (!words.contains(NEXT_HOP)) {
+      cut(words, "dev");
+    }
+    return words;
+  }
+
+  private static void cut(List<String> words, String key) {
+    int at = words.indexOf(key);
+    if (at >= 0) {
+      words.subList(at, Math.min(at + 2, words.size())).clear();
+    }
+  }
+
+  private static boolean isThrough(List<String> words, String name) {
+    return Collections.indexOfSubList(words, List.of("dev", name)) >= 0;
+  }
+
+  /**
+   * Restores missing addresses and routes.
+   *
+   * @return the number of restored routes
+   * @throws IOException if one could not be restored; the others were
+   */
+  int restore(String name, long deadlineNanos) throws IOException, InterruptedException {
+    for (String address : addresses) {
+      // While the kernel looks for a duplicate, no route can have the address as its source.
+      ip(deadlineNanos, "-6", "addr", "replace", address, "dev", name, "nodad");
+    }
+    List<Route> missing = new ArrayList<>(routes);
+    missing.removeAll(routes(name, "-4", deadlineNanos));
+    missing.removeAll(routes(name, "-6", deadlineNanos));
+    List<IOException> failures = new ArrayList<>();
+    for (Route route : missing) {
+      try {
+        restoreOne(route, name, deadlineNanos);
+      } catch (IOException e) {
+        failures.add(e);
+      }
+    }
+    if (!failures.isEmpty()) {
+      int back = missing.size() - failures.size();
+      IOException first = failures.get(0);
+      throw new IOException(
+          "restored " + back + " of " + missing.size() + " routes: " + first.getMessage(), first);
+    }
+    return missing.size();
+  }
+
+  private static void restoreOne(Route route, String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    if (!route.hasSeveralHops()) {
+      replace(route, deadlineNanos, "dev", name);
+      return;
+    }
+    try {
+      replace(route, deadlineNanos);
+    } catch (IOException e) {
+      // Another interface of this route is down.
+      replace(route.through(name), deadlineNanos);
+    }
+  }
+
+  private static void replace(Route route, long deadlineNanos, String... more)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(route.family(), "route", "replace"));
+    command.addAll(route.words());
+    command.addAll(List.of(more));
+    ip(deadlineNanos, command.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,237 @@
+package io.echofield.swarmkit.machine.network;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.network.OwnNetwork.Address;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The networks of this machine, in the order in which other machines most likely reach it there.
+ *
+ * <p>First come networks with a default route, then other physical ports, then virtual networks
+ * such as a VPN. Last are bridges that connect only containers and virtual machines on this
+ * machine: Docker, Podman, libvirt and LXC create them, often with the same addresses on every
+ * machine.
+ *
+ * <p>Only Linux tells them apart. Elsewhere all are virtual networks, in the order of the system.
+ */
+public final class OwnNetworks {
+  /** Where a network leads, the most useful to other machines first. */
+  private enum Reach {
+    DEFAULT_ROUTE,
+    PHYSICAL,
+    VIRTUAL,
+    INSIDE
+  }
+
+  private record Ranked(OwnNetwork network, Reach reach, long metric) {}
+
+  // Bits of the kernel: RTF_UP, RTF_REJECT, IFF_BROADCAST, IFF_NOARP, IFA_F_TEMPORARY
+  private static final int ROUTE_UP = 0x1;
+  private static final int ROUTE_REJECTS = 0x200;
+  private static final int BROADCAST = 0x2;
+  private static final int NO_ARP = 0x80;
+  private static final int TEMPORARY = 0x1;
+
+  private static final long UNSIGNED = 0xFFFF_FFFFL;
+  private static final String ANY_4 = "00000000";
+  private static final String ANY_6 = "0".repeat(32);
+
+  private static final Comparator<Ranked> BEST_FIRST =
+      Comparator.comparing(Ranked::reach)
+          .thenComparing(Ranked::metric)
+          .thenComparing(ranked -> ranked.network().index());
+
+  private final Path root;
+  private final List<Ranked> all;
+
+  /**
+   * Orders networks by what the kernel says about them.
+   *
+   * @param root contains {@code proc/net} and {@code sys/class/net}
+   */
+  OwnNetworks(Path root, List<OwnNetwork> networks) {
+    this.root = root;
+    Map<String, Long> defaults = defaultRoutes();
+    this.all =
+        networks.stream().map(network -> ranked(network, defaults)).sorted(BEST_FIRST).toList();
+  }
+
+  /** Reads the present networks of this machine. There are none if the system does not tell. */
+  public static OwnNetworks now() {
+    List<OwnNetwork> networks = new ArrayList<>();
+    try {
+      for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+        if (each.isUp() && !each.isLoopback()) {
+          networks.add(read(each));
+        }
+      }
+    } catch (SocketException e) {
+      networks.clear();
+    }
+    // Each container adds an interface without an address of its own.
+    networks.removeIf(
+        network ->
+            network.addresses().stream().noneMatch(one -> one.isPlain() || one.isVersion4()));
+    return new OwnNetworks(Path.of("/"), networks);
+  }
+
+  private static OwnNetwork read(NetworkInterface device) throws SocketException {
+    List<Address> addresses = new ArrayList<>();
+    for (InterfaceAddress found : device.getInterfaceAddresses()) {
+      addresses.add(new Address(found.getAddress(), found.getNetworkPrefixLength()));
+    }
+    // Java lists the latest address first, which may move to another machine.
+    Collections.reverse(addresses);
+    return new OwnNetwork(
+        device.getName(),
+        device.getIndex(),
+        device.supportsMulticast(),
+        device.isPointToPoint(),
+        addresses);
+  }
+
+  /** Returns all networks, the most useful to other machines first. */
+  public List<OwnNetwork> bestFirst() {
+    return all.stream().map(Ranked::network).toList();
+  }
+
+  /**
+   * Returns the addresses at which other machines may reach this one, the best first. Leaves out
+   * bridges inside this machine, link-local addresses, and IPv6 addresses that change daily, unless
+   * there are no others.
+   */
+  public List<InetAddress> forOthers() {
+    Set<InetAddress> temporary = temporary();
+    Predicate<Ranked> outside = ranked -> ranked.reach() != Reach.INSIDE;
+    return Stream.of(
+            pick(outside, one -> one.isPlain() && !temporary.contains(one.address())),
+            pick(outside, one -> one.isPlain() || one.isVersion4()),
+            pick(ranked -> true, Address::isPlain))
+        .filter(found -> !found.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** Returns the addresses of all networks, also those inside this machine; no link-local ones. */
+  public List<InetAddress> forEveryone() {
+    return pick(ranked -> true, Address::isPlain);
+  }
+
+  /** Within the networks of one kind, IPv4 addresses are first. */
+  private List<InetAddress> pick(Predicate<Ranked> networks, Predicate<Address> addresses) {
+    List<InetAddress> picked = new ArrayList<>();
+    for (Reach reach : Reach.values()) {
+      all.stream()
+          .filter(ranked -> ranked.reach() == reach && networks.test(ranked))
+          .flatMap(ranked -> ranked.network().addresses().stream())
+          .filter(addresses)
+          .sorted(Comparator.comparing(one -> !one.isVersion4()))
+          .map(Address::address)
+          .forEach(picked::add);
+    }
+    return picked;
+  }
+
+  private Ranked ranked(OwnNetwork network, Map<String, Long> defaults) {
+    String device = network.device();
+    Reach reach = reach(device);
+    long metric = defaults.getOrDefault(device, Long.MAX_VALUE);
+    // A VPN may take all traffic, but machines nearby still use the physical port.
+    boolean isLine = network.pointToPoint() && reach != Reach.PHYSICAL;
+    return new Ranked(
+        network, defaults.containsKey(device) && !isLine ? Reach.DEFAULT_ROUTE : reach, metric);
+  }
+
+  private Reach reach(String device) {
+    Path folder = root.resolve("sys/class/net").resolve(device);
+    if (Files.exists(folder.resolve("device"))) {
+      return Reach.PHYSICAL;
+    }
+    if (KernelFiles.whole(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
+      // It uses a physical port, but has a network of its own.
+      return Reach.VIRTUAL;
+    }
+    // A bridge, bond or VLAN has the address of the ports below it.
+    if (below(folder).stream().anyMatch(port -> reach(port) == Reach.PHYSICAL)) {
+      return Reach.PHYSICAL;
+    }
+    return Files.exists(folder.resolve("bridge")) || isDummy(folder) ? Reach.INSIDE : Reach.VIRTUAL;
+  }
+
+  /** Dummy interfaces only hold addresses, such as those of all services of a cluster. */
+  private static boolean isDummy(Path folder) {
+    String flags = KernelFiles.whole(folder.resolve("flags")).strip();
+    int silent = BROADCAST | NO_ARP;
+    return !flags.isEmpty() && (Integer.decode(flags) & silent) == silent;
+  }
+
+  private static List<String> below(Path folder) {
+    return KernelFiles.list(folder, "lower_*").stream()
+        .map(link -> link.getFileName().toString().substring("lower_".length()))
+        .toList();
+  }
+
+  /** Returns the lowest metric of the default routes through each interface. */
+  private Map<String, Long> defaultRoutes() {
+    Map<String, Long> metrics = new TreeMap<>();
+    // Target, its prefix, source, its prefix, gateway, metric, references, uses, flags, interface
+    for (String[] route : lines("ipv6_route", 10)) {
+      if (route[0].equals(ANY_6) && route[1].equals("00") && isUsable(route[8])) {
+        metrics.merge(route[9], Long.parseLong(route[5], 16), Math::min);
+      }
+    }
+    Map<String, Long> metrics4 = new TreeMap<>();
+    // Interface, target, gateway, flags, references, uses, metric, mask
+    for (String[] route : lines("route", 8)) {
+      if (route[1].equals(ANY_4) && route[7].equals(ANY_4) && isUsable(route[3])) {
+        // The kernel prints the largest ones as negative numbers.
+        metrics4.merge(route[0], Long.parseLong(route[6]) & UNSIGNED, Math::min);
+      }
+    }
+    metrics.putAll(metrics4);
+    return metrics;
+  }
+
+  private static boolean isUsable(String flags) {
+    return (Long.parseLong(flags, 16) & (ROUTE_UP | ROUTE_REJECTS)) == ROUTE_UP;
+  }
+
+  /** Returns the IPv6 addresses that the kernel replaces regularly, for privacy. */
+  private Set<InetAddress> temporary() {
+    Set<InetAddress> found = new HashSet<>();
+    // Address, interface number, prefix, scope, flags, interface
+    for (String[] line : lines("if_inet6", 6)) {
+      if ((Integer.parseInt(line[4], 16) & TEMPORARY) != 0) {
+        try {
+          found.add(InetAddress.getByAddress(HexFormat.of().parseHex(line[0])));
+        } catch (UnknownHostException e) {
+          throw new IllegalStateException(e);
+        }
+      }
+    }
+    return found;
+  }
+
+  private List<String[]> lines(String file, int columns) {
+    return KernelFiles.rows(root.resolve("proc/net").resolve(file)).stream()
+        .filter(words -> words.length >= columns && !words[0].equals("Iface"))
+        .toList();
+  }
+}

@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.machine.network;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The program that listens on a TCP port of this machine, on systems with /proc.
+ *
+ * @param program its name, at most 15 characters; empty if only root may know it
+ * @param pid 0 if only root may know it
+ * @param unit the systemd service that runs it; empty if none does
+ */
+public record PortUser(String program, long pid, Optional<String> unit) {
+  private static final String LISTENS = "0A";
+  private static final Pattern UNIT = Pattern.compile("/([A-Za-z0-9_.@-]+[.]service)$");
+
+  /** Returns the program; empty if none listens on this port, or the system does not tell. */
+  public static Optional<PortUser> of(int port) {
+    return of(ProcessTable.PROC, port);
+  }
+
+  static Optional<PortUser> of(Path proc, int port) {
+    List<String> sockets = new ArrayList<>();
+    for (String table : List.of("net/tcp", "net/tcp6")) {
+      for (String[] words : KernelFiles.rows(proc.resolve(table))) {
+        // Number, own address and port, those of the other side, state, ..., inode
+        if (words.length > 9
+            && words[3].equals(LISTENS)
+            && Integer.parseInt(words[1].substring(words[1].indexOf(':') + 1), 16) == port) {
+          sockets.add("socket:[" + words[9] + "]");
+        }
+      }
+    }
+    return sockets.isEmpty()
+        ? Optional.empty()
+        : Optional.of(owner(proc, sockets).orElseGet(() -> new PortUser("", 0, Optional.empty())));
+  }
+
+  private static Optional<PortUser> owner(Path proc, List<String> sockets) {
+    try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
+      for (Path process : processes) {
+        if (has(process, sockets)) {
+          String name = KernelFiles.whole(process.resolve("comm")).replaceAll("[\r\n]", "").strip();
+          long pid = Long.parseLong(process.getFileName().toString());
+          return Optional.of(new PortUser(name, pid, unit(process)));
+        }
+      }
+    } catch (IOException e) {
+      // Without /proc no process is known.
+      return Optional.empty();
+    }
+    return Optional.empty();
+  }
+
+  private static boolean has(Path process, List<String> sockets) {
+    try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
+      for (Path file : open) {
+        if (Files.isSymbolicLink(file)
+            && sockets.contains(Files.readSymbolicLink(file).toString())) {
+          return true;
+        }
+      }
+    } catch (IOException e) {
+      // It ended, or belongs to another user.
+      return false;
+    }
+    return false;
+  }
+
+  private static Optional<String> unit(Path process) {
+    return KernelFiles.whole(process.resolve("cgroup"))
+        .lines()
+        .map(UNIT::matcher)
+        .filter(Matcher::find)
+        .map(found -> found.group(1))
+        .findFirst();
+  }
+}

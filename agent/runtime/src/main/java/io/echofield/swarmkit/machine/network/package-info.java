@@ -1,0 +1,2 @@
+/** Network interfaces, addresses and ports. */
+package io.echofield.swarmkit.machine.network;

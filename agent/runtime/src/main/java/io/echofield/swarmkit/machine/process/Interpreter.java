@@ -1,0 +1,127 @@
+package io.echofield.swarmkit.machine.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The program that a script's {@code #!} line names, for scripts whose line the kernel does not
+ * understand. The C library would hand those to {@code /bin/sh}, whatever their language. Source:
+ * execvp(3).
+ *
+ * @param words the program and at most one argument, as for the kernel
+ * @param converts whether the script is not plain UTF-8 with LF, so that a copy must run
+ */
+record Interpreter(List<String> words, boolean converts) {
+  /** Runs a script that names no interpreter, as under cron. */
+  static final String SHELL = "/bin/sh";
+
+  private static final int HEAD_BYTES = 8_192;
+  private static final int COPY_BYTES_MAX = 4 << 20;
+
+  /** Linux before 5.1 reads no more of the line. */
+  private static final int LINE_BYTES_MAX = 127;
+
+  /** A mistyped {@code #!}. With the usual shell it does no harm. */
+  private static final Pattern SLIP =
+      Pattern.compile("(?:#\\s+!\\s*|!#?\\s*|#)/(?!bin/sh$)[\\w/]{0,64}bin/.*");
+
+  /**
+   * Reads the beginning of a program.
+   *
+   * @return empty if the kernel starts it as its author meant
+   * @throws IOException if its interpreter cannot run; the message says what to do
+   */
+  static Optional<Interpreter> of(Path program) throws IOException {
+    byte[] head = head(program);
+    if (isCompiled(head)) {
+      return Optional.empty();
+    }
+    List<String> lines = List.of(FileText.lenient(head).split("\n", -1));
+    String first = lines.get(0) + (lines.size() > 1 ? "\n" : "");
+    boolean converts = !new String(head, UTF_8).startsWith(first);
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      String place = program + ", line " + (i + 1) + ": ";
+      if (line.startsWith("#!")) {
+        List<String> words = List.of(line.substring(2).strip().split("[ \t]+", 2));
+        byte[] interpreter = head(path(words.get(0), place));
+        boolean isPlain =
+            first.startsWith("#!")
+                && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
+                && isCompiled(interpreter);
+        return isPlain && !converts
+            ? Optional.empty()
+            : Optional.of(new Interpreter(words, converts));
+      } else if (SLIP.matcher(line).matches()) {
+        throw new IOException(place + "to name an interpreter, begin the line with #!");
+      } else if (!line.isEmpty() && !line.startsWith("#")) {
+        break;
+      }
+    }
+    return converts ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
+  }
+
+  private static Path path(String interpreter, String place) throws IOException {
+    if (!interpreter.startsWith("/")) {
+      throw new IOException(place + "write the interpreter's absolute path, like #!/bin/sh");
+    }
+    String missing =
+        place + "there is no interpreter " + interpreter + "; install it, or correct the line";
+    try {
+      Path path = Path.of(interpreter);
+      // That of root's script may be hidden from this user.
+      if (Files.isRegularFile(path) || ThisUser.isBlindTo(path)) {
+        return path;
+      }
+    } catch (InvalidPathException e) {
+      throw new IOException(missing, e);
+    }
+    throw new IOException(missing);
+  }
+
+  /** Returns the command that runs a script; {@code folder} takes its copy, if it needs one. */
+  List<String> command(List<String> script, Path folder) throws IOException {
+    Path file = Path.of(script.get(0));
+    if (converts) {
+      file = Files.writeString(folder.resolve(file.getFileName()), text(file));
+    }
+    List<String> command = new ArrayList<>(words);
+    command.add(file.toString());
+    command.addAll(script.subList(1, script.size()));
+    return command;
+  }
+
+  private static String text(Path script) throws IOException {
+    try {
+      return FileText.read(script, COPY_BYTES_MAX);
+    } catch (FileText.NoTextException | FileText.TooLongException e) {
+      throw new IOException(
+          "cannot convert " + script + "; save it as UTF-8 with LF and no byte order mark", e);
+    }
+  }
+
+  /** A compiled program has a zero in its first line, and need not be readable. */
+  private static boolean isCompiled(byte[] head) {
+    return head.length == 0 || FileText.lenient(head).split("\n", 2)[0].contains("\0");
+  }
+
+  private static byte[] head(Path program) throws IOException {
+    if (!Files.isReadable(program)) {
+      return new byte[0];
+    }
+    try (InputStream in = Files.newInputStream(program)) {
+      return in.readNBytes(HEAD_BYTES);
+    }
+  }
+}

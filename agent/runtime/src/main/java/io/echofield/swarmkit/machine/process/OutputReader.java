@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.machine.process;
+
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Reads the whole output of a program and keeps its beginning and its end. */
+final class OutputReader implements Runnable {
+  private static final int BEGINNING_BYTES = Program.OUTPUT_BYTES_MAX / 2;
+
+  /** One byte less, for the line end that replaces the part left out. */
+  private static final int END_BYTES = Program.OUTPUT_BYTES_MAX - BEGINNING_BYTES - 1;
+
+  private static final int BUFFER_BYTES = END_BYTES / 2;
+
+  private final InputStream from;
+  private final Thread thread;
+
+  // guarded by this
+  private final ByteArrayOutputStream beginning = new ByteArrayOutputStream();
+  private final byte[] end = new byte[END_BYTES];
+  private int endBytes;
+  private boolean cut;
+
+  private volatile boolean stopped;
+
+  private OutputReader(InputStream from) {
+    this.from = from;
+    this.thread = Daemons.thread("program-output", this);
+  }
+
+  static OutputReader of(InputStream from) {
+    OutputReader reader = new OutputReader(from);
+    reader.thread.start();
+    return reader;
+  }
+
+  @Override
+  public void run() {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try (from) {
+      for (int read = from.read(buffer); read >= 0 && !stopped; read = from.read(buffer)) {
+        keep(buffer, read);
+      }
+    } catch (IOException e) {
+      // The stream was closed with the process: what came before counts.
+      return;
+    }
+  }
+
+  private synchronized void keep(byte[] buffer, int read) {
+    int first = Math.min(read, BEGINNING_BYTES - beginning.size());
+    beginning.write(buffer, 0, first);
+    int more = read - first;
+    int dropped = Math.max(0, endBytes + more - END_BYTES);
+    endBytes -= dropped;
+    System.arraycopy(end, dropped, end, 0, endBytes);
+    System.arraycopy(buffer, first, end, endBytes, more);
+    endBytes += more;
+    cut |= dropped > 0;
+  }
+
+  /** Returns the output so far, after a short wait for the rest of a program that has ended. */
+  String text(long waitMillis) throws InterruptedException {
+    thread.join(waitMillis);
+    stopped = true;
+    synchronized (this) {
+      ByteArrayOutputStream all = new ByteArrayOutputStream();
+      all.writeBytes(beginning.toByteArray());
+      if (cut) {
+        all.write('\n');
+      }
+      all.write(end, 0, endBytes);
+      return all.toString(StandardCharsets.UTF_8);
+    }
+  }
+}

@@ -1,0 +1,250 @@
+package io.echofield.swarmkit.machine.process;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Reads the kernel's list of processes, on systems with /proc. */
+public final class ProcessTable {
+  public static final Path PROC = Path.of("/proc");
+
+  /** Unit of processor time and start times. */
+  public static final long TICK_MILLIS = 10;
+
+  private static final int FAMILY_MAX = 1_000;
+  private static final int GROUP_DEPTH_MAX = 4;
+
+  /** The first process of a container may take 1 to 4 s to remove a killed one. */
+  private static final long REAP_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+  private ProcessTable() {}
+
+  /**
+   * One process.
+   *
+   * @param name of its program, at most 15 characters
+   * @param state R, S, D, T, Z or X
+   * @param cpuTicks processor time used so far
+   * @param startTicks time between the machine's start and its own, in 1/100 s
+   */
+  public record Stat(
+      long pid,
+      String name,
+      char state,
+      long parent,
+      long group,
+      long session,
+      long cpuTicks,
+      long startTicks) {
+    /** A zombie has ended, although {@code kill -0} succeeds. */
+    public boolean isDead() {
+      return state == 'Z' || state == 'X';
+    }
+  }
+
+  public static List<Long> pids() {
+    List<Long> pids = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      found.forEach(path -> pids.add(Long.parseLong(path.getFileName().toString())));
+    } catch (IOException e) {
+      // Without /proc no process is known.
+      return List.of();
+    }
+    return pids;
+  }
+
+  /** Returns a file of a process; an empty text if it has ended or this user may not see it. */
+  static String read(long pid, String file) {
+    return KernelFiles.whole(PROC.resolve(pid + "/" + file));
+  }
+
+  /** Returns empty if there is no such process. */
+  public static Optional<Stat> stat(long pid) {
+    String line = read(pid, "stat");
+    return line.isEmpty() ? Optional.empty() : Optional.of(stat(pid, line));
+  }
+
+  /**
+   * Reads a line of /proc. The name is in parentheses and may itself contain spaces and
+   * parentheses. Source: proc(5).
+   */
+  static Stat stat(long pid, String line) {
+    int end = line.lastIndexOf(')');
+    String[] fields = line.substring(end + 2).split(" ");
+    return new Stat(
+        pid,
+        line.substring(line.indexOf('(') + 1, end),
+        fields[0].charAt(0),
+        Long.parseLong(fields[1]),
+        Long.parseLong(fields[2]),
+        Long.parseLong(fields[3]),
+        Long.parseLong(fields[11]) + Long.parseLong(fields[12]),
+        Long.parseLong(fields[19]));
+  }
+
+  /** Returns the existing ones of these processes, in the same order. */
+  public static List<Stat> stats(List<Long> pids) {
+    return pids.stream().map(ProcessTable::stat).flatMap(Optional::stream).toList();
+  }
+
+  /**
+   * Returns the processes that are still alive. A later process with the same number is not one of
+   * them.
+   */
+  public static List<Stat> remaining(List<Stat> old) {
+    return old.stream()
+        .map(
+            before ->
+                stat(before.pid())
+                    .filter(now -> !now.isDead() && now.startTicks() == before.startTicks()))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns the living process with the noted number and start time; empty if it has ended. */
+  public static Optional<Stat> sameAs(String note) {
+    if (!note.matches("[0-9]{1,9} [0-9]{1,18}")) {
+      return Optional.empty();
+    }
+    String[] words = note.split(" ");
+    return stat(Long.parseLong(words[0]))
+        .filter(now -> !now.isDead() && now.startTicks() == Long.parseLong(words[1]));
+  }
+
+  /** Whether a process uses the same process numbers as this one. */
+  static boolean isInOurContainer(long pid) {
+    try {
+      Path ours = Files.readSymbolicLink(PROC.resolve("self/ns/pid"));
+      return Files.readSymbolicLink(PROC.resolve(pid + "/ns/pid")).equals(ours);
+    } catch (IOException e) {
+      return false; // it ended, or belongs to another user
+    }
+  }
+
+  /**
+   * Returns the program file of a process; empty if it has ended, or if it belongs to another user
+   * and has changed its own name.
+   */
+  public static Optional<Path> program(long pid) {
+    try {
+      String file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).toString();
+      return Optional.of(Path.of(file.replaceFirst(" \\(deleted\\)$", "")));
+    } catch (IOException e) {
+      // Only its owner may see it, but its command usually begins with the name.
+      return arguments(pid).stream().findFirst().flatMap(ProcessTable::named);
+    }
+  }
+
+  private static Optional<Path> named(String program) {
+    return Stream.of(Program.SEARCH_PATH.split(":"))
+        .map(folder -> Path.of(folder).resolve(program))
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst();
+  }
+
+  /**
+   * Returns the words of a process's command, for comparison only: never show them, because they
+   * may contain secrets.
+   */
+  public static List<String> arguments(long pid) {
+    return List.of(read(pid, "cmdline").split("\0"));
+  }
+
+  /** Returns a process and all its descendants, itself first. */
+  public static List<Long> family(long pid) {
+    List<Long> family = new ArrayList<>(List.of(pid));
+    for (int i = 0; i < family.size() && i < FAMILY_MAX; i++) {
+      family.addAll(children(family.get(i)));
+    }
+    return family;
+  }
+
+  private static List<Long> children(long pid) {
+    try {
+      // Only the children of the main thread: other threads rarely have any, and checking all costs
+      // more.
+      Path file = PROC.resolve(pid + "/task/" + pid + "/children");
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+      return text.isEmpty() ? List.of() : Stream.of(text.split(" ")).map(Long::valueOf).toList();
+    } catch (IOException e) {
+      // It ended, or the kernel was built without this file.
+      return ProcessHandle.of(pid).stream()
+          .flatMap(ProcessHandle::children)
+          .map(ProcessHandle::pid)
+          .toList();
+    }
+  }
+
+  /** Returns the processes of a control group and of those below it. */
+  public static List<Long> members(Path group) {
+    try (Stream<Path> folders = Files.walk(group, GROUP_DEPTH_MAX)) {
+      List<Long> pids = new ArrayList<>();
+      for (Path file : folders.filter(path -> path.endsWith("cgroup.procs")).sorted().toList()) {
+        Files.readAllLines(file).forEach(line -> pids.add(Long.valueOf(line.strip())));
+      }
+      return pids;
+    } catch (IOException | UncheckedIOException e) {
+      // The group is removed with its last process.
+      return List.of();
+    }
+  }
+
+  public static long ageMillis(Stat stat) {
+    try {
+      return Math.max(0, Uptime.millis() - stat.startTicks() * TICK_MILLIS);
+    } catch (IOException e) {
+      // Without /proc there was no process to ask about.
+      return 0;
+    }
+  }
+
+  /** Returns the number of the user who started a process; empty if it has ended. */
+  public static Optional<Integer> user(long pid) {
+    return KernelFiles.word(read(pid, "status"), "Uid:", 0).map(Integer::parseUnsignedInt);
+  }
+
+  public static long memoryBytes(List<Long> pids) {
+    long own = 0;
+    long shared = 0;
+    for (long pid : pids) {
+      String status = read(pid, "status");
+      long all = KernelFiles.word(status, "VmRSS:", 0).map(Long::parseLong).orElse(0L);
+      long alone = KernelFiles.word(status, "RssAnon:", 0).map(Long::parseLong).orElse(all);
+      own += alone;
+      shared = Math.max(shared, all - alone);
+    }
+    return (own + shared) * 1_024;
+  }
+
+  /** Asks a process to end. */
+  public static void end(Stat process) {
+    ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
+  }
+
+  public static void kill(List<Stat> processes) {
+    for (Stat process : processes) {
+      ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  /** Waits a few seconds until even the process numbers are free. */
+  public static void awaitGone(List<Stat> processes) throws InterruptedException {
+    long until = System.nanoTime() + REAP_NANOS_MAX;
+    while (processes.stream().anyMatch(ProcessTable::isListed) && System.nanoTime() - until < 0) {
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+  }
+
+  private static boolean isListed(Stat process) {
+    return stat(process.pid()).filter(now -> now.startTicks() == process.startTicks()).isPresent();
+  }
+}

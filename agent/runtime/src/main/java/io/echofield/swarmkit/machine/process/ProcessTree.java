@@ -1,0 +1,147 @@
+package io.echofield.swarmkit.machine.process;
+
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A started program with all its descendants, even if they left its session.
+ *
+ * <p>With /proc they are recognised by session, process group, the marker in their environment and
+ * their {@link LimitMark}. On other systems they are recognised by their parents, as seen while the
+ * program ran.
+ */
+final class ProcessTree {
+  private static final long KILL_MILLIS = 2_000;
+  private static final long PAUSE_MILLIS = 20;
+  private static final long LAST_ONES_MILLIS = 50;
+  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final Process leader;
+  private final String marker;
+  private final LimitMark limit;
+  private final long startTicks;
+  private final boolean proc = Files.isReadable(ProcessTable.PROC.resolve("self/stat"));
+  private final Map<Long, ProcessHandle> seen = new LinkedHashMap<>();
+
+  ProcessTree(Process leader, String marker, LimitMark limit) {
+    this.leader = leader;
+    this.marker = marker;
+    this.limit = limit;
+    // A short program may be gone already; all that came from it is younger than this agent.
+    this.startTicks =
+        ProcessTable.stat(leader.pid())
+            .or(() -> ProcessTable.stat(ProcessHandle.current().pid()))
+            .map(ProcessTable.Stat::startTicks)
+            .orElse(0L);
+  }
+
+  /** Waits for the program itself; returns false if it still runs at the deadline. */
+  boolean await(long deadlineNanos) throws InterruptedException {
+    long left = deadlineNanos - System.nanoTime();
+    while (!leader.waitFor(proc ? left : Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS)) {
+      left = deadlineNanos - System.nanoTime();
+      if (left <= 0) {
+        return false;
+      }
+      remember();
+    }
+    return true;
+  }
+
+  /**
+   * Kills the processes that a finished program left behind.
+   *
+   * @return how many
+   */
+  int clear() throws InterruptedException {
+    if (alive().isEmpty()) {
+      return 0;
+    }
+    // The last program of a pipe may be about to end.
+    TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
+    return kill();
+  }
+
+  /** Asks all processes to end, and kills those that are still alive after this time. */
+  void end(long graceMillis) throws InterruptedException {
+    List<ProcessHandle> alive = alive();
+    alive.forEach(ProcessHandle::destroy);
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
+    while (!alive.isEmpty() && System.nanoTime() - until < 0) {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      alive = alive();
+    }
+    kill();
+  }
+
+  /**
+   * Kills until none is left: while one dies, another may fork.
+   *
+   * @return how many there were
+   */
+  int kill() {
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MILLIS);
+    List<ProcessHandle> alive = alive();
+    int killed = 0;
+    while (!alive.isEmpty() && System.nanoTime() - until < 0) {
+      killed = Math.max(killed, alive.size());
+      alive.forEach(ProcessHandle::destroyForcibly);
+      Thread.onSpinWait();
+      alive = alive();
+    }
+    return killed;
+  }
+
+  private List<ProcessHandle> alive() {
+    List<ProcessHandle> alive = new ArrayList<>();
+    if (proc) {
+      for (long pid : ProcessTable.pids()) {
+        if (isOurs(pid)) {
+          ProcessHandle.of(pid).ifPresent(alive::add);
+        }
+      }
+    } else {
+      remember();
+      seen.values().stream().filter(ProcessHandle::isAlive).forEach(alive::add);
+    }
+    return alive;
+  }
+
+  private boolean isOurs(long pid) {
+    return ProcessTable.stat(pid)
+        .filter(stat -> !stat.isDead() && stat.startTicks() >= startTicks)
+        .filter(
+            stat ->
+                pid == leader.pid()
+                    || stat.group() == leader.pid()
+                    || stat.session() == leader.pid()
+                    || isMarked(pid))
+        .isPresent();
+  }
+
+  private boolean isMarked(long pid) {
+    return ProcessTable.read(pid, "environ").contains(marker)
+        || LimitMark.of(pid).filter(limit::equals).isPresent();
+  }
+
+  /** Returns the value of a marker in the environment of a process. */
+  static Optional<String> mark(long pid, String name) {
+    return Stream.of(ProcessTable.read(pid, "environ").split("\0"))
+        .filter(variable -> variable.startsWith(name + "="))
+        .map(variable -> variable.substring(name.length() + 1))
+        .findFirst();
+  }
+
+  private void remember() {
+    seen.put(leader.pid(), leader.toHandle());
+    List.copyOf(seen.values()).stream()
+        .flatMap(ProcessHandle::descendants)
+        .forEach(process -> seen.putIfAbsent(process.pid(), process));
+  }
+}

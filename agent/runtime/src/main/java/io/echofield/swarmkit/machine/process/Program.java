@@ -1,0 +1,308 @@
+package io.echofield.swarmkit.machine.process;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Runs programs of this machine without a shell, with standard input closed and an empty
+ * environment, and ends all their processes afterwards. A <i>script</i> is any program that people
+ * give a node: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
+ *
+ * <p>A program may fork, leave its session, ignore signals and write without end. It is asked to
+ * end at the deadline and killed {@link #GRACE_MILLIS} later, together with every process that it
+ * started.
+ */
+public final class Program {
+  /** Longest output that is kept, in bytes. Of a longer one, the beginning and the end are kept. */
+  public static final int OUTPUT_BYTES_MAX = 65_536;
+
+  /** Time between the request to end (TERM) and KILL. */
+  public static final long GRACE_MILLIS = 5_000;
+
+  /** Longest time by which {@link #run} may exceed its deadline, in milliseconds. */
+  public static final long OVERTIME_MILLIS_MAX = GRACE_MILLIS + 4_000;
+
+  /**
+   * Environment variable of all processes that must end with the program; its value differs for
+   * each run.
+   */
+  static final String MARKER = "ECHOFIELD_PROGRAM";
+
+  /** The same for processes that may keep running. */
+  static final String LAUNCH_MARKER = "ECHOFIELD_LAUNCH";
+
+  /** Folders with programs, as its {@code PATH}. */
+  static final String SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  private static final long LAST_OUTPUT_MILLIS = 500;
+  private static final AtomicLong RUNS = new AtomicLong();
+
+  private Program() {}
+
+  /**
+   * How a program ended.
+   *
+   * @param exit its exit code, 128 + N after signal N
+   * @param output standard output and error, at most {@link #OUTPUT_BYTES_MAX}
+   * @param late whether it did not end in time and was killed
+   * @param livesOn whether it did not end in time but is a service and keeps running
+   * @param strays number of processes that it left behind and that were killed
+   * @param errors standard error after {@link #runApart}, which keeps it out of {@code output}
+   */
+  public record Ended(
+      int exit, String output, boolean late, boolean livesOn, int strays, String errors) {
+    public Ended(int exit, String output, boolean late, boolean livesOn, int strays) {
+      this(exit, output, late, livesOn, strays, "");
+    }
+
+    /** Returns the last line of the output that is not empty. */
+    public String lastLine() {
+      String[] lines = output.strip().split("\\R");
+      return lines[lines.length - 1].strip();
+    }
+  }
+
+  /** Decides at the deadline about a program that has not ended. */
+  public interface Judge {
+    /** Whether the process has become a service, which keeps running. */
+    boolean isService(long pid) throws IOException, InterruptedException;
+  }
+
+  /**
+   * How to run a program.
+   *
+   * @param launches whether the processes that it started keep running if it ends in time
+   * @param reads whether its output is needed
+   * @param apart whether standard error is kept apart from the output
+   * @param script whether it gets the environment of a script
+   */
+  private record Terms(
+      boolean launches, boolean reads, Judge judge, boolean apart, boolean script) {
+    Terms(boolean launches, boolean reads) {
+      this(launches, reads, pid -> false, false, false);
+    }
+
+    Terms ofScript() {
+      return new Terms(launches, reads, judge, apart, true);
+    }
+  }
+
+  /**
+   * Checks a program without running it.
+   *
+   * @throws IOException if it must not be run; the message gives the reason and what to do
+   */
+  public static void check(String program) throws IOException {
+    ProgramFile.check(program);
+    checkInterpreter(Path.of(program));
+  }
+
+  /** The part of {@link #check} that is the same for every user. */
+  public static void checkInterpreter(Path program) throws IOException {
+    Optional<Interpreter> unused = Interpreter.of(program);
+  }
+
+  /**
+   * Runs a program to its end, together with everything that it started.
+   *
+   * @param command an absolute path and its arguments
+   * @param deadlineNanos the {@link System#nanoTime} at which it is asked to end
+   * @throws IOException if it cannot be started or must not be; the message gives the reason and
+   *     what to do
+   */
+  public static Ended run(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", new Terms(false, true), deadlineNanos);
+  }
+
+  /** Like {@link #run}, for a script. */
+  public static Ended runScript(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(command, "", new Terms(false, true), deadlineNanos);
+  }
+
+  /** Like {@link #launch}, for a script. */
+  public static Ended launchScript(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return tell(command, "", deadlineNanos);
+  }
+
+  /** Like {@link #launchAndRead}, for a script. */
+  public static Ended launchScriptAndRead(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(command, "", new Terms(true, true), deadlineNanos);
+  }
+
+  /** Like {@link #runScript}, but keeps standard error apart from the output. */
+  public static Ended runApart(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(command, "", new Terms(false, true, pid -> false, true, true), deadlineNanos);
+  }
+
+  /**
+   * Like {@link #launchScript}, with this text on standard input. Used for mailers, which may
+   * deliver later.
+   */
+  public static Ended tell(List<String> command, String input, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(command, input, new Terms(true, false), deadlineNanos);
+  }
+
+  /**
+   * Runs a program that starts a service. If the program ends in time, the processes that it
+   * started keep running.
+   *
+   * <p>Its output is discarded, because the service may inherit it and write to it for years.
+   */
+  public static Ended launch(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", new Terms(true, false), deadlineNanos);
+  }
+
+  /** Like {@link #launch}, for a program that may become the service instead of starting it. */
+  public static Ended launch(List<String> command, Judge judge, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", new Terms(true, false, judge, false, false), deadlineNanos);
+  }
+
+  /** Like {@link #launch}, but reads the output. For programs whose services write elsewhere. */
+  public static Ended launchAndRead(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", new Terms(true, true), deadlineNanos);
+  }
+
+  /** Like {@link #launchAndRead}, with this text on standard input. */
+  public static Ended askAndLaunch(List<String> command, String input, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, input, new Terms(true, true), deadlineNanos);
+  }
+
+  private static Ended script(List<String> command, String input, Terms terms, long deadlineNanos)
+      throws IOException, InterruptedException {
+    ProgramFile.check(command.get(0));
+    Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
+    if (interpreter.isEmpty()) {
+      return runChecked(command, input, terms.ofScript(), deadlineNanos);
+    }
+    try (WorkFolder copy = interpreter.get().converts() ? WorkFolder.create() : WorkFolder.root()) {
+      List<String> words = interpreter.get().command(command, copy.path());
+      return runChecked(words, input, terms.ofScript(), deadlineNanos);
+    }
+  }
+
+  private static Ended run(List<String> command, String input, Terms terms, long deadlineNanos)
+      throws IOException, InterruptedException {
+    ProgramFile.check(command.get(0));
+    return runChecked(command, input, terms, deadlineNanos);
+  }
+
+  private static Ended runChecked(
+      List<String> command, String input, Terms terms, long deadlineNanos)
+      throws IOException, InterruptedException {
+    boolean launches = terms.launches();
+    LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUNS.addAndGet(1));
+    String mark = limit.agent() + "-" + System.nanoTime() + "-" + limit.run();
+    // A service would keep the limit for its whole life.
+    List<String> words = launches ? command : limit.on(command);
+    try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
+      Process process = start(words, folder.path(), mark, terms);
+      ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
+      boolean over = false;
+      try {
+        OutputReader output = OutputReader.of(process.getInputStream());
+        OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
+        give(process, input);
+        boolean late = !tree.await(deadlineNanos);
+        int strays = 0;
+        if (late && terms.judge().isService(process.pid())) {
+          over = true;
+          return new Ended(0, "", false, true, 0);
+        } else if (late) {
+          tree.end(GRACE_MILLIS);
+        } else if (!launches) {
+          strays = tree.clear();
+        }
+        over = true;
+        int exit = exit(process);
+        String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
+        return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
+      } finally {
+        if (!over) {
+          tree.kill();
+        }
+      }
+    }
+  }
+
+  private static String marker(boolean launches) {
+    return launches ? LAUNCH_MARKER : MARKER;
+  }
+
+  /**
+   * Kills the processes that programs of a killed agent left behind, except those that may keep
+   * running.
+   *
+   * @return how many
+   */
+  public static int endLeftovers() {
+    int ended = 0;
+    for (long pid : ProcessTable.pids()) {
+      boolean orphan =
+          ProcessTree.mark(pid, MARKER)
+              .filter(mark -> mark.matches("[0-9]{1,18}-.*"))
+              .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
+              .or(() -> LimitMark.of(pid).map(LimitMark::agent))
+              .filter(agent -> ProcessTable.stat(agent).isEmpty())
+              // In another container the number belongs to another process.
+              .filter(agent -> ProcessTable.isInOurContainer(pid))
+              .isPresent();
+      if (orphan && ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false)) {
+        ended++;
+      }
+    }
+    return ended;
+  }
+
+  private static Process start(List<String> command, Path folder, String mark, Terms terms)
+      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(ProgramFile.inOwnSession(command));
+    builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
+    if (!terms.reads()) {
+      builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    }
+    Map<String, String> environment = builder.environment();
+    environment.clear();
+    environment.putAll(
+        terms.script()
+            ? ScriptEnvironment.of(System.getenv())
+            : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
+    environment.put(marker(terms.launches()), mark);
+    return builder.start();
+  }
+
+  /**
+   * Writes the text to the program. It is short and fits into the pipe, so this does not block; the
+   * program need not read it.
+   */
+  private static void give(Process process, String input) {
+    try (OutputStream pipe = process.getOutputStream()) {
+      pipe.write(input.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      // It ended or closed its input before it read everything. Its exit code shows whether that
+      // matters.
+      return;
+    }
+  }
+
+  /** Returns the exit code. Even a killed process may not end while it waits for a dead disk. */
+  private static int exit(Process process) throws InterruptedException {
+    return process.waitFor(1, TimeUnit.SECONDS) ? process.exitValue() : 128 + 9;
+  }
+}

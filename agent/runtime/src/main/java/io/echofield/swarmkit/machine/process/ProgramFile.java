@@ -1,0 +1,80 @@
+package io.echofield.swarmkit.machine.process;
+
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides which files may be run: only those that no one but root and this user can change. */
+public final class ProgramFile {
+  private static final int OTHERS_WRITE = 0022;
+  private static final List<Path> SETSID =
+      List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
+
+  private ProgramFile() {}
+
+  /**
+   * Checks a program.
+   *
+   * @throws IOException if others can change it; the message says what to type
+   */
+  public static void check(String program) throws IOException {
+    Path path = Path.of(program);
+    if (!path.isAbsolute()) {
+      throw new IOException("\"" + program + "\" is no absolute path; write it from / on");
+    }
+    if (!Files.isRegularFile(path)) {
+      throw new IOException("there is no program " + program);
+    }
+    if (!Files.isExecutable(path)) {
+      throw new IOException(program + " is not executable; type: " + ThisUser.chmod("a+rx", path));
+    }
+    int owner = (Integer) Files.getAttribute(path, "unix:uid");
+    if (owner != 0 && owner != ownUid()) {
+      throw new IOException(
+          "refused to run "
+              + program
+              + ": it belongs to user "
+              + owner
+              + "; type: sudo chown root "
+              + ShellWord.of(program));
+    }
+    if (((Integer) Files.getAttribute(path, "unix:mode") & OTHERS_WRITE) != 0) {
+      throw new IOException(
+          "refused to run "
+              + program
+              + ": others may change it; type: "
+              + ThisUser.chmod("go-w", path));
+    }
+  }
+
+  /**
+   * Returns the command so that it runs in a session and process group of its own, if the machine
+   * supports it.
+   */
+  static List<String> inOwnSession(List<String> command) {
+    List<String> whole = new ArrayList<>();
+    SETSID.stream()
+        .filter(Files::isExecutable)
+        .findFirst()
+        .ifPresent(setsid -> whole.add(setsid.toString()));
+    whole.addAll(command);
+    return whole;
+  }
+
+  private static int ownUid() throws IOException {
+    Path self = Path.of("/proc/self");
+    if (Files.exists(self)) {
+      return (Integer) Files.getAttribute(self, "unix:uid");
+    }
+    Path probe = Files.createTempFile("echofield-", ".uid");
+    try {
+      return (Integer) Files.getAttribute(probe, "unix:uid");
+    } finally {
+      Files.delete(probe);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.machine.process;
+
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The environment of the scripts and programs that people give a node: what cron sets, and what the
+ * command {@code echofield} needs to find that node. The node's other variables may hold secrets.
+ */
+final class ScriptEnvironment {
+  /** These say where a node registers itself. */
+  private static final List<String> INHERITED = List.of("XDG_RUNTIME_DIR", "ECHOFIELD_RUN");
+
+  private static final String ARCHIVE = "ECHOFIELD_CLASS_ARCHIVE";
+
+  private ScriptEnvironment() {}
+
+  /**
+   * Returns the variables.
+   *
+   * @param own those of this process
+   */
+  static Map<String, String> of(Map<String, String> own) {
+    Map<String, String> variables = new TreeMap<>();
+    variables.put("HOME", home(own));
+    variables.put("LOGNAME", ThisUser.name());
+    variables.put("USER", ThisUser.name());
+    variables.put("SHELL", Interpreter.SHELL);
+    variables.put("LANG", "C.UTF-8");
+    String installation = System.getProperty("echofield.home");
+    variables.put(
+        "PATH", Program.SEARCH_PATH + (installation == null ? "" : ":" + installation + "/bin"));
+    Path java = Path.of(System.getProperty("java.home"));
+    if (!isUsual(java)) {
+      variables.put("JAVA_HOME", java.toString());
+    }
+    // An archive is made in the background, and would be killed at the script's end.
+    variables.put(ARCHIVE, "off".equals(own.get(ARCHIVE)) ? "off" : "use");
+    for (String name : INHERITED) {
+      if (!own.getOrDefault(name, "").isBlank()) {
+        variables.put(name, Path.of(own.get(name)).toAbsolutePath().toString());
+      }
+    }
+    return variables;
+  }
+
+  /** sudo may pass on the caller's home, whose files must not configure root's programs. */
+  private static String home(Map<String, String> own) {
+    return Optional.ofNullable(own.get("HOME"))
+        .filter(home -> home.startsWith("/") && isOurs(Path.of(home)))
+        .or(() -> Optional.of(System.getProperty("user.home")).filter(home -> home.startsWith("/")))
+        .orElse("/");
+  }
+
+  private static boolean isOurs(Path folder) {
+    try {
+      return Files.getOwner(folder).equals(ThisUser.principal());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Whether a script finds this Java without help. An upgrade of Java may remove a named one. */
+  private static boolean isUsual(Path java) {
+    Optional<Path> first =
+        Stream.of(Program.SEARCH_PATH.split(":"))
+            .map(folder -> Path.of(folder, "java"))
+            .filter(Files::isExecutable)
+            .findFirst();
+    try {
+      return first.isPresent() && Files.isSameFile(first.get(), java.resolve("bin/java"));
+    } catch (IOException e) {
+      return true; // this one is gone
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.echofield.swarmkit.machine.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Finds how long the machine has been running, in the time by which the kernel dates processes.
+ *
+ * <p>That is the start time of a new thread. In some containers, /proc/uptime counts from the
+ * container's start, while processes are dated from the machine's. Source: lxcfs(1).
+ */
+public final class Uptime {
+  private static final long FIRST_PROCESS = 1;
+
+  private static final Path THREAD = ProcessTable.PROC.resolve("thread-self/stat");
+
+  private Uptime() {}
+
+  /**
+   * Returns the time since the start of the machine, or of the container that this process sees as
+   * its machine; empty if unknown.
+   */
+  public static OptionalLong sinceStartMillis() {
+    return ProcessTable.stat(FIRST_PROCESS).stream().mapToLong(ProcessTable::ageMillis).findFirst();
+  }
+
+  public static long millis() throws IOException {
+    FutureTask<String> line =
+        new FutureTask<>(() -> Files.readString(THREAD, StandardCharsets.ISO_8859_1));
+    new Thread(line, "uptime").start();
+    try {
+      return ProcessTable.stat(0, line.get()).startTicks() * ProcessTable.TICK_MILLIS;
+    } catch (ExecutionException e) {
+      throw new IOException("cannot read " + THREAD, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+}

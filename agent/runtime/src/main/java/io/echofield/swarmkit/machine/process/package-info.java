@@ -1,0 +1,2 @@
+/** Runs programs, and reads the process table. */
+package io.echofield.swarmkit.machine.process;

@@ -1,0 +1,226 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What an init script reveals about its service. Found by reading the script, without running it.
+ *
+ * @param namesPidFile whether the script itself contains the path of the pid file
+ * @param pidFiles possible paths, the most likely first
+ * @param program the program file, if the script names it
+ * @param leavesPidFile whether the pid file stays after a stop, as after a crash
+ * @param hasStatus whether it can certainly be asked for its {@code status}
+ * @param text the script without comments, quotes and backslashes, its variables replaced
+ */
+record InitScriptFacts(
+    String name,
+    boolean namesPidFile,
+    List<Path> pidFiles,
+    Optional<String> program,
+    boolean leavesPidFile,
+    boolean hasStatus,
+    String text) {
+  private static final Pattern BLANK_LINES = Pattern.compile("(?:[ \\t]*+\\R){2,}+");
+
+  private static final Pattern VARIABLE =
+      Pattern.compile(
+          "(?m)^\\s*(?:(?:export|readonly|local)\\s+)?([A-Za-z_]\\w*)="
+              + "(\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s;#]*)");
+  private static final Pattern USE =
+      Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(?::?-([^}\\n]*))?\\})");
+  private static final Pattern RUN_OPTION =
+      Pattern.compile(
+          "(?:\\s-x\\s*|\\s--exec[= ]\\s*|\\s--startas[= ]\\s*|\\s-a\\s*)[\"']?(/[^\\s\"';]+)");
+  private static final Pattern MAKES_FILE =
+      Pattern.compile(
+          "start-stop-daemon(?:(?!\\s--\\s)[^\\n])*\\s(?:-[A-Za-z]*m|--make-pidfile)\\s");
+  private static final Pattern REMOVES_FILE =
+      Pattern.compile("(?i)--remove-pidfile|\\bkillproc\\s|\\b(?:rm|unlink)\\s[^\\n]*pid");
+
+  /** A file that a start removes was left by the previous stop. */
+  private static final Pattern START =
+      Pattern.compile("(?s)\\bstart\\)\\s.*?;;|\\b(?:\\w+_)?start\\s*\\(\\)\\s*\\{.*?\\n\\}");
+
+  private static final Pattern OWN_NAME =
+      Pattern.compile(
+          "(?:\\$\\(|`)(?:/usr/bin/)?basename\\s+\"?\\$\\{?0\\}?\"?(?:\\)|`)|\\$\\{0##\\*/\\}");
+
+  /** The time of some searches grows with the square of a line's length. */
+  private static final Pattern LONG_LINE = Pattern.compile("(?m)^(.{4096}).+$");
+
+  private static final int DEPTH_MAX = 8;
+
+  /** These become the program that their arguments name, or that a script does. */
+  private static final Pattern LAUNCHER =
+      Pattern.compile(
+          "(?:ba|da|k|z|a)?sh|busybox|env|nice|ionice|nohup|setsid|setpriv|su|sudo|runuser|timeout"
+              + "|taskset|chrt|stdbuf|daemon|authbind|chpst|start-stop-daemon");
+
+  private static final Pattern INTERPRETER =
+      Pattern.compile("(?:python|perl|ruby|node|java|php|lua|sh|bash|dash).{0,5}");
+
+  private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
+
+  static InitScriptFacts read(String name, String text) {
+    // A crash of the machine may leave zero bytes in a file; no path may have one.
+    // Searches that begin at a line would go through many blank lines again and again.
+    String intact = BLANK_LINES.matcher(text.replace("\0", "")).replaceAll("\n");
+    String joined =
+        OWN_NAME
+            .matcher(intact.replaceAll("\\\\\\r?\\n", " "))
+            .replaceAll(Matcher.quoteReplacement(name));
+    String lines = LONG_LINE.matcher(joined).replaceAll("$1");
+    Map<String, String> variables = new TreeMap<>();
+    VARIABLE
+        .matcher(lines)
+        .results()
+        .forEach(
+            found -> variables.put(found.group(1), found.group(2).replaceAll("^[\"']|[\"']$", "")));
+    String expanded = expand(lines.replaceAll("(?m)^\\s*#.*$", ""), variables);
+    String bare = expanded.replaceAll("[\"'\\\\]", "");
+    Map<String, String> values = new TreeMap<>();
+    variables.forEach((key, value) -> values.put(key, expand(value, variables)));
+    List<String> named = new PidFileWords(values, lines, bare).find();
+    List<Path> files = new ArrayList<>(named.stream().map(Path::of).toList());
+    files.add(Path.of("/run", name + ".pid"));
+    files.add(Path.of("/run", name, name + ".pid"));
+    Optional<String> program =
+        RUN_OPTION
+            .matcher(expanded)
+            .results()
+            .map(found -> found.group(1))
+            .findFirst()
+            .or(() -> Optional.ofNullable(values.get("DAEMON")))
+            .filter(path -> path.startsWith("/") && !path.contains("$"));
+    program
+        .map(path -> Path.of("/run", base(path) + ".pid"))
+        .filter(file -> !files.contains(file))
+        .ifPresent(files::add); // where the helpers of the Linux Standard Base look
+    return new InitScriptFacts(
+        name,
+        !named.isEmpty(),
+        files,
+        program,
+        leavesPidFile(bare, named),
+        StatusCommand.isIn(lines),
+        bare);
+  }
+
+  /**
+   * Whether the pid file stays after a stop. A program that writes the file itself removes it too;
+   * a script that writes it may not.
+   */
+  private static boolean leavesPidFile(String bare, List<String> pidFiles) {
+    boolean makes =
+        MAKES_FILE.matcher(bare).find() || isAfter("(?:>\\|?|\\btee\\s)", pidFiles, bare);
+    String rest = START.matcher(bare).replaceAll("");
+    return makes
+        && !REMOVES_FILE.matcher(rest).find()
+        && !isAfter("\\b(?:rm|unlink)\\s", pidFiles, rest);
+  }
+
+  /** Whether the name of a pid file follows a command. */
+  private static boolean isAfter(String command, List<String> pidFiles, String text) {
+    return pidFiles.stream()
+        .map(file -> Pattern.quote(Path.of(file).getFileName().toString()))
+        .anyMatch(
+            file -> Pattern.compile(command + "[^\\n;|&]*" + file + "\\b").matcher(text).find());
+  }
+
+  private static String expand(String text, Map<String, String> variables) {
+    String now = text;
+    for (int depth = 0; depth < DEPTH_MAX && now.contains("$"); depth++) {
+      now =
+          USE.matcher(now)
+              .replaceAll(
+                  found -> {
+                    String name = found.group(1) == null ? found.group(2) : found.group(1);
+                    String value = variables.get(name);
+                    String usual = found.group(3) == null ? found.group() : found.group(3);
+                    return Matcher.quoteReplacement(value == null ? usual : value);
+                  });
+    }
+    return now;
+  }
+
+  /**
+   * Decides by its program whether a process is the service, and not a later one with the same
+   * number.
+   *
+   * @param file the program that it runs; empty if that is not visible
+   */
+  PidFile.Holder holder(ProcessTable.Stat stat, Optional<Path> file, List<String> words) {
+    boolean isMentioned = file.map(path -> text.contains("/" + path.getFileName())).orElse(false);
+    if (program.isEmpty()) {
+      boolean isNamed =
+          stat.name().contains(name) || words.stream().anyMatch(word -> word.contains(name));
+      return isNamed || isMentioned ? PidFile.Holder.SERVICE : PidFile.Holder.UNKNOWN;
+    }
+    String wanted = program.get();
+    boolean isSame =
+        words.contains(wanted)
+            || file.map(path -> path.equals(real(wanted)) || path.equals(Path.of(wanted)))
+                .orElse(false);
+    if (isSame) {
+      // One interpreter runs many services; other programs may rewrite their arguments.
+      List<String> own = words.stream().skip(1).filter(InitScriptFacts::tells).toList();
+      return own.isEmpty() || !is(INTERPRETER, wanted) || own.stream().anyMatch(this::mentions)
+          ? PidFile.Holder.SERVICE
+          : PidFile.Holder.UNKNOWN;
+    }
+    boolean isOther = file.isPresent() && !isMentioned && !isLauncher(wanted) && isBinary(wanted);
+    return isOther ? PidFile.Holder.OTHER : PidFile.Holder.UNKNOWN;
+  }
+
+  /** Whether a program, such as a shell, may become any other one. */
+  static boolean isLauncher(String program) {
+    return is(LAUNCHER, program);
+  }
+
+  private static boolean tells(String argument) {
+    return argument.length() > 2 && !argument.startsWith("-");
+  }
+
+  private boolean mentions(String words) {
+    return text.contains(words.replaceAll("[\"'\\\\]", ""));
+  }
+
+  private static boolean is(Pattern kind, String program) {
+    return kind.matcher(base(program)).matches();
+  }
+
+  /** Returns the name of a program without its folder. */
+  static String base(String program) {
+    return program.substring(program.lastIndexOf('/') + 1);
+  }
+
+  /** Whether a program is no script, which could become any other program. */
+  private static boolean isBinary(String program) {
+    try (InputStream file = Files.newInputStream(Path.of(program))) {
+      return Arrays.equals(file.readNBytes(ELF.length), ELF);
+    } catch (IOException e) {
+      return false; // removed, or not for this user
+    }
+  }
+
+  private static Path real(String program) {
+    try {
+      return Path.of(program).toRealPath();
+    } catch (IOException e) {
+      // Removed or replaced while it runs: the name itself is compared as well.
+      return Path.of(program);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the process with which each service was last seen running. A second copy, or a change
+ * of the clock, can make a pid file useless while the service still runs.
+ *
+ * <p>Stored in files below /run, so that they survive a restart of the agent but not of the
+ * machine. Any thread and process.
+ */
+final class LastProcesses {
+  private final Path folder;
+  private final Map<String, String> own = new ConcurrentHashMap<>();
+
+  /** {@code folder}: below /run, one for each kind of note. */
+  LastProcesses(Path root, String folder) {
+    this.folder = root.resolve("run").resolve(folder);
+  }
+
+  /** {@code program}: what it runs; empty if unknown, or if it may still become another one. */
+  void note(String name, ProcessTable.Stat process, Optional<String> program) {
+    String note = process.pid() + " " + process.startTicks() + "\n" + program.orElse("") + "\n";
+    if (note.equals(own.put(name, note)) || note.equals(stored(name))) {
+      return;
+    }
+    try {
+      Files.createDirectories(folder);
+      Files.writeString(folder.resolve(name), note, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      // Only root may write there. For other users the note lasts as long as this program.
+      return;
+    }
+  }
+
+  /** Returns the process if it still runs; empty if it has ended or was never seen. */
+  Optional<ProcessTable.Stat> living(String name) {
+    return notes(name)
+        .flatMap(note -> note.lines().limit(1))
+        .flatMap(line -> ProcessTable.sameAs(line).stream())
+        .findFirst();
+  }
+
+  /** Returns the program that the service last ran; empty if that is unknown. */
+  Optional<String> program(String name) {
+    return notes(name)
+        .flatMap(note -> note.lines().skip(1))
+        .filter(program -> !program.isEmpty())
+        .findFirst();
+  }
+
+  /** Another process, such as the one that restarts services, may know more. */
+  private Stream<String> notes(String name) {
+    return Stream.of(own.getOrDefault(name, ""), stored(name));
+  }
+
+  private String stored(String name) {
+    return KernelFiles.whole(folder.resolve(name));
+  }
+}

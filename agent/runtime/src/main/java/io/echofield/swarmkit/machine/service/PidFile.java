@@ -1,0 +1,107 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import io.echofield.swarmkit.machine.process.Uptime;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The file in which an init script finds its service's process again.
+ *
+ * <p>Its number may belong to another process by now, and the service may have another name: a
+ * wrapper becomes the program that it starts, and some daemons rename themselves.
+ */
+record PidFile(Path path) {
+  private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
+  private static final int OTHERS_WRITE = 0002;
+
+  /** To what the number in the file belongs. */
+  enum Holder {
+    SERVICE,
+    OTHER,
+    UNKNOWN
+  }
+
+  /** Returns the process that has the number now, even a zombie; empty if there is none. */
+  Optional<ProcessTable.Stat> process() throws IOException {
+    return number().flatMap(ProcessTable::stat);
+  }
+
+  /** Returns the number; empty if the file contains none. */
+  Optional<Long> number() throws IOException {
+    String text = Files.readString(path, StandardCharsets.ISO_8859_1);
+    return text.lines()
+        .findFirst()
+        .map(String::strip)
+        .filter(line -> line.matches("[0-9]{1,9}"))
+        .map(Long::valueOf);
+  }
+
+  /**
+   * Decides whether the living process with this number is the service.
+   *
+   * @param byProgram the same, judged only by the program that it runs
+   */
+  Holder holder(ProcessTable.Stat process, Holder byProgram) throws IOException {
+    if (isAboveUs(process)) {
+      return byProgram == Holder.SERVICE ? Holder.SERVICE : Holder.UNKNOWN;
+    }
+    Holder byTime = byTime(process);
+    // A process that began too late, or runs another program, is another one in any case.
+    Holder holder = byTime == Holder.OTHER || byProgram == Holder.UNKNOWN ? byTime : byProgram;
+    return holder != Holder.SERVICE || byProgram == Holder.SERVICE || isTrusted(process)
+        ? holder
+        : Holder.UNKNOWN;
+  }
+
+  private Holder byTime(ProcessTable.Stat process) throws IOException {
+    long now = System.currentTimeMillis();
+    long firstProcess = ProcessTable.stat(1).map(ProcessTable.Stat::startTicks).orElse(0L);
+    return new PidFileTimes(
+            Files.getLastModifiedTime(path).toMillis(),
+            IN_MEMORY.contains(Files.getFileStore(path).type()),
+            process.startTicks() * ProcessTable.TICK_MILLIS,
+            now,
+            now - Uptime.millis(),
+            Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
+                - firstProcess * ProcessTable.TICK_MILLIS)
+        .holder();
+  }
+
+  /** Explains why that cannot be decided. */
+  String doubt(ProcessTable.Stat process) throws IOException {
+    return isAboveUs(process)
+        ? "it runs this agent"
+        : isTrusted(process) ? "the clock was set since" : "others may write " + path;
+  }
+
+  /**
+   * Whether its writer could end the process anyway. Else a service without rights could have any
+   * process killed: start-stop-daemon refuses such files as well.
+   */
+  private boolean isTrusted(ProcessTable.Stat process) throws IOException {
+    Map<String, Object> rights = Files.readAttributes(path, "unix:uid,mode");
+    int owner = (Integer) rights.get("uid");
+    boolean isOpen = ((Integer) rights.get("mode") & OTHERS_WRITE) != 0;
+    return !isOpen && (owner == 0 || ProcessTable.user(process.pid()).equals(Optional.of(owner)));
+  }
+
+  /**
+   * Whether this agent runs below the process. The first process and perhaps a shell are above it,
+   * and neither is a service.
+   */
+  private static boolean isAboveUs(ProcessTable.Stat process) {
+    ProcessHandle us = ProcessHandle.current();
+    for (Optional<ProcessHandle> at = Optional.of(us); at.isPresent(); at = at.get().parent()) {
+      if (at.get().pid() == process.pid()) {
+        return true;
+      }
+    }
+    return process.pid() == 1;
+  }
+}

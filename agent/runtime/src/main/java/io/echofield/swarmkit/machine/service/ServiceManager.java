@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.machine.service;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A system that runs services. */
+interface ServiceManager {
+  /** Returns the state of a service; empty if this manager does not know it. */
+  Optional<Service> look(String name, long deadlineNanos) throws IOException, InterruptedException;
+
+  /** Returns the names of all services that it runs or could start, in any order. */
+  List<String> names(long deadlineNanos) throws IOException, InterruptedException;
+
+  /** Whether a service that was stopped on purpose looks as if it had failed. */
+  default boolean hidesStops(String name) throws IOException {
+    return false;
+  }
+
+  /** Notes what else will end with the service, so that {@link #start} starts that too. */
+  default void prepareRestart(String name, long deadlineNanos)
+      throws IOException, InterruptedException {}
+
+  /**
+   * Asks the service to end; returns at the deadline at the latest.
+   *
+   * @return what people should know about it; usually empty
+   */
+  String stop(String name, long deadlineNanos) throws IOException, InterruptedException;
+
+  /**
+   * Starts a service, even if it failed so often that its manager has given up.
+   *
+   * @return what people should change although it was started; usually empty
+   */
+  String start(String name, long deadlineNanos) throws IOException, InterruptedException;
+}

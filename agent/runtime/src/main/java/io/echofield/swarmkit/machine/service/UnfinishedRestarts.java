@@ -1,0 +1,142 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Remembers services that this program stopped for a restart and that have not run since. Otherwise
+ * they would count as stopped on purpose, and nothing would start them again.
+ *
+ * <p>Stored in files below /run, so that they survive a restart of the agent but not of the
+ * machine, which starts its services itself. Root writes them, and other users read them. Any
+ * thread and process.
+ */
+final class UnfinishedRestarts {
+  private static final String SUFFIX = ".service";
+
+  /** The line in the file of a unit that stops with another: its name, that service, its start. */
+  private static final Pattern DEPENDENT = Pattern.compile("(\\S+) with (\\S+) (\\S*)");
+
+  private final Path folder;
+
+  /** Restarts after which something else started the service, in case their file stays. */
+  private final Map<String, FileTime> over = new ConcurrentHashMap<>();
+
+  UnfinishedRestarts(Path root) {
+    this.folder = root.resolve("run/echofield-restarts");
+  }
+
+  /**
+   * Notes what is to end now.
+   *
+   * @return these processes, and those that an earlier restart of the service left behind: its
+   *     manager may have forgotten them, and they keep its port
+   */
+  List<ProcessTable.Stat> begin(String name, List<ProcessTable.Stat> processes) {
+    List<ProcessTable.Stat> all = new ArrayList<>(left(name));
+    all.removeIf(left -> processes.stream().anyMatch(other -> other.pid() == left.pid()));
+    all.addAll(processes);
+    write(name, all.stream().map(process -> process.pid() + " " + process.startTicks()).toList());
+    return all;
+  }
+
+  /**
+   * Notes a unit that stops with a service.
+   *
+   * @param started when it last started, in the words of systemd
+   */
+  void beginDependent(String unit, String service, String started) {
+    write(unit, List.of(unit + " with " + plain(service) + " " + started));
+  }
+
+  void endDependent(String unit) {
+    forget(file(unit));
+  }
+
+  /** Returns the units that earlier restarts of a service left stopped, with their last starts. */
+  Map<String, String> dependents(String service) {
+    Map<String, String> units = new TreeMap<>();
+    for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+      Matcher line = DEPENDENT.matcher(KernelFiles.whole(folder.resolve(name)).strip());
+      if (line.matches() && line.group(2).equals(plain(service))) {
+        units.put(line.group(1), line.group(3));
+      }
+    }
+    return units;
+  }
+
+  private void write(String name, List<String> lines) {
+    try {
+      Files.createDirectories(folder);
+      Files.write(file(name), lines);
+    } catch (IOException e) {
+      // Then only a restart that is cut short shows as a wanted stop.
+      return;
+    }
+  }
+
+  private Path file(String name) {
+    return folder.resolve(plain(name));
+  }
+
+  /** People name a unit with or without its suffix. */
+  private static String plain(String name) {
+    return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+  }
+
+  private List<ProcessTable.Stat> left(String name) {
+    return KernelFiles.whole(file(name))
+        .lines()
+        .flatMap(line -> ProcessTable.sameAs(line).stream())
+        .toList();
+  }
+
+  void end(String name) throws IOException {
+    Files.deleteIfExists(file(name));
+  }
+
+  private static void forget(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      // It is root's, and this process has no right to remove it.
+      return;
+    }
+  }
+
+  /**
+   * Returns the state that the service's manager reported, corrected.
+   *
+   * <p>Once anything else has started the service, the next stop counts as intended again.
+   */
+  Service judge(Service service) throws IOException {
+    Path file = file(service.name());
+    if (!Files.exists(file)) {
+      return service;
+    }
+    FileTime begun = Files.getLastModifiedTime(file);
+    long sinceMillis = System.currentTimeMillis() - begun.toMillis();
+    if (service.life() == Service.Life.RUNS && service.ageMillis() < sinceMillis) {
+      over.put(service.name(), begun);
+      forget(file);
+    }
+    boolean isOver = begun.equals(over.get(service.name()));
+    return !isOver
+            && (service.life() == Service.Life.STOPPED || service.life() == Service.Life.UNSEEN)
+        ? new Service(
+            service.name(), service.kind(), Service.Life.DOWN, List.of(), 0, "its restart failed")
+        : service;
+  }
+}

@@ -1,0 +1,192 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.process.Program;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The units that must run again after the restart of another one: systemd passes a stop on to them,
+ * but no start. One thread.
+ */
+final class UnitDependents {
+  /**
+   * The inverses of Requires, Requisite, BindsTo, PartOf and StopPropagatedFrom: systemd.unit(5).
+   */
+  private static final List<String> RELATIONS =
+      List.of("RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo");
+
+  /** Changes when the unit starts; 0 once systemd has unloaded it. */
+  private static final String STARTED = "ActiveEnterTimestampMonotonic";
+
+  private static final String PROPERTIES =
+      "Id,ActiveState,Job,Result,CanStart,Transient,ControlGroup,"
+          + STARTED
+          + ","
+          + String.join(",", RELATIONS);
+
+  /** A VPN removes its interface when it stops, which stops the units that are bound to that. */
+  private static final String INTERFACES = "sys-subsystem-net-devices-*.device";
+
+  /** So many fit into the output of a program. */
+  private static final int UNITS_PER_CALL = 32;
+
+  /** Longest wait for their start. After it, systemd continues alone. */
+  private static final long START_MILLIS_MAX = 10_000;
+
+  private static final long PAUSE_MILLIS = 200;
+
+  /** Runs systemctl. */
+  interface Systemctl {
+    Program.Ended run(long deadlineNanos, String... words) throws IOException, InterruptedException;
+  }
+
+  private final String service;
+  private final Systemctl systemctl;
+  private final UnfinishedRestarts unfinished;
+  private final Map<String, UnitReport> units = new TreeMap<>();
+
+  UnitDependents(String service, Systemctl systemctl, UnfinishedRestarts unfinished) {
+    this.service = service;
+    this.systemctl = systemctl;
+    this.unfinished = unfinished;
+  }
+
+  /** Finds those that run, and those that an earlier restart left stopped. Call before the stop. */
+  void find(long deadlineNanos) throws IOException, InterruptedException {
+    List<UnitReport> level = show(List.of(service, INTERFACES), deadlineNanos);
+    Set<String> seen = new HashSet<>();
+    level.forEach(unit -> seen.add(unit.value("Id")));
+    while (!level.isEmpty()) {
+      // A stop also passes through units that do not run.
+      List<String> next =
+          level.stream().flatMap(UnitDependents::related).filter(seen::add).toList();
+      level = show(next, deadlineNanos);
+      level.stream().filter(UnitDependents::runs).forEach(this::add);
+    }
+    Map<String, String> left = unfinished.dependents(service);
+    for (UnitReport unit : show(left.keySet(), deadlineNanos)) {
+      String started = unit.value(STARTED);
+      if (started.equals("0") || started.equals(left.get(unit.value("Id")))) {
+        add(unit);
+      } else if (!runs(unit)) {
+        unfinished.endDependent(unit.value("Id")); // somebody has started and stopped it since
+      }
+    }
+  }
+
+  private static Stream<String> related(UnitReport unit) {
+    return RELATIONS.stream().flatMap(relation -> unit.units(relation).stream());
+  }
+
+  private static boolean runs(UnitReport unit) {
+    return List.of("active", "activating", "reloading", "refreshing")
+        .contains(unit.value("ActiveState"));
+  }
+
+  private void add(UnitReport unit) {
+    units.put(unit.value("Id"), unit);
+    unfinished.beginDependent(unit.value("Id"), service, unit.value(STARTED));
+  }
+
+  boolean isEmpty() {
+    return units.isEmpty();
+  }
+
+  /**
+   * Whether this process could start them all after a stop. A transient unit is gone by then, some
+   * refuse a manual start, and one may be this process itself.
+   */
+  boolean mayStop() {
+    String groups = KernelFiles.whole(Path.of("/proc/self/cgroup"));
+    return units.values().stream()
+        .noneMatch(
+            unit ->
+                unit.value("Transient").equals("yes")
+                    || unit.value("CanStart").equals("no")
+                    || groups.contains(":" + unit.value("ControlGroup") + "\n"));
+  }
+
+  /** Asks systemd to start them, and does not wait. */
+  void start(long deadlineNanos) throws IOException, InterruptedException {
+    if (!units.isEmpty()) {
+      call(deadlineNanos, units.keySet(), "reset-failed"); // or their start limit may forbid it
+      call(deadlineNanos, units.keySet(), "start", "--no-block");
+    }
+  }
+
+  /**
+   * Waits a while for their start. Those that failed remain {@linkplain UnfinishedRestarts noted}.
+   *
+   * @return what people should know about them; empty if there are none
+   */
+  String await(long deadlineNanos) throws IOException, InterruptedException {
+    long now = System.nanoTime();
+    long end =
+        now + Math.min(TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX), (deadlineNanos - now) / 2);
+    List<UnitReport> after = show(units.keySet(), deadlineNanos);
+    while (after.stream().anyMatch(UnitDependents::hasJob) && System.nanoTime() - end < 0) {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      after = show(units.keySet(), deadlineNanos);
+    }
+    List<String> failed = new ArrayList<>();
+    for (UnitReport unit : after) {
+      String id = unit.value("Id");
+      if (runs(unit) || hasJob(unit) || hasEnded(unit)) {
+        unfinished.endDependent(id);
+      } else {
+        unfinished.beginDependent(id, service, unit.value(STARTED));
+        failed.add(id);
+      }
+    }
+    String names = String.join(" ", failed);
+    return failed.isEmpty()
+        ? ""
+        : "not all that depends on it runs again; type: systemctl status " + names;
+  }
+
+  private static boolean hasJob(UnitReport unit) {
+    return !unit.value("Job").isEmpty();
+  }
+
+  /** Whether it is a job that was at work before, and is through now. */
+  private boolean hasEnded(UnitReport unit) {
+    UnitReport before = units.getOrDefault(unit.value("Id"), unit);
+    return before.value("ActiveState").equals("activating") && unit.isWell();
+  }
+
+  private List<UnitReport> show(Collection<String> names, long deadlineNanos)
+      throws IOException, InterruptedException {
+    List<String> all = List.copyOf(names);
+    List<UnitReport> reports = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += UNITS_PER_CALL) {
+      List<String> some = all.subList(from, Math.min(all.size(), from + UNITS_PER_CALL));
+      Stream.of(call(deadlineNanos, some, "show", "--property=" + PROPERTIES).split("\n\n"))
+          .map(UnitReport::read)
+          .filter(unit -> !unit.value("Id").isEmpty())
+          .forEach(reports::add);
+    }
+    return reports;
+  }
+
+  private String call(long deadlineNanos, Collection<String> names, String... command)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of(command));
+    words.add("--");
+    words.addAll(names);
+    Program.Ended ended = systemctl.run(deadlineNanos, words.toArray(String[]::new));
+    if (ended.late()) {
+      throw new IOException("systemctl gives no answer about the units that depend on " + service);
+    }
+    return ended.output();
+  }
+}

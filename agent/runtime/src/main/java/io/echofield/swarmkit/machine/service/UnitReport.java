@@ -1,0 +1,85 @@
+package io.echofield.swarmkit.machine.service;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What {@code systemctl show} reports about a unit. Source: org.freedesktop.systemd1(5).
+ *
+ * @param values of the properties by their names; missing ones are unknown to this systemd
+ */
+record UnitReport(Map<String, String> values) {
+  static final String PROPERTIES =
+      "LoadState,ActiveState,SubState,ControlGroup,SourcePath,TriggeredBy,NRestarts,Result"
+          + ",ExecMainCode,ExecMainStatus";
+
+  /** How a process ended ({@code ExecMainCode}). Source: waitid(2). */
+  private static final String EXITED = "1";
+
+  private static final String NOT_ENDED = "0";
+
+  static UnitReport read(String output) {
+    Map<String, String> values = new TreeMap<>();
+    output
+        .lines()
+        .map(line -> line.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> values.put(pair[0], pair[1]));
+    return new UnitReport(values);
+  }
+
+  String value(String property) {
+    return values.getOrDefault(property, "");
+  }
+
+  /** Whether systemd made the unit from a script in /etc/init.d. */
+  boolean isOfScript() {
+    return value("SourcePath").contains("/init.d/");
+  }
+
+  /** Returns how often systemd has restarted the unit since somebody last started or stopped it. */
+  int restarts() {
+    return value("NRestarts").matches("[0-9]{1,9}") ? Integer.parseInt(value("NRestarts")) : 0;
+  }
+
+  /** Returns the units that start this one when it is needed. */
+  List<String> triggers() {
+    return units("TriggeredBy");
+  }
+
+  /** Returns a list of units. systemctl quotes a name with a backslash as for a shell. */
+  List<String> units(String property) {
+    return Stream.of(value(property).split(" "))
+        .filter(unit -> !unit.isEmpty())
+        .map(unit -> unit.startsWith("\"") ? unit.replace("\"", "").replace("\\\\", "\\") : unit)
+        .toList();
+  }
+
+  /** Returns the state in the words of systemd. */
+  String state() {
+    return value("ActiveState") + " (" + value("SubState") + ")";
+  }
+
+  /** Whether the last run ended as it should, or has not ended. */
+  boolean isWell() {
+    String result = value("Result");
+    return result.isEmpty() || result.equals("success");
+  }
+
+  /** Returns why the last run failed: {@code exit code 1}, {@code signal 9}, {@code timeout}. */
+  String fault() {
+    String status = value("ExecMainStatus");
+    String end =
+        switch (value("ExecMainCode")) {
+          case "", NOT_ENDED -> "";
+          case EXITED -> status.equals("0") ? "" : "exit code " + status;
+          default -> "signal " + status;
+        };
+    return switch (value("Result")) {
+      case "exit-code", "signal", "core-dump" -> end.isEmpty() ? "a command of its unit" : end;
+      default -> value("Result").replace('-', ' ') + (end.isEmpty() ? "" : ", " + end);
+    };
+  }
+}

@@ -1,0 +1,130 @@
+package io.echofield.swarmkit.security;
+
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Reads and writes short texts in files that only one user can read (0600), replaced atomically.
+ * File systems without such permissions are used without them.
+ */
+public final class PrivateText {
+  private static final String SUFFIX_NEW = ".new";
+  private static final Set<PosixFilePermission> WRITE_OF_OTHERS =
+      EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
+
+  private PrivateText() {}
+
+  /**
+   * Creates a folder if it is missing (0700).
+   *
+   * @throws AccessDeniedException if it exists and other users may write to it
+   */
+  public static void folder(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(folder, UnixPermissions.forNew(folder, "rwx------"));
+    }
+    if (othersMayWrite(folder)) {
+      throw new AccessDeniedException(
+          folder.toString(),
+          null,
+          "other users may write to it; type: " + ThisUser.chmod("700", folder));
+    }
+  }
+
+  public static boolean othersMayWrite(Path folder) throws IOException {
+    if (!UnixPermissions.areKnown(folder)) {
+      return false;
+    }
+    Set<PosixFilePermission> open = EnumSet.copyOf(WRITE_OF_OTHERS);
+    open.retainAll(Files.getPosixFilePermissions(folder));
+    return !open.isEmpty();
+  }
+
+  /** Replaces a file atomically: a reader sees the old text or the new one. */
+  public static void write(Path file, String text) throws IOException {
+    write(file, unused -> text);
+  }
+
+  /**
+   * Like {@link #write(Path, String)}, but the group of the folder may read the file (0640), if
+   * this user belongs to it.
+   */
+  public static void writeForGroup(Path file, String text) throws IOException {
+    write(
+        file,
+        temporary -> {
+          GroupPrincipal group =
+              Files.readAttributes(file.toAbsolutePath().getParent(), PosixFileAttributes.class)
+                  .group();
+          PosixFileAttributeView view =
+              Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
+          try {
+            // Set the group before its permission: the user's own group may include everybody.
+            view.setGroup(group);
+            view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+          } catch (FileSystemException e) {
+            // This user is not in the group, so the file stays private. Root can read it anyway.
+          }
+          return text;
+        });
+  }
+
+  /** Builds a text once the file's place on the disk is known. */
+  public interface Maker {
+    String text(Path temporary) throws IOException;
+  }
+
+  /**
+   * Like {@link #write(Path, String)}; {@code maker} gets the path of the new, still empty file,
+   * which keeps its inode when it is moved into place.
+   */
+  public static void write(Path file, Maker maker) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + SUFFIX_NEW);
+    // A process that was killed while writing may have left it.
+    Files.deleteIfExists(temporary);
+    Set<StandardOpenOption> options =
+        EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    try (FileChannel channel =
+        FileChannel.open(temporary, options, UnixPermissions.forNew(file, "rw-------"))) {
+      ByteBuffer bytes = StandardCharsets.UTF_8.encode(maker.text(temporary));
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Returns the text of a regular file.
+   *
+   * @throws IOException also if it is longer than {@code bytesMax}, or a link
+   */
+  public static String read(Path file, int bytesMax) throws IOException {
+    try (InputStream stream = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+      byte[] bytes = stream.readNBytes(bytesMax + 1);
+      if (bytes.length > bytesMax) {
+        throw new IOException(file + " has more than " + bytesMax + " bytes");
+      }
+      return new String(bytes, StandardCharsets.UTF_8);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.store.mapdb.cell;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * The cells written since the newest run, in heap and sorted by key; the journal has them too. One
+ * thread.
+ */
+public final class Memtable {
+  private final NavigableMap<Key, byte[]> cells = new TreeMap<>();
+
+  /** A key with its first bytes as a number, so that most comparisons need nothing else. */
+  private static final class Key implements Comparable<Key> {
+    private final byte[] bytes;
+
+    /** The first eight bytes, padded with zeros. */
+    private final long head;
+
+    Key(byte[] bytes) {
+      this.bytes = bytes;
+      long number = 0;
+      for (int i = 0; i < Long.BYTES; i++) {
+        number = (number << Byte.SIZE) | (i < bytes.length ? bytes[i] & 0xff : 0);
+      }
+      this.head = number;
+    }
+
+    @Override
+    public int compareTo(Key other) {
+      int byHead = Long.compareUnsigned(head, other.head);
+      return byHead != 0 ? byHead : Arrays.compareUnsigned(bytes, other.bytes);
+    }
+  }
+
+  /** Stores a value; an empty one marks the key as removed. */
+  public void put(byte[] key, byte[] value) {
+    cells.put(new Key(key), value);
+  }
+
+  /** Returns the value, {@link Cell#REMOVED} if the key was removed, null if it is unknown here. */
+  public byte[] get(byte[] key) {
+    return cells.get(new Key(key));
+  }
+
+  public int size() {
+    return cells.size();
+  }
+
+  /** Iterates from a key on, in the order of keys. */
+  public Iterator<Cell> from(byte[] key, boolean inclusive) {
+    Iterator<Map.Entry<Key, byte[]>> entries =
+        cells.tailMap(new Key(key), inclusive).entrySet().iterator();
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return entries.hasNext();
+      }
+
+      @Override
+      public Cell next() {
+        Map.Entry<Key, byte[]> next = entries.next();
+        return new Cell(next.getKey().bytes, next.getValue());
+      }
+    };
+  }
+}

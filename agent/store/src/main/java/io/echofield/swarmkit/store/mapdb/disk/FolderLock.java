@@ -1,0 +1,186 @@
+package io.echofield.swarmkit.store.mapdb.disk;
+
+import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.store.StoreException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Locks a folder for one process and names the holder, by the file {@code lock} in it.
+ *
+ * <p>The operating system releases the lock when the process ends, however it ends. Within one
+ * process it does not separate two stores, and closing the file a second time would even release
+ * it: hence {@link #HERE}.
+ */
+public final class FolderLock implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
+
+  /** Always written in full, so later holders need no more space. */
+  private static final int HOLDER_BYTES = 256;
+
+  /**
+   * How long to wait for another process. Commands lock the folder briefly while no agent runs;
+   * they must not stop an agent from starting.
+   */
+  private static final long PATIENCE_NANOS = 5_000_000_000L;
+
+  private static final long POLL_NANOS = 50_000_000L;
+
+  /** Folders locked in this process, with their holders. */
+  private static final ConcurrentMap<Path, String> HERE = new ConcurrentHashMap<>();
+
+  private final Path folder;
+  private final RandomAccessFile file;
+  private final FileLock lock;
+
+  private FolderLock(Path folder, RandomAccessFile file, FileLock lock) {
+    this.folder = folder;
+    this.file = file;
+    this.lock = lock;
+  }
+
+  /**
+   * Takes the lock; fails after a few seconds, or immediately if this process has it already.
+   *
+   * @param holder the node's name, for the message that others get
+   * @throws StoreException HELD, naming the holder
+   */
+  public static FolderLock take(Path folder, String holder) throws IOException, StoreException {
+    return take(folder, holder, false);
+  }
+
+  /**
+   * Takes the lock like {@link #take}. On a read-only file system the lock is shared, because
+   * nobody can write there.
+   */
+  public static FolderLock takeToRead(Path folder, String holder)
+      throws IOException, StoreException {
+    return take(folder, holder, true);
+  }
+
+  private static FolderLock take(Path folder, String holder, boolean toRead)
+      throws IOException, StoreException {
+    requireDisk(folder);
+    Path real = folder.toRealPath();
+    String text = "pid " + ProcessHandle.current().pid() + ", node " + holder;
+    String other = HERE.putIfAbsent(real, text);
+    if (other != null) {
+      throw held(folder, other);
+    }
+    try {
+      return take(real, text, folder, toRead);
+    } catch (IOException | StoreException | RuntimeException e) {
+      HERE.remove(real);
+      throw e;
+    }
+  }
+
+  /**
+   * Refuses a folder whose disk is not mounted. A store that was once created there by mistake may
+   * be visible instead.
+   *
+   * @throws StoreException with the mount point
+   */
+  public static void requireDisk(Path folder) throws StoreException {
+    Optional<FolderDisk.Missing> missing = new FolderDisk(folder).missing();
+    if (missing.isPresent()) {
+      throw new StoreException(
+          StoreException.Reason.NOT_WRITABLE,
+          "cannot use the data folder %s: %s; %s"
+              .formatted(folder, missing.get().reason(), missing.get().next()));
+    }
+  }
+
+  @SuppressWarnings("resource") // closed here unless the lock is handed out
+  private static FolderLock take(Path real, String text, Path folder, boolean toRead)
+      throws IOException, StoreException {
+    Path path = real.resolve("lock");
+    boolean shared = toRead && isReadOnly(path);
+    RandomAccessFile file = new RandomAccessFile(path.toFile(), shared ? "r" : "rw");
+    boolean taken = false;
+    try {
+      Optional<FileLock> lock = await(file.getChannel(), shared);
+      if (lock.isEmpty()) {
+        byte[] holder = new byte[(int) Math.min(HOLDER_BYTES, file.length())];
+        file.readFully(holder);
+        throw held(folder, new String(holder, StandardCharsets.UTF_8).strip());
+      }
+      if (!shared) {
+        tell(file, text);
+      }
+      taken = true;
+      return new FolderLock(real, file, lock.get());
+    } finally {
+      if (!taken) {
+        file.close();
+      }
+    }
+  }
+
+  /** A failure is harmless: on a full copy-on-write disk, others see an old holder's name. */
+  private static void tell(RandomAccessFile file, String text) {
+    String padded = "%-255.255s%n".formatted(text);
+    try {
+      file.write(padded.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      LOG.debug("lock holder=not-written reason=\"{}\"", e.getMessage());
+    }
+  }
+
+  /**
+   * Whether the file system is read-only. Java has no exception type for this. But opening an
+   * existing file needs no space, and missing rights have their own type.
+   */
+  private static boolean isReadOnly(Path old) {
+    try {
+      FileChannel.open(old, StandardOpenOption.WRITE).close();
+      return false;
+    } catch (IOException e) {
+      return e.getClass() == FileSystemException.class;
+    }
+  }
+
+  private static Optional<FileLock> await(FileChannel file, boolean shared) throws IOException {
+    long end = System.nanoTime() + PATIENCE_NANOS;
+    FileLock lock = file.tryLock(0, Long.MAX_VALUE, shared);
+    while (lock == null && System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(POLL_NANOS);
+      lock = file.tryLock(0, Long.MAX_VALUE, shared);
+    }
+    return Optional.ofNullable(lock);
+  }
+
+  private static StoreException held(Path folder, String holder) {
+    return new StoreException(
+        StoreException.Reason.HELD,
+        "the data folder %s is in use by %s: stop that agent or choose another folder"
+            .formatted(folder, holder.isEmpty() ? "another process" : holder));
+  }
+
+  /** Whether the lock is shared, because the folder is read-only. */
+  public boolean isShared() {
+    return lock.isShared();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      lock.release();
+      file.close();
+    } finally {
+      HERE.remove(folder);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.store.mapdb.disk;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.StoreException;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Converts I/O errors to messages that an operator can act on. */
+public final class StoreFailures {
+  private StoreFailures() {}
+
+  /** If more than this is free, a full disk lacks quota or inodes, not bytes. */
+  private static final long AMPLE_BYTES = 16L << 20;
+
+  public static boolean noSpace(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof NoSpaceException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static StoreException noSpace(Path folder, IOException cause) {
+    return new StoreException(
+        StoreException.Reason.NO_SPACE,
+        "no space left for the ledger in %s: %s, nothing was lost"
+            .formatted(folder, hasBytes(folder) ? "its quota or inodes are used up" : "free some"),
+        cause);
+  }
+
+  private static boolean hasBytes(Path folder) {
+    try {
+      return Files.getFileStore(folder).getUsableSpace() > AMPLE_BYTES;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  public static StoreException damaged(Path file, long offset, String what) {
+    return new StoreException(
+        StoreException.Reason.DAMAGED,
+        Texts.format(
+            "%s is damaged at byte %d: %s; echofield ledger repair recovers the intact data",
+            file, offset, what));
+  }
+
+  /** A failure while the store is in use. */
+  public static StoreException working(Path folder, String doing, IOException cause) {
+    if (noSpace(cause)) {
+      return noSpace(folder, cause);
+    }
+    return new StoreException(
+        StoreException.Reason.IO,
+        "the disk failed while %s in %s: %s".formatted(doing, folder, reasonOf(cause)),
+        cause);
+  }
+
+  /** A failure while the store opens. */
+  public static StoreException opening(Path folder, IOException cause) {
+    if (notWritable(cause)) {
+      return new StoreException(
+          StoreException.Reason.NOT_WRITABLE,
+          "the data folder %s cannot be made or written: %s".formatted(folder, reasonOf(cause)),
+          cause);
+    }
+    return working(folder, "opening the store", cause);
+  }
+
+  /** Whether a file could not be opened, created or renamed; Java uses these types for that. */
+  private static boolean notWritable(IOException cause) {
+    return cause instanceof FileSystemException || cause instanceof FileNotFoundException;
+  }
+
+  private static String reasonOf(IOException cause) {
+    if (cause instanceof FileAlreadyExistsException) {
+      return "a file is in its place";
+    }
+    if (cause instanceof AccessDeniedException) {
+      return "permission denied";
+    }
+    if (cause instanceof FileSystemException failure && failure.getReason() != null) {
+      return failure.getReason();
+    }
+    return String.valueOf(cause.getMessage());
+  }
+}

@@ -1,0 +1,323 @@
+package io.echofield.swarmkit.store.mapdb.journal;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Numbered batches in segment files. A batch is durable when {@link #append} returns.
+ *
+ * <p>One thread.
+ */
+public final class Journal implements AutoCloseable {
+  private static final String SUFFIX = ".log";
+
+  // fixed
+  private final StoreFolder folder;
+  private final StoreSettings settings;
+
+  /** Completed segments, by their first batch. */
+  private final NavigableMap<Long, Old> older;
+
+  private SegmentWriter writer;
+  private long firstInWriter;
+  private long arrivalsBeforeWriter;
+  private long nextBatch;
+
+  /** A completed segment. */
+  private record Old(long bytes, long arrivalsBefore) {}
+
+  private Journal(
+      StoreFolder folder,
+      StoreSettings settings,
+      NavigableMap<Long, Old> older,
+      SegmentWriter writer,
+      long firstInWriter,
+      long arrivalsBeforeWriter,
+      long nextBatch) {
+    this.folder = folder;
+    this.settings = settings;
+    this.older = older;
+    this.writer = writer;
+    this.firstInWriter = firstInWriter;
+    this.arrivalsBeforeWriter = arrivalsBeforeWriter;
+    this.nextBatch = nextBatch;
+  }
+
+  /**
+   * The segments, oldest first. A segment without batches that is not the last was abandoned by a
+   * failed rotation, and the one before it went on; so it is left out.
+   */
+  public static List<Path> segments(StoreFolder folder) throws IOException {
+    List<Path> files =
+        folder.disk().list(folder.journal(), SUFFIX).stream()
+            .filter(file -> firstBatchOf(file) > 0)
+            .toList();
+    List<Path> segments = new ArrayList<>();
+    for (int i = 0; i < files.size(); i++) {
+      boolean last = i == files.size() - 1;
+      if (last || folder.disk().size(files.get(i)) > SegmentFormat.HEADER_BYTES) {
+        segments.add(files.get(i));
+      }
+    }
+    return segments;
+  }
+
+  /** Returns the first batch of a segment, from its name; -1 if the file is no segment. */
+  public static long firstBatchOf(Path segment) {
+    String name = StoreFolder.name(segment);
+    return name.matches("[0-9]{20}\\.log") ? Long.parseLong(name.substring(0, 20)) : -1;
+  }
+
+  /** Returns the first batch that the journal still has, or 0 if it is empty. */
+  public static long firstBatch(StoreFolder folder) throws IOException {
+    List<Path> segments = segments(folder);
+    return segments.isEmpty() ? 0 : firstBatchOf(segments.get(0));
+  }
+
+  /**
+   * Replays every batch after {@code afterBatch}, cuts off an incomplete record at the end, and
+   * prepares the journal for appending.
+   *
+   * @param lastArrival called after the replay: returns the last arrival number
+   * @param notices receives a notice about each cut
+   * @throws StoreException DAMAGED if a batch after {@code afterBatch} is missing or damaged while
+   *     later ones exist
+   */
+  public static Journal open(
+      StoreFolder folder,
+      StoreSettings settings,
+      long afterBatch,
+      SegmentReader.Sink sink,
+      LongSupplier lastArrival,
+      Consumer<String> notices)
+      throws IOException, StoreException {
+    Disk disk = folder.disk();
+    disk.makeFolder(folder.journal());
+    disk.forceFolder(folder.root());
+    Scrubber scrubber = new Scrubber(disk, true, notices);
+    List<Path> segments = segments(folder);
+    NavigableMap<Long, Old> older = new TreeMap<>();
+    int first = firstNeeded(segments, afterBatch);
+    for (Path segment : segments.subList(0, first)) {
+      older.put(firstBatchOf(segment), header(disk, segment));
+    }
+    long next = afterBatch + 1;
+    for (int i = first; i < segments.size(); i++) {
+      Path segment = segments.get(i);
+      if (firstBatchOf(segment) > next) {
+        throw StoreFailures.damaged(
+            segment, 0, "it begins after batch " + next + ", which is missing");
+      }
+      SegmentReader.End end = SegmentReader.read(disk, segment, scrubber, after(afterBatch, sink));
+      boolean last = i == segments.size() - 1;
+      long later = last ? end.laterBatch() : firstBatchOf(segments.get(i + 1)) - 1;
+      if (later >= end.nextBatch() && later >= next) {
+        throw StoreFailures.damaged(
+            segment,
+            end.offset(),
+            Texts.format("batch %d cannot be read but batch %d can", end.nextBatch(), later));
+      }
+      if (end.rest() > 0) {
+        notices.accept(
+            Texts.format(
+                "cut %d bytes of an incomplete batch from %s at byte %d",
+                end.rest(), segment, end.offset()));
+      }
+      // A segment that ends before the others was abandoned by a failed rotation.
+      if (last && end.nextBatch() > afterBatch && end.offset() > 0 && end.nextBatch() >= next) {
+        return new Journal(
+            folder,
+            settings,
+            older,
+            SegmentWriter.reopen(disk, segment, end.offset(), settings.allocationBytes()),
+            firstBatchOf(segment),
+            end.arrivalsBefore(),
+            end.nextBatch());
+      }
+      if (end.offset() > 0) {
+        older.put(firstBatchOf(segment), new Old(end.offset(), end.arrivalsBefore()));
+      }
+      next = Math.max(next, end.nextBatch());
+    }
+    older.remove(next);
+    long arrivals = lastArrival.getAsLong();
+    Path path = segment(folder, next);
+    SegmentWriter writer =
+        SegmentWriter.create(disk, path, next, arrivals, settings.allocationBytes());
+    return new Journal(folder, settings, older, writer, next, arrivals, next);
+  }
+
+  /** The number of the last batch, 0 if there was none yet. */
+  public long lastBatch() {
+    return nextBatch - 1;
+  }
+
+  /**
+   * Allocates space for a batch.
+   *
+   * @throws IOException if there is none; nothing has changed, and the caller may retry
+   */
+  public void reserve(int payloadBytes) throws IOException {
+    if (payloadBytes > SegmentFormat.PAYLOAD_BYTES_MAX) {
+      throw new IllegalStateException(
+          Texts.format(
+              "a batch has at most %d bytes but had %d",
+              SegmentFormat.PAYLOAD_BYTES_MAX, payloadBytes));
+    }
+    writer.reserve(SegmentFormat.RECORD_HEADER_BYTES + payloadBytes);
+  }
+
+  /** Appends a batch for which space was reserved; returns its number. */
+  public long append(byte[] payload) throws IOException {
+    try {
+      writer.append(SegmentFormat.record(nextBatch, payload));
+      return nextBatch++;
+    } catch (IOException e) {
+      withdraw(e);
+      throw e;
+    }
+  }
+
+  /** Whether the current segment has reached its size. */
+  public boolean full() {
+    return writer.position() >= settings.segmentBytes();
+  }
+
+  /**
+   * Starts a new segment unless the current one is empty.
+   *
+   * @param arrivals the last arrival number so far
+   */
+  public void rotate(long arrivals) throws IOException {
+    if (nextBatch > firstInWriter) {
+      SegmentWriter next =
+          SegmentWriter.create(
+              folder.disk(),
+              segment(folder, nextBatch),
+              nextBatch,
+              arrivals,
+              settings.allocationBytes());
+      older.put(firstInWriter, new Old(writer.position(), arrivalsBeforeWriter));
+      SegmentWriter full = writer;
+      writer = next;
+      firstInWriter = nextBatch;
+      arrivalsBeforeWriter = arrivals;
+      full.close();
+    }
+  }
+
+  /**
+   * Deletes the oldest segments that are no longer needed: all their batches are in trusted runs,
+   * and their entries are delivered on every link or exceed the backlog limit.
+   *
+   * @param throughBatch the last batch that trusted runs cover
+   * @param delivered the last arrival that every link has delivered
+   * @param bytesMax how much journal is kept for undelivered entries
+   */
+  public void drop(long throughBatch, long delivered, long bytesMax) throws IOException {
+    while (!older.isEmpty()) {
+      long first = older.firstKey();
+      Long following = older.higherKey(first);
+      long next = following == null ? firstInWriter : following;
+      long arrivals = following == null ? arrivalsBeforeWriter : older.get(next).arrivalsBefore();
+      if (next > throughBatch + 1 || (arrivals > delivered && bytes() <= bytesMax)) {
+        return;
+      }
+      folder.disk().delete(segment(folder, first));
+      older.remove(first);
+    }
+  }
+
+  /** Length of all segments without space allocated ahead. */
+  public long bytes() {
+    long bytes = writer.position();
+    for (Old segment : older.values()) {
+      bytes += segment.bytes();
+    }
+    return bytes;
+  }
+
+  /** Length of the segments that start after this batch, without space allocated ahead. */
+  public long bytesAfter(long batch) {
+    long bytes = firstInWriter > batch ? writer.position() : 0;
+    for (Old segment : older.tailMap(batch, false).values()) {
+      bytes += segment.bytes();
+    }
+    return bytes;
+  }
+
+  public int segments() {
+    return older.size() + 1;
+  }
+
+  @Override
+  public void close() throws IOException {
+    writer.close();
+  }
+
+  /** Cuts off a record that did not become durable, so that it cannot reappear later. */
+  private void withdraw(IOException cause) {
+    try {
+      writer.cut();
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+    }
+  }
+
+  private static SegmentReader.Sink after(long afterBatch, SegmentReader.Sink sink) {
+    return new SegmentReader.Sink() {
+      @Override
+      public void batch(long number, byte[] payload) throws StoreException {
+        if (number > afterBatch) {
+          sink.batch(number, payload);
+        }
+      }
+
+      @Override
+      public boolean readable(byte[] payload) {
+        return sink.readable(payload);
+      }
+    };
+  }
+
+  private static Old header(Disk disk, Path segment) throws IOException {
+    byte[] header = new byte[SegmentFormat.HEADER_BYTES];
+    try (DiskFile file = disk.openToRead(segment)) {
+      long bytes = file.length();
+      if (bytes >= header.length) {
+        file.read(0, header, 0, header.length);
+      }
+      boolean good = SegmentFormat.isHeader(header, firstBatchOf(segment));
+      return new Old(bytes, good ? SegmentFormat.arrivalsBefore(header) : 0);
+    }
+  }
+
+  /**
+   * Returns the index of the last segment that may contain a batch after this one, or the number of
+   * segments.
+   */
+  private static int firstNeeded(List<Path> segments, long afterBatch) {
+    int first = 0;
+    while (first + 1 < segments.size() && firstBatchOf(segments.get(first + 1)) <= afterBatch + 1) {
+      first++;
+    }
+    return first;
+  }
+
+  private static Path segment(StoreFolder folder, long firstBatch) {
+    return folder.journal().resolve(StoreFolder.digits(firstBatch) + SUFFIX);
+  }
+}

@@ -1,0 +1,148 @@
+package io.echofield.swarmkit.store.mapdb.journal;
+
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * Reads one journal segment, and corrects a single flipped bit on the way. The segment fits in
+ * memory: the settings plus one batch bound its size. One thread.
+ */
+public final class SegmentReader {
+  private final Path path;
+  private final long firstBatch;
+  private final byte[] segment;
+  private final Scrubber scrubber;
+
+  private SegmentReader(Path path, long firstBatch, byte[] segment, Scrubber scrubber) {
+    this.path = path;
+    this.firstBatch = firstBatch;
+    this.segment = segment;
+    this.scrubber = scrubber;
+  }
+
+  /** Receives the batches in order. */
+  public interface Sink {
+    void batch(long number, byte[] payload) throws StoreException;
+
+    /** Whether a corrected payload can be decoded. */
+    default boolean readable(byte[] payload) {
+      return true;
+    }
+  }
+
+  /**
+   * The end of the readable part.
+   *
+   * @param nextBatch number of the batch that would follow
+   * @param offset length of the readable part in bytes; 0 if even the header is damaged
+   * @param rest length of the data after it, without zero padding
+   * @param laterBatch greatest batch of an intact record after it, 0 if there is none, as after a
+   *     write that a crash interrupted
+   * @param arrivalsBefore the last arrival number before the segment, 0 if the header is damaged
+   */
+  public record End(long nextBatch, int offset, int rest, long laterBatch, long arrivalsBefore) {}
+
+  /** Passes every batch of the readable part to the sink. */
+  public static End read(Disk disk, Path path, Scrubber scrubber, Sink sink)
+      throws IOException, StoreException {
+    return read(disk, path, Journal.firstBatchOf(path), scrubber, sink);
+  }
+
+  /** The same for a segment whose name does not tell its first batch. */
+  public static End read(Disk disk, Path path, long firstBatch, Scrubber scrubber, Sink sink)
+      throws IOException, StoreException {
+    return new SegmentReader(path, firstBatch, disk.read(path), scrubber).read(sink);
+  }
+
+  /**
+   * For repair: passes every intact record to the sink, even after damaged ones.
+   *
+   * @param firstBatch of the segment
+   * @param following the first batch of the next segment, {@link Long#MAX_VALUE} if there is none
+   * @return whether part of the segment could not be read
+   */
+  public static boolean readAround(
+      Disk disk, Path path, long firstBatch, long following, Scrubber scrubber, Sink sink)
+      throws IOException, StoreException {
+    SegmentReader reader = new SegmentReader(path, firstBatch, disk.read(path), scrubber);
+    End end = reader.read(sink);
+    boolean holes = end.offset() == 0;
+    long next = end.nextBatch();
+    for (int at = SegmentFormat.nextRecord(reader.segment, end.offset(), next);
+        at >= 0;
+        at = SegmentFormat.nextRecord(reader.segment, at, next)) {
+      long batch = SegmentFormat.batchAt(reader.segment, at);
+      holes |= batch != next;
+      byte[] payload = reader.payload(at, batch);
+      sink.batch(batch, payload);
+      at += SegmentFormat.RECORD_HEADER_BYTES + payload.length;
+      next = batch + 1;
+    }
+    return holes || (following != Long.MAX_VALUE && next < following);
+  }
+
+  private End read(Sink sink) throws IOException, StoreException {
+    if (!SegmentFormat.isHeader(segment, firstBatch)) {
+      int corrected = SegmentFormat.correctHeader(segment, firstBatch);
+      if (corrected < 0) {
+        return end(firstBatch, 0);
+      }
+      scrubber.overwrite(path, corrected, segment[corrected]);
+    }
+    long batch = firstBatch;
+    int at = SegmentFormat.HEADER_BYTES;
+    while (isRecord(at, batch, sink)) {
+      byte[] payload = payload(at, batch);
+      sink.batch(batch, payload);
+      at += SegmentFormat.RECORD_HEADER_BYTES + payload.length;
+      batch++;
+    }
+    return end(batch, at);
+  }
+
+  private boolean isRecord(int at, long batch, Sink sink) throws IOException {
+    if (SegmentFormat.payloadBytes(segment, at, batch) > 0) {
+      return true;
+    }
+    if (isZeroFrom(at)) {
+      return false;
+    }
+    byte[] before = Arrays.copyOfRange(segment, at, segment.length);
+    int corrected = SegmentFormat.correctRecord(segment, at, batch);
+    if (corrected >= 0 && sink.readable(payload(at, batch))) {
+      scrubber.overwrite(path, corrected, segment[corrected]);
+      return true;
+    }
+    System.arraycopy(before, 0, segment, at, before.length);
+    return false;
+  }
+
+  private byte[] payload(int at, long batch) {
+    int payload = at + SegmentFormat.RECORD_HEADER_BYTES;
+    return Arrays.copyOfRange(
+        segment, payload, payload + SegmentFormat.payloadBytes(segment, at, batch));
+  }
+
+  private boolean isZeroFrom(int at) {
+    for (int i = at; i < segment.length; i++) {
+      if (segment[i] != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private End end(long nextBatch, int offset) {
+    int last = segment.length;
+    while (last > offset && segment[last - 1] == 0) {
+      last--;
+    }
+    long later = last == offset ? 0 : SegmentFormat.laterBatch(segment, offset, nextBatch);
+    long before = offset == 0 ? 0 : SegmentFormat.arrivalsBefore(segment);
+    return new End(nextBatch, offset, last - offset, later, before);
+  }
+}

@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.store.mapdb.journal;
+
+import io.echofield.swarmkit.core.text.Texts;
+
+/**
+ * Settings of a store.
+ *
+ * @param holder the node's name, for the message that a second opener gets
+ * @param segmentBytes journal segment size at which a new segment starts and the old one is flushed
+ *     to a run
+ * @param allocationBytes how much a segment grows at a time; the space is really allocated, so that
+ *     a full disk refuses a batch before it starts
+ * @param backlogBytesMax how much journal is kept for pending entries; beyond it the oldest
+ *     segments are deleted, and their entries are only in runs, like all others
+ */
+public record StoreSettings(
+    String holder, int segmentBytes, int allocationBytes, long backlogBytesMax) {
+  /**
+   * Segments that may wait for a failing flush; beyond them batches are refused. Bounds the
+   * memtable.
+   */
+  public static final int SEGMENTS_UNFLUSHED_MAX = 4;
+
+  /**
+   * The journal segments of this many newest runs are kept, so that a damaged run can be rebuilt.
+   */
+  public static final int RUNS_BACKED_BY_JOURNAL = 2;
+
+  public StoreSettings {
+    if (segmentBytes < 1 || allocationBytes < 1 || backlogBytesMax < 1) {
+      throw new IllegalArgumentException(
+          Texts.format(
+              "sizes of a store must be positive but were %d, %d, %d",
+              segmentBytes, allocationBytes, backlogBytesMax));
+    }
+  }
+
+  /**
+   * Returns the defaults: 4 MiB segments that grow by 1 MiB; 64 MiB of journal for pending entries.
+   */
+  public static StoreSettings of(String holder) {
+    return new StoreSettings(holder, 4 << 20, 1 << 20, 64 << 20);
+  }
+}

@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.checksum.CheckedText;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The version of the folder's layout, in a file that is read before anything else is touched: one
+ * line with the version, which every later program must be able to read, and a checksum line.
+ *
+ * <p>A program reads all released versions up to its own newest one, and refuses newer ones. A new
+ * folder begins with the first version. It gets a newer one when something is written that older
+ * programs cannot read ({@link ReadableFrom}), so they can open it until then. Version 1 was never
+ * released.
+ */
+public final class FormatMark {
+  static final int FIRST = 2;
+  public static final int NEWEST = 2;
+  private static final Pattern LINE = Pattern.compile("echofield-store ([0-9]{1,6})\n(?s:.*)");
+
+  private FormatMark() {}
+
+  /** Whether the folder has a mark; a new one has none. */
+  public static boolean isSet(StoreFolder folder) {
+    return folder.disk().exists(folder.format());
+  }
+
+  public static void set(StoreFolder folder, int version) throws IOException {
+    folder.replace(folder.format(), text(version));
+  }
+
+  static String text(int version) {
+    String line = "echofield-store " + version + "\n";
+    return line + CheckedText.line(line);
+  }
+
+  /** Whether the mark is intact, whatever its version. */
+  public static boolean isReadable(StoreFolder folder, Scrubber scrubber) throws IOException {
+    return text(folder, scrubber).isPresent();
+  }
+
+  private static Optional<String> text(StoreFolder folder, Scrubber scrubber) throws IOException {
+    // Version 1 had no second line.
+    return scrubber.text(
+        folder.format(), t -> CheckedText.isWhole(t) || t.equals("echofield-store 1\n"));
+  }
+
+  /**
+   * Checks that this program supports the layout.
+   *
+   * @return the folder's version
+   * @throws StoreException TOO_NEW or DAMAGED
+   */
+  public static int check(StoreFolder folder, Scrubber scrubber)
+      throws IOException, StoreException {
+    Optional<String> text = text(folder, scrubber);
+    Matcher line = LINE.matcher(text.orElse(""));
+    if (!line.matches()) {
+      throw StoreFailures.damaged(
+          folder.format(), 0, "it does not state the version of the folder's layout");
+    }
+    int found = Integer.parseInt(line.group(1));
+    if (found > NEWEST) {
+      throw new StoreException(
+          StoreException.Reason.TOO_NEW,
+          Texts.format(
+              "the data folder %s has format %d but this program knows formats up to %d: use a newer one",
+              folder.root(), found, NEWEST));
+    }
+    if (found < FIRST) {
+      throw new StoreException(
+          StoreException.Reason.DAMAGED,
+          Texts.format(
+              "the data folder %s has format %d, which only development versions wrote: move it away",
+              folder.root(), found));
+    }
+    return found;
+  }
+}

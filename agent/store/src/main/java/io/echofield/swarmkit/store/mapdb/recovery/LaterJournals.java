@@ -1,0 +1,132 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.node.event.Write.Counter.Name;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
+import io.echofield.swarmkit.store.mapdb.run.RunFiles;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The files that {@link OtherDigits} set aside: journals that later starts began, because they did
+ * not find the first one. {@link Salvage} adds their entries to the ledger. One thread.
+ */
+public final class LaterJournals {
+  static final String ENDING = ".later";
+
+  private static final String MERGED = ".merged-";
+
+  /**
+   * What the node continues from its newest start; else it would take its folder for an old copy.
+   */
+  private static final Set<Name> CONTINUED =
+      Set.of(
+          Name.SESSION, Name.NONCE, Name.NONCE_BEFORE, Name.HYBRID_TIME, Name.EPOCH, Name.OWN_SEQ);
+
+  private final StoreFolder folder;
+  private final List<NumberedFile> files;
+  private final Set<Long> sessions = new TreeSet<>();
+  private Map<Name, Write> newest = Map.of();
+
+  /** First batch of the segment in which the newest start began. */
+  private long newestFirst;
+
+  private LaterJournals(StoreFolder folder, List<NumberedFile> files) {
+    this.folder = folder;
+    this.files = files;
+  }
+
+  static void setAside(StoreFolder folder, NumberedFile file) throws IOException {
+    file.rename(folder, StoreFolder.name(file.path()) + ENDING);
+  }
+
+  /** Returns the journals, empty if there are none. */
+  public static Optional<LaterJournals> in(StoreFolder folder, EntryCodec entries)
+      throws IOException, StoreException {
+    List<NumberedFile> files = NumberedFile.later(folder);
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    LaterJournals journals = new LaterJournals(folder, files);
+    for (NumberedFile file : files) {
+      if (file.isSegment()) {
+        journals.read(file, new WriteWire(entries));
+      }
+    }
+    return Optional.of(journals);
+  }
+
+  private void read(NumberedFile segment, WriteWire batches) throws IOException, StoreException {
+    Map<Name, Write> numbers = new EnumMap<>(Name.class);
+    long[] session = {0};
+    SegmentReader.End unused =
+        segment.read(
+            folder,
+            batches,
+            write -> {
+              if (write instanceof Write.Counter counter && CONTINUED.contains(counter.name())) {
+                numbers.put(counter.name(), counter);
+                if (counter.name() == Name.SESSION) {
+                  session[0] = counter.value();
+                  sessions.add(counter.value());
+                }
+              }
+            });
+    if (session[0] > 0 && sessions.stream().noneMatch(other -> other > session[0])) {
+      newest = numbers;
+      newestFirst = segment.first();
+    }
+  }
+
+  /**
+   * Returns the newest start's numbers, which replace those of the ledger; empty if that has them.
+   *
+   * @param session the last one in the ledger
+   */
+  public List<Write> numbers(long session) {
+    boolean newer = sessions.stream().anyMatch(each -> each > session);
+    // Else the node would use numbers of its log again, which it wrote in a later segment.
+    boolean upToItsEnd =
+        files.stream().noneMatch(file -> file.isSegment() && file.first() > newestFirst);
+    return newer && upToItsEnd && newest.keySet().containsAll(CONTINUED)
+        ? new ArrayList<>(newest.values())
+        : List.of();
+  }
+
+  /**
+   * Says whose entries were overwritten, if any were.
+   *
+   * @param session the last one in the ledger
+   */
+  public Optional<String> lost(long session) {
+    long later = sessions.stream().filter(each -> each > session).count();
+    long last = sessions.stream().mapToLong(each -> each).max().orElse(session);
+    long lost = last - session - later;
+    return lost <= 0
+        ? Optional.empty()
+        : Optional.of(
+            Texts.format(
+                "tasks of up to %d earlier start%s may be missing, since the next one overwrote files in %s; peers resend what they have",
+                lost, lost == 1 ? "" : "s", folder.root()));
+  }
+
+  /** Renames the files when all their entries are in the ledger. Nothing reads them any more. */
+  public void close() throws IOException {
+    String ending = RunChain.ending().replace(RunFiles.QUARANTINED, MERGED);
+    for (NumberedFile file : files) {
+      file.rename(folder, StoreFolder.name(file.path()).replace(ENDING, ending));
+    }
+    folder.forceParts();
+  }
+}

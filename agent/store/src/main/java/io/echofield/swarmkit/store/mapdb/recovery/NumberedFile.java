@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A file of the journal or of a run, whatever digits its name has.
+ *
+ * @param first the first batch in it
+ * @param last the last batch in a run; of a segment, the same as {@code first}
+ * @param plainName the name with the digits 0 to 9, without an ending for files that were set aside
+ */
+record NumberedFile(Path path, long first, long last, Kind kind, String plainName) {
+  private static final Pattern NAME =
+      Pattern.compile("(\\p{Nd}{20})(?:-(\\p{Nd}{20}))?(\\.(?:log|db|seal))(?:\\.later)?");
+
+  enum Kind {
+    SEGMENT,
+    DATA,
+    SEAL
+  }
+
+  /** Returns the files of a store's journal and runs, in the order of their names. */
+  static List<NumberedFile> in(StoreFolder folder) throws IOException {
+    return in(folder, file -> !file.isLater());
+  }
+
+  /** Returns those that {@link LaterJournals} set aside. */
+  static List<NumberedFile> later(StoreFolder folder) throws IOException {
+    return in(folder, NumberedFile::isLater);
+  }
+
+  private static List<NumberedFile> in(StoreFolder folder, Predicate<NumberedFile> wanted)
+      throws IOException {
+    return Stream.concat(
+            folder.disk().list(folder.journal(), "").stream(),
+            folder.disk().list(folder.runs(), "").stream())
+        .flatMap(file -> of(file).stream())
+        .filter(wanted)
+        .toList();
+  }
+
+  private static Optional<NumberedFile> of(Path path) {
+    Matcher name = NAME.matcher(StoreFolder.name(path));
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    boolean segment = name.group(2) == null;
+    String first = plain(name.group(1));
+    String last = segment ? first : plain(name.group(2));
+    Kind kind = segment ? Kind.SEGMENT : name.group(3).equals(".db") ? Kind.DATA : Kind.SEAL;
+    String numbers = segment ? first : first + "-" + last;
+    return Optional.of(
+        new NumberedFile(
+            path, Long.parseLong(first), Long.parseLong(last), kind, numbers + name.group(3)));
+  }
+
+  private static String plain(String digits) {
+    StringBuilder plain = new StringBuilder();
+    digits.codePoints().forEach(digit -> plain.append(Character.digit(digit, 10)));
+    return plain.toString();
+  }
+
+  boolean isSegment() {
+    return kind == Kind.SEGMENT;
+  }
+
+  private boolean isLater() {
+    return StoreFolder.name(path).endsWith(LaterJournals.ENDING);
+  }
+
+  boolean hasOtherDigits() {
+    return !StoreFolder.name(path).startsWith(plainName);
+  }
+
+  /** Passes the writes of a segment to the sink, up to the first damage; changes nothing. */
+  SegmentReader.End read(StoreFolder folder, WriteWire batches, Consumer<Write> sink)
+      throws IOException, StoreException {
+    return SegmentReader.read(
+        folder.disk(),
+        path,
+        first,
+        new Scrubber(folder.disk(), false, flipped -> {}),
+        (number, payload) -> Salvage.writes(batches, payload).forEach(sink));
+  }
+
+  /** Renames the file within its folder; durable after the folder was forced. */
+  void rename(StoreFolder folder, String name) throws IOException {
+    folder.disk().rename(path, path.resolveSibling(name));
+  }
+}

@@ -1,0 +1,108 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.cell.Memtable;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.Journal;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.run.BatchRange;
+import io.echofield.swarmkit.store.mapdb.run.LayeredCells;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import io.echofield.swarmkit.store.mapdb.table.Tables;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Rebuilds a consistent ledger from the files in the folder: a chain of intact runs from the first
+ * batch on, then all later batches of the journal. A clean stop and a crash are recovered in the
+ * same way.
+ */
+public final class Recovery {
+  private final StoreFolder folder;
+  private final StoreSettings settings;
+  private final EntryCodec entries;
+  private final WriteWire batches;
+  private final Consumer<String> notices;
+  private final Scrubber scrubber;
+  private final RunChain chain;
+
+  public Recovery(
+      StoreFolder folder,
+      StoreSettings settings,
+      EntryCodec entries,
+      WriteWire batches,
+      Consumer<String> notices) {
+    this.folder = folder;
+    this.settings = settings;
+    this.entries = entries;
+    this.batches = batches;
+    this.notices = notices;
+    this.scrubber = new Scrubber(folder.disk(), true, notices);
+    this.chain = new RunChain(folder, entries, batches, scrubber, notices);
+  }
+
+  /**
+   * A ledger and the journal that continues it.
+   *
+   * @param format of the folder
+   * @param flushed the last batch that is in a run, or missing
+   * @param holes missing batches; their consequences are not settled yet
+   */
+  public record Recovered(
+      int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {}
+
+  public Recovered recover() throws IOException, StoreException {
+    boolean begun = FormatMark.isSet(folder);
+    int format = begun ? FormatMark.check(folder, scrubber) : FormatMark.FIRST;
+    OtherDigits.correct(folder, entries);
+    try {
+      chain.build();
+      holeBeforeJournal(begun);
+      chain.clearUnsealed();
+      Tables tables = new Tables(new LayeredCells(new Memtable(), chain.runs()), entries);
+      long flushed = chain.next() - 1;
+      Journal journal =
+          Journal.open(
+              folder,
+              settings,
+              flushed,
+              new Replay(folder, batches, tables, chain.mistakes()),
+              tables::lastArrival,
+              notices);
+      if (!begun) {
+        FormatMark.set(folder, format);
+      }
+      return new Recovered(format, tables, journal, flushed, List.copyOf(chain.holes()));
+    } catch (IOException | StoreException | RuntimeException | Error e) {
+      chain.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Finds the batches that are missing between the runs and the journal. A journal that is missing
+   * as a whole leaves no number: then one batch counts as missing, so that the loss stays known
+   * until it is settled.
+   */
+  private void holeBeforeJournal(boolean begun) throws IOException {
+    long first = Journal.firstBatch(folder);
+    if (first == 0 && begun) {
+      chain.missingUntil(chain.next() + 1);
+    } else if (first > chain.next()) {
+      chain.missingUntil(first);
+    }
+    if (!chain.holes().isEmpty()) {
+      notices.accept(
+          "parts of the ledger in %s are lost (batches %s); peers resend what they have; see echofield ledger repair"
+              .formatted(
+                  folder.root(),
+                  chain.holes().stream()
+                      .map(hole -> hole.first() + " to " + hole.last())
+                      .collect(Collectors.joining(", "))));
+    }
+  }
+}

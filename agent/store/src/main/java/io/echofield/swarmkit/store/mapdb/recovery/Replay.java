@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
+import io.echofield.swarmkit.store.mapdb.table.Tables;
+import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Applies batches of the journal to the tables. One thread. */
+public final class Replay implements SegmentReader.Sink {
+  private final Path journal;
+  private final WriteWire batches;
+  private final Tables tables;
+  private final WriteBatch.Mistakes mistakes;
+
+  public Replay(
+      StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes) {
+    this.journal = folder.journal();
+    this.batches = batches;
+    this.tables = tables;
+    this.mistakes = mistakes;
+  }
+
+  @Override
+  public void batch(long number, byte[] payload) throws StoreException {
+    try {
+      WriteBatch.of(decode(payload), tables, mistakes).apply(tables, batches);
+    } catch (IllegalStateException e) {
+      throw new StoreException(
+          StoreException.Reason.DAMAGED,
+          Texts.format(
+              "batch %d of the journal %s does not fit the ledger: %s",
+              number, journal, e.getMessage()),
+          e);
+    }
+  }
+
+  @Override
+  public boolean readable(byte[] payload) {
+    return batches.decode(Bytes.copyOf(payload)).fold(good -> true, reason -> false);
+  }
+
+  private List<Write> decode(byte[] payload) {
+    return batches
+        .decode(Bytes.copyOf(payload))
+        .fold(
+            good -> good,
+            reason -> {
+              throw new IllegalStateException(reason);
+            });
+  }
+}

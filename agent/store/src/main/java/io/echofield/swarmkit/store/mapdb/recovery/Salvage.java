@@ -1,0 +1,150 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.cell.EntryValue;
+import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.Journal;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
+import io.echofield.swarmkit.store.mapdb.run.RunChecksums;
+import io.echofield.swarmkit.store.mapdb.run.RunFiles;
+import io.echofield.swarmkit.store.mapdb.run.Scrubber;
+import io.echofield.swarmkit.store.mapdb.table.Tables;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Recovers every undamaged entry from quarantined runs, whatever happened to their structure, from
+ * the journal, and from later journals that were set aside, and stores the missing ones as new
+ * arrivals. May be repeated.
+ */
+public final class Salvage {
+  private static final int BATCH_ENTRIES = 256;
+
+  /** Pieces overlap by more than an entry's length, so that none is cut at a border. */
+  private static final int OVERLAP_BYTES = 2_048;
+
+  /** A disk reads or refuses whole blocks. */
+  private static final int BLOCK_BYTES = 4_096;
+
+  private final Tables tables;
+  private final LostParts.Committer committer;
+  private final List<StoredEntry> found = new ArrayList<>();
+  private long stored;
+
+  private Salvage(Tables tables, LostParts.Committer committer) {
+    this.tables = tables;
+    this.committer = committer;
+  }
+
+  /** Returns the number of recovered entries. */
+  public static long from(
+      StoreFolder folder, Tables tables, EntryCodec codec, LostParts.Committer committer)
+      throws IOException, StoreException {
+    Salvage salvage = new Salvage(tables, committer);
+    RunFiles files = new RunFiles(folder);
+    for (Path quarantined : files.quarantined()) {
+      salvage.read(files.disk(), quarantined, codec);
+    }
+    WriteWire batches = new WriteWire(codec);
+    for (Path segment : Journal.segments(folder)) {
+      salvage.readSegment(folder.disk(), segment, Journal.firstBatchOf(segment), batches);
+    }
+    for (NumberedFile later : NumberedFile.later(folder)) {
+      if (later.isSegment()) {
+        salvage.readSegment(folder.disk(), later.path(), later.first(), batches);
+      } else if (later.kind() == NumberedFile.Kind.DATA) {
+        salvage.read(folder.disk(), later.path(), codec);
+      }
+    }
+    return salvage.stored;
+  }
+
+  /** Returns the writes of a batch; none if it cannot be decoded. */
+  static List<Write> writes(WriteWire batches, byte[] payload) {
+    return batches.decode(Bytes.copyOf(payload)).fold(writes -> writes, reason -> List.<Write>of());
+  }
+
+  /** Reads a segment too: it may have entries that a run lost. */
+  private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batches)
+      throws IOException, StoreException {
+    boolean unused =
+        SegmentReader.readAround(
+            disk,
+            segment,
+            firstBatch,
+            Long.MAX_VALUE,
+            new Scrubber(disk, false, flipped -> {}),
+            (number, payload) ->
+                writes(batches, payload)
+                    .forEach(
+                        write -> {
+                          if (write instanceof Write.Append append) {
+                            found.add(append.stored());
+                          }
+                        }));
+    store();
+  }
+
+  private void read(Disk disk, Path quarantined, EntryCodec codec)
+      throws IOException, StoreException {
+    byte[] piece = new byte[RunChecksums.PIECE_BYTES + OVERLAP_BYTES];
+    try (DiskFile file = disk.openToRead(quarantined)) {
+      long bytes = file.length();
+      for (long at = 0; at < bytes; at += RunChecksums.PIECE_BYTES) {
+        int length = (int) Math.min(piece.length, bytes - at);
+        readWhatCanBeRead(file, at, piece, length);
+        int unused = EntryValue.salvage(piece, length, codec, found::add);
+        store();
+      }
+    }
+  }
+
+  /** Fills unreadable blocks with zeros. */
+  private static void readWhatCanBeRead(DiskFile file, long at, byte[] piece, int length) {
+    for (int block = 0; block < length; block += BLOCK_BYTES) {
+      int bytes = Math.min(BLOCK_BYTES, length - block);
+      try {
+        file.read(at + block, piece, block, bytes);
+      } catch (IOException e) {
+        Arrays.fill(piece, block, block + bytes, (byte) 0);
+      }
+    }
+  }
+
+  private void store() throws StoreException {
+    Map<EntryId, StoredEntry> fresh = new LinkedHashMap<>();
+    for (StoredEntry entry : found) {
+      if (tables.arrivalOf(entry.entry().id()) == 0) {
+        fresh.putIfAbsent(entry.entry().id(), entry);
+      }
+    }
+    found.clear();
+    List<Write> batch = new ArrayList<>();
+    long arrival = tables.lastArrival();
+    for (StoredEntry entry : fresh.values()) {
+      arrival++;
+      batch.add(new Write.Append(new StoredEntry(entry.entry(), arrival, entry.proven())));
+      stored++;
+      if (batch.size() == BATCH_ENTRIES) {
+        committer.commit(batch);
+        batch = new ArrayList<>();
+      }
+    }
+    if (!batch.isEmpty()) {
+      committer.commit(batch);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.echofield.swarmkit.store.mapdb.run;
+
+import com.google.common.collect.AbstractIterator;
+import io.echofield.swarmkit.store.Progress;
+import io.echofield.swarmkit.store.mapdb.cell.Cell;
+import io.echofield.swarmkit.store.mapdb.cell.MergedCells;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Merges runs in the background. It only reads immutable runs and writes a new one; the store then
+ * replaces the old ones. Called under the store's lock, except {@link #mergeAll}.
+ */
+public final class Compactor {
+  private final RunFiles files;
+  private final Executor executor;
+  private final Consumer<String> notices;
+
+  /** Held during a merge. */
+  private final Lock merging = new ReentrantLock();
+
+  private Optional<CompletableFuture<Optional<BatchRange>>> running = Optional.empty();
+  private volatile boolean cancelled;
+
+  /** After a failure: the number of runs then. The next attempt waits until this number changes. */
+  private volatile int failedWithRuns = -1;
+
+  public Compactor(RunFiles files, Executor executor, Consumer<String> notices) {
+    this.files = files;
+    this.executor = executor;
+    this.notices = notices;
+  }
+
+  /** Starts a merge if there are enough runs of one size and none is in progress. */
+  public void consider(List<Run> runs, long unitBytes) {
+    if (running.isPresent() || runs.size() == failedWithRuns) {
+      return;
+    }
+    int first = Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
+    if (first < runs.size()) {
+      List<BatchRange> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
+      running =
+          Optional.of(
+              CompletableFuture.supplyAsync(
+                  () -> mergeOrTell(chosen, first == 0, runs.size()), executor));
+    }
+  }
+
+  /** Returns the run made since the last call, if any. */
+  public Optional<BatchRange> finished() {
+    if (running.isEmpty() || !running.get().isDone()) {
+      return Optional.empty();
+    }
+    Optional<BatchRange> made = running.get().join();
+    running = Optional.empty();
+    return made;
+  }
+
+  /**
+   * Cancels a merge in progress and waits for its end. The next open finds a run that was already
+   * sealed.
+   */
+  public void stop() {
+    cancelled = true;
+    running.ifPresent(CompletableFuture::join);
+    running = Optional.empty();
+    awaitMerge();
+  }
+
+  /** Returns when no merge is in progress. */
+  private void awaitMerge() {
+    merging.lock();
+    try {
+      cancelled = false;
+    } finally {
+      merging.unlock();
+    }
+  }
+
+  /**
+   * Merges all runs into one, in the caller's thread, without the store's lock.
+   *
+   * @param closed whether the store that owns these runs was closed
+   * @return the new run's span; empty if {@link #stop} was called or the store was closed meanwhile
+   */
+  public Optional<BatchRange> mergeAll(
+      List<BatchRange> spans, BooleanSupplier closed, Progress progress) throws IOException {
+    merging.lock();
+    try {
+      if (closed.getAsBoolean()) {
+        return Optional.empty();
+      }
+      return merge(files, spans, true, () -> cancelled || closed.getAsBoolean(), progress);
+    } finally {
+      merging.unlock();
+    }
+  }
+
+  private Optional<BatchRange> mergeOrTell(List<BatchRange> chosen, boolean oldest, int all) {
+    merging.lock();
+    try {
+      failedWithRuns = -1;
+      return merge(files, chosen, oldest, () -> cancelled, Progress.NONE);
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors too: a merge that runs out of memory must not fail a batch that is already durable.
+      failedWithRuns = all;
+      notices.accept(
+          "runs of the ledger in %s could not be merged: %s"
+              .formatted(files.folder().runs(), e.getMessage()));
+      return Optional.empty();
+    } finally {
+      merging.unlock();
+    }
+  }
+
+  /**
+   * Merges neighbouring runs into a new one; the old ones stay.
+   *
+   * @param oldest whether there is no older run: removed keys can then be dropped
+   * @return the new run's span; empty if cancelled
+   */
+  static Optional<BatchRange> merge(
+      RunFiles files,
+      List<BatchRange> neighbours,
+      boolean oldest,
+      BooleanSupplier cancelled,
+      Progress progress)
+      throws IOException {
+    BatchRange whole =
+        new BatchRange(neighbours.get(0).first(), neighbours.get(neighbours.size() - 1).last());
+    List<Run> runs = new ArrayList<>();
+    try {
+      long count = 0;
+      for (BatchRange span : neighbours) {
+        Run run = Run.open(files, span);
+        runs.add(run);
+        count += run.count();
+      }
+      Collections.reverse(runs);
+      List<Iterator<Cell>> newestFirst = new ArrayList<>();
+      runs.forEach(run -> newestFirst.add(run.from(new byte[0], true)));
+      Iterator<Cell> cells = kept(new MergedCells(newestFirst), oldest, count, progress);
+      boolean built = RunBuilder.build(files, whole, cells, count, cancelled);
+      return built ? Optional.of(whole) : Optional.empty();
+    } finally {
+      runs.forEach(Run::close);
+    }
+  }
+
+  /** Returns the cells for a merged run, with or without removed keys. */
+  private static Iterator<Cell> kept(
+      Iterator<Cell> cells, boolean withoutRemoved, long total, Progress progress) {
+    return new AbstractIterator<>() {
+      private long taken;
+
+      @Override
+      protected Cell computeNext() {
+        while (cells.hasNext()) {
+          Cell cell = cells.next();
+          progress.at("merging runs", ++taken, total);
+          if (!withoutRemoved || !cell.removed()) {
+            return cell;
+          }
+        }
+        return endOfData();
+      }
+    };
+  }
+}

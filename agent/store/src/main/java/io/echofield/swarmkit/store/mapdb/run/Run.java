@@ -1,0 +1,132 @@
+package io.echofield.swarmkit.store.mapdb.run;
+
+import io.echofield.swarmkit.store.mapdb.cell.Bloom;
+import io.echofield.swarmkit.store.mapdb.cell.Cell;
+import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.Map;
+import org.mapdb.BTreeMap;
+import org.mapdb.DB;
+import org.mapdb.DBException;
+import org.mapdb.DBMaker;
+import org.mapdb.Serializer;
+
+/**
+ * One sorted run of the ledger: an immutable MapDB file. One thread at a time; several threads may
+ * each open the same run.
+ */
+public final class Run implements AutoCloseable {
+  /** Names within the file; they are part of the format. */
+  static final String CELLS = "cells";
+
+  static final String BLOOM = "bloom";
+  static final String COUNT = "count";
+
+  private final BatchRange span;
+  private final long bytes;
+  private final DB db;
+  private final BTreeMap<byte[], byte[]> cells;
+  private final Bloom bloom;
+  private final long count;
+  private final long firstArrival;
+  private final long lastArrival;
+
+  private Run(BatchRange span, long bytes, DB db) {
+    this.span = span;
+    this.bytes = bytes;
+    this.db = db;
+    this.cells = db.treeMap(CELLS, Serializer.BYTE_ARRAY_DELTA, Serializer.BYTE_ARRAY).open();
+    this.bloom = Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get());
+    this.count = db.atomicLong(COUNT).open().get();
+    byte[] first = cells.ceilingKey(CellKeys.first(CellKeys.ENTRY));
+    boolean hasEntries = first != null && first[0] == CellKeys.ENTRY;
+    this.firstArrival = hasEntries ? CellKeys.arrival(first) : Long.MAX_VALUE;
+    this.lastArrival =
+        hasEntries
+            ? CellKeys.arrival(cells.lowerKey(CellKeys.first((byte) (CellKeys.ENTRY + 1))))
+            : 0;
+  }
+
+  /**
+   * Opens a run whose checksums were verified.
+   *
+   * @throws IOException also if MapDB cannot read it
+   */
+  public static Run open(RunFiles files, BatchRange span) throws IOException {
+    try {
+      DB db =
+          DBMaker.volumeDB(RunBuilder.volume(files.data(span), true), true)
+              .concurrencyDisable()
+              .readOnly()
+              .make();
+      return new Run(span, files.bytes(span), db);
+    } catch (DBException | InternalError e) {
+      throw new IOException("MapDB cannot open " + files.data(span) + ": " + e, e);
+    }
+  }
+
+  public BatchRange span() {
+    return span;
+  }
+
+  /** Length of the file. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** The number of cells, removed ones included. */
+  long count() {
+    return count;
+  }
+
+  /** The greatest arrival number of an entry in this run, 0 if it has none. */
+  long lastArrival() {
+    return lastArrival;
+  }
+
+  /**
+   * Returns the value, {@link Cell#REMOVED} if this run marks the key as removed, null if it does
+   * not have it.
+   *
+   * @param hash {@link Bloom#hash} of the key
+   */
+  byte[] get(byte[] key, long hash) {
+    return mayContain(key, hash) ? cells.get(key) : null;
+  }
+
+  /** Iterates from a key on, in the order of keys. */
+  Iterator<Cell> from(byte[] key, boolean inclusive) {
+    Iterator<Map.Entry<byte[], byte[]>> entries = cells.entryIterator(key, inclusive, null, false);
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return entries.hasNext();
+      }
+
+      @Override
+      public Cell next() {
+        Map.Entry<byte[], byte[]> next = entries.next();
+        return new Cell(next.getKey(), next.getValue());
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    db.close();
+  }
+
+  /** Whether the filter covers this key. It leaves out entries, which are found by their range. */
+  static boolean inBloom(byte[] key) {
+    return key[0] == CellKeys.ID || key[0] == CellKeys.LIVE || key[0] == CellKeys.STATE;
+  }
+
+  private boolean mayContain(byte[] key, long hash) {
+    if (key[0] == CellKeys.ENTRY) {
+      long arrival = CellKeys.arrival(key);
+      return arrival >= firstArrival && arrival <= lastArrival;
+    }
+    return !inBloom(key) || bloom.mayContain(hash);
+  }
+}

@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.store.mapdb.run;
+
+import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The files of runs, named by their batches: {@code FIRST-LAST.db} with the cells and {@code
+ * FIRST-LAST.seal} with checksums. The seal is written last and deleted first, so a run with a seal
+ * is complete.
+ */
+public record RunFiles(StoreFolder folder) {
+  /** Part of the names of quarantined files. */
+  public static final String QUARANTINED = ".corrupt-";
+
+  private static final String DATA = ".db";
+  private static final String SEAL = ".seal";
+
+  public Disk disk() {
+    return folder.disk();
+  }
+
+  public Path data(BatchRange span) {
+    return folder.runs().resolve(span + DATA);
+  }
+
+  public Path seal(BatchRange span) {
+    return folder.runs().resolve(span + SEAL);
+  }
+
+  Path temporary(BatchRange span) {
+    return folder.runs().resolve(span + DATA + StoreFolder.TEMPORARY);
+  }
+
+  long bytes(BatchRange span) throws IOException {
+    return disk().size(data(span));
+  }
+
+  void makeFolder() throws IOException {
+    disk().makeFolder(folder.runs());
+    disk().forceFolder(folder.root());
+  }
+
+  /** Returns the runs with a seal, sorted by their first batch, longer ones first. */
+  public List<BatchRange> sealed() throws IOException {
+    return spans(SEAL);
+  }
+
+  /** Gives a finished run its name, then its seal. */
+  void seal(BatchRange span, RunChecksums seal) throws IOException {
+    folder.rename(temporary(span), data(span));
+    folder.replace(seal(span), seal.text());
+  }
+
+  /** Deletes a run. A mapping may keep the file alive for a while, so its space is freed first. */
+  public void remove(BatchRange span) throws IOException {
+    disk().delete(seal(span));
+    disk().forceFolder(folder.runs());
+    if (disk().exists(data(span))) {
+      try (DiskFile file = disk().openToWrite(data(span))) {
+        file.setLength(0);
+      }
+      disk().delete(data(span));
+    }
+  }
+
+  /** Deletes temporary files of unfinished runs. */
+  public void removeTemporary() throws IOException {
+    for (Path file : disk().list(folder.runs(), StoreFolder.TEMPORARY)) {
+      disk().delete(file);
+    }
+  }
+
+  /** Returns the runs without a seal: unfinished, partly deleted, or with a lost seal. */
+  public List<BatchRange> unsealed() throws IOException {
+    List<BatchRange> unsealed = new ArrayList<>();
+    for (BatchRange span : spans(DATA)) {
+      if (!disk().exists(seal(span))) {
+        unsealed.add(span);
+      }
+    }
+    return unsealed;
+  }
+
+  /** Quarantines a damaged run, for people and for {@code ledger repair}. */
+  public void quarantine(BatchRange span, String ending) throws IOException {
+    if (disk().exists(seal(span))) {
+      disk().rename(seal(span), folder.runs().resolve(span + SEAL + ending));
+    }
+    if (disk().exists(data(span))) {
+      disk().rename(data(span), folder.runs().resolve(span + DATA + ending));
+    }
+    disk().forceFolder(folder.runs());
+  }
+
+  /** Returns the quarantined runs. */
+  public List<Path> quarantined() throws IOException {
+    List<Path> quarantined = new ArrayList<>();
+    for (Path file : disk().list(folder.runs(), "")) {
+      if (StoreFolder.name(file).contains(DATA + QUARANTINED)) {
+        quarantined.add(file);
+      }
+    }
+    return quarantined;
+  }
+
+  private List<BatchRange> spans(String suffix) throws IOException {
+    List<BatchRange> spans = new ArrayList<>();
+    for (Path file : disk().list(folder.runs(), suffix)) {
+      Optional<BatchRange> span = BatchRange.of(file);
+      span.ifPresent(spans::add);
+    }
+    Collections.sort(spans);
+    return spans;
+  }
+}

@@ -1,0 +1,2 @@
+/** Sorted runs: writing, reading, compaction and scrubbing. */
+package io.echofield.swarmkit.store.mapdb.run;

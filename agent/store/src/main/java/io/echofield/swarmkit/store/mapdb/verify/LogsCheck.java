@@ -1,0 +1,140 @@
+package io.echofield.swarmkit.store.mapdb.verify;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.Progress;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that the stored state of each log matches its entries, and its head signature the hash
+ * chain of these. One use.
+ *
+ * <p>The chain of a forked log is not checked: more than one branch may be valid.
+ */
+final class LogsCheck {
+  private static final int PAGE_ENTRIES = 512;
+
+  private final StoreView view;
+  private final SwarmHash hash;
+  private final Verifier verifier;
+  private final StoreCheck.Faults faults;
+  private final Progress progress;
+  private long logs;
+  private long entries;
+  private long missing;
+
+  LogsCheck(
+      StoreView view,
+      SwarmHash hash,
+      Verifier verifier,
+      StoreCheck.Faults faults,
+      Progress progress) {
+    this.view = view;
+    this.hash = hash;
+    this.verifier = verifier;
+    this.faults = faults;
+    this.progress = progress;
+  }
+
+  long count() {
+    return logs;
+  }
+
+  /** The number of entries that are missing before the last one of each log. */
+  long missing() {
+    return missing;
+  }
+
+  /** {@code all}: the number of entries in all logs. */
+  void check(List<LogState> states, long all) {
+    for (LogState log : states) {
+      logs++;
+      missing += log.maxSeq() - log.held().countTo(log.maxSeq());
+      check(log, all);
+    }
+    if (entries != all) {
+      faults.add("the logs", Texts.format("they have %d entries but there are %d", entries, all));
+    }
+  }
+
+  private void check(LogState state, long all) {
+    LogState counted = LogState.empty(state.log());
+    Bytes chain = SwarmHash.CHAIN_START;
+    Optional<HeadSig> proof = state.proof();
+    boolean chained = !state.forked();
+    long next = 1;
+    List<StoredEntry> page = page(state.log(), next);
+    while (!page.isEmpty()) {
+      for (StoredEntry stored : page) {
+        EntryId id = stored.entry().id();
+        counted = counted.plus(stored.entry());
+        entries++;
+        chained &= stored.entry().seq() == counted.count();
+        chain = chained ? hash.chain(chain, id) : chain;
+        if (chained && proof.isPresent() && proof.get().seq() == counted.count()) {
+          check(state.log(), proof.get(), chain);
+        }
+      }
+      progress.at("checking logs", entries, all);
+      next = page.get(page.size() - 1).entry().seq() + 1;
+      page = page(state.log(), next);
+    }
+    if (!counted.held().equals(state.held())
+        || counted.count() != state.count()
+        || !counted.sum().equals(state.sum())) {
+      faults.add(
+          "log " + name(state.log()),
+          Texts.format(
+              "its state counts %d entries up to %d, but there are %d up to %d",
+              state.count(), state.maxSeq(), counted.count(), counted.maxSeq()));
+    }
+    if (proof.isPresent() && proof.get().seq() > counted.held().prefix()) {
+      faults.add(
+          "log " + name(state.log()),
+          Texts.format(
+              "its head signature covers %d entries, but only the first %d are held",
+              proof.get().seq(), counted.held().prefix()));
+    }
+  }
+
+  /** Never splits a sequence number between pages, so that the branches of a fork stay together. */
+  private List<StoredEntry> page(LogId log, long from) {
+    return view.read(
+        tables -> {
+          List<StoredEntry> first = tables.log(log, from, Entry.SEQ_MAX, 1);
+          long start = first.isEmpty() ? from : first.get(0).entry().seq();
+          return tables.log(log, start, start + PAGE_ENTRIES - 1, Integer.MAX_VALUE);
+        });
+  }
+
+  private void check(LogId log, HeadSig proof, Bytes chain) {
+    if (!proof.chain().equals(chain)) {
+      faults.add(
+          "log " + name(log),
+          Texts.format("its head signature at %d covers other entries", proof.seq()));
+    } else if (!proof.publicKey().isEmpty() && !genuine(log.author(), proof)) {
+      faults.add(
+          "log " + name(log), Texts.format("its head signature at %d is not valid", proof.seq()));
+    }
+  }
+
+  private boolean genuine(Author author, HeadSig proof) {
+    Bytes input = hash.headSignInput(proof.log(), proof.seq(), proof.chain());
+    return verifier.author(proof.publicKey()).equals(author)
+        && verifier.verify(proof.publicKey(), input, proof.signature());
+  }
+
+  private static String name(LogId log) {
+    return Texts.format("%s epoch %08x", log.author(), log.epoch());
+  }
+}

@@ -1,0 +1,97 @@
+package io.echofield.swarmkit.store.mapdb.verify;
+
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.store.Progress;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Checks a store for consistency: checksums, entries and their IDs, indexes, logs and their hash
+ * chains, live lists, digests. Changes nothing.
+ */
+public final class StoreCheck {
+  /** Further faults are only counted. */
+  public static final int FAULTS_MAX = 1_000;
+
+  private StoreCheck() {}
+
+  /**
+   * The result of a check.
+   *
+   * @param faults the first {@value StoreCheck#FAULTS_MAX} faults
+   * @param faultCount the number of all faults
+   * @param missing entries that must exist, because later ones of their logs are stored; not a
+   *     fault: peers or a snapshot may supply them
+   * @param compared false if damaged files prevented the comparison
+   */
+  public record Report(
+      long entries,
+      long tasks,
+      long logs,
+      int runs,
+      long batches,
+      long missing,
+      List<StoreFault> faults,
+      long faultCount,
+      boolean compared) {
+    public boolean good() {
+      return faultCount == 0;
+    }
+  }
+
+  /** Collects faults, up to a limit. */
+  static final class Faults {
+    private final List<StoreFault> kept = new ArrayList<>();
+    private long count;
+
+    void add(String place, String what) {
+      count++;
+      if (kept.size() < FAULTS_MAX) {
+        kept.add(new StoreFault(place, what));
+      }
+    }
+
+    /** Runs a step; if damage stops it, records one more fault. */
+    void guard(String place, Runnable step) {
+      try {
+        step.run();
+      } catch (UncheckedIOException e) {
+        add(place, e.getCause().getMessage());
+      }
+    }
+  }
+
+  /** Checks everything; takes about 20 s for a million entries. */
+  public static Report check(StoreView view, SwarmHash hash, Verifier verifier, Progress progress) {
+    Faults faults = new Faults();
+    view.faults().forEach(fault -> faults.add(fault.place(), fault.what()));
+    boolean compare = view.faults().isEmpty();
+    EntriesCheck entries = new EntriesCheck(view, faults, progress);
+    LogsCheck logs = new LogsCheck(view, hash, verifier, faults, progress);
+    LiveCheck live = new LiveCheck(view, faults, progress);
+    if (compare) {
+      faults.guard(
+          "the state of the node",
+          () -> {
+            Restored state = view.restored();
+            faults.guard("the entries", () -> entries.check(state.arrivals()));
+            faults.guard("the logs", () -> logs.check(state.logs(), entries.count()));
+            faults.guard("the live lists", () -> live.check(state.live(), entries.count()));
+          });
+    }
+    return new Report(
+        entries.count(),
+        live.tasks(),
+        logs.count(),
+        view.runs(),
+        view.lastBatch(),
+        logs.missing(),
+        Collections.unmodifiableList(faults.kept),
+        faults.count,
+        compare);
+  }
+}

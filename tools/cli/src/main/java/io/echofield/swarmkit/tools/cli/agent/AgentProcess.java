@@ -1,0 +1,198 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.Agent;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.broker.BrokerException;
+import io.echofield.swarmkit.broker.embed.ChildBroker;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.Configured;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.Logging;
+import io.echofield.swarmkit.tools.cli.OwnerProcess;
+import io.echofield.swarmkit.tools.cli.StartAdvice;
+import io.echofield.swarmkit.tools.cli.StopHook;
+import io.echofield.swarmkit.tools.cli.link.BrokerVerbs;
+import io.echofield.swarmkit.tools.show.StatusPage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Runs a node in this process until it ends, and returns the exit code. */
+final class AgentProcess {
+  /**
+   * Longest wait for one cycle. Health checks and connecting links have shorter limits of their
+   * own.
+   */
+  private static final Duration ROUND_MAX = Duration.ofSeconds(30);
+
+  private final Globals globals;
+  private final SettingsResult.Loaded loaded;
+  private final Optional<ServiceNotices> manager;
+
+  /** Null before the start. Guarded by this object's monitor. */
+  private Agent agent;
+
+  AgentProcess(Globals globals, AgentFlags flags) {
+    this.globals = globals;
+    this.loaded = Configured.load(flags);
+    Settings settings = loaded.settings();
+    OwnerProcess.enter(settings.dataDir());
+    Logging.setUp(globals.isVerbose() ? "debug" : settings.logLevel().word(), globals.isVerbose());
+    Configured.printNotices(globals, loaded);
+    if (loaded.notices().isEmpty()) {
+      AgentChoice.newNodeHint(globals, loaded)
+          .ifPresent(line -> globals.terminal().err().println("echofield: " + line));
+    }
+    this.manager = ServiceNotices.of(System.getenv());
+  }
+
+  /** Runs until a signal, a {@code stop} call or, if wanted, the end of standard input. */
+  int run(boolean untilStdinCloses) {
+    StopHook hook = stopOnSignal();
+    Optional<Throwable> broken;
+    try {
+      Agent running = start();
+      CompletableFuture<Optional<Throwable>> end = running.ended().copy();
+      running
+          .brokerStart()
+          .ifPresentOrElse(
+              first -> reportRunningOrEnd(running, first, end), () -> reportRunning(running));
+      if (untilStdinCloses) {
+        endWithStdin(end);
+      }
+      broken = end.join();
+    } finally {
+      stop();
+      hook.close();
+    }
+    broken.ifPresent(AgentProcess::rethrow);
+    return Exit.OK;
+  }
+
+  /** Runs one cycle and prints the node's status. */
+  int once() throws InterruptedException {
+    StopHook hook = stopOnSignal();
+    Map<String, Object> document;
+    try {
+      Agent running = start();
+      if (!running.awaitRound(ROUND_MAX.toMillis())) {
+        throw new Failure(
+            Exit.UNAVAILABLE,
+            "the cycle did not end within " + ROUND_MAX.toSeconds() + " s",
+            "run it again, or check the links: echofield link list");
+      }
+      Map<String, Object> all = Map.of("removed_links", true);
+      String start = StartAdvice.command(globals, loaded.settings());
+      document = StartAdvice.in(running.api().call("status", all).document(), start);
+      // Nobody expects this node to keep running.
+      ApiAnswer unused = running.api().call("stop", Map.of());
+    } finally {
+      stop();
+      hook.close();
+    }
+    document.put("schema", "echofield.agent.once/1");
+    return Answers.print(globals, new ApiAnswer(Exit.OK, document), "", StatusPage::lines);
+  }
+
+  private synchronized Agent start() {
+    try {
+      agent =
+          Agent.start(
+              loaded,
+              RunningAgents.of(Surroundings.ofThisProcess()),
+              Optional.of(ChildBroker::new));
+      String status = agent.name() + " accepts commands";
+      manager.ifPresent(service -> service.ready(status, agent::alive));
+      return agent;
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+
+  private void reportRunning(Agent running) {
+    if (!globals.isQuiet()) {
+      String name = running.name().text();
+      globals
+          .terminal()
+          .err()
+          .println(
+              "echofield: %s is running, with its data in %s; see: echofield status -n %s"
+                  .formatted(name, loaded.settings().dataDir(), name));
+    }
+  }
+
+  /** Makes SIGTERM and Ctrl-C stop the node cleanly, with exit code 0. */
+  private StopHook stopOnSignal() {
+    return StopHook.of(
+        () -> {
+          stop();
+          Runtime.getRuntime().halt(Exit.OK);
+        });
+  }
+
+  /** Stops the node. Waits for a start or stop in progress, which must not be interrupted. */
+  private synchronized void stop() {
+    if (agent != null) {
+      manager.ifPresent(ServiceNotices::stopping);
+      agent.close();
+    }
+    manager.ifPresent(ServiceNotices::close);
+  }
+
+  /**
+   * Reports that the node is running, or ends it if its broker cannot start: a port in use or a
+   * read-only folder does not go away by waiting.
+   */
+  private void reportRunningOrEnd(
+      Agent running, CompletableFuture<?> first, CompletableFuture<Optional<Throwable>> end) {
+    CompletableFuture<?> unused =
+        first.whenComplete(
+            (endpoints, thrown) -> {
+              Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+              if (cause instanceof BrokerException broker
+                  && broker.reason() != BrokerException.Reason.FAILED) {
+                end.complete(Optional.of(cause));
+              } else {
+                reportRunning(running);
+              }
+            });
+  }
+
+  private static void endWithStdin(CompletableFuture<Optional<Throwable>> end) {
+    Daemons.start(
+        "stdin",
+        () -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException e) {
+            // An unreadable input counts as ended.
+          }
+          end.complete(Optional.empty());
+        });
+  }
+
+  private static void rethrow(Throwable broken) {
+    if (broken instanceof BrokerException broker) {
+      throw BrokerVerbs.failure(broker);
+    }
+    throw new Failure(
+        Exit.FAILED,
+        "the node failed: " + Optional.ofNullable(broken.getMessage()).orElse(broken.toString()),
+        "see its log, then start it again",
+        broken);
+  }
+}

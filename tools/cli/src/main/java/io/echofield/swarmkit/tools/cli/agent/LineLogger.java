@@ -1,0 +1,108 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.event.LoggingEvent;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.spi.LoggingEventAware;
+
+/** Writes the time, the level and the message to standard error, in UTF-8. Any thread. */
+final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware {
+  private static final long serialVersionUID = 1;
+  private static final int LEVEL_CHARACTERS = 5;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final Level least;
+  private final boolean traces;
+
+  /** {@code traces}: whether the stack trace of an exception follows its line. */
+  LineLogger(String name, Level least, boolean traces) {
+    this.name = name;
+    this.least = least;
+    this.traces = traces;
+  }
+
+  @Override
+  public void log(LoggingEvent event) {
+    handleNormalizedLoggingCall(
+        event.getLevel(), null, event.getMessage(), event.getArgumentArray(), event.getThrowable());
+  }
+
+  @Override
+  protected void handleNormalizedLoggingCall(
+      Level level, Marker marker, String pattern, Object[] arguments, Throwable thrown) {
+    FormattingTuple message =
+        thrown == null
+            ? MessageFormatter.arrayFormat(pattern, arguments)
+            : MessageFormatter.arrayFormat(pattern, arguments, thrown);
+    String word = level + " ".repeat(LEVEL_CHARACTERS - level.name().length());
+    String text =
+        TIME.format(Instant.now())
+            + " "
+            + word
+            + " "
+            + message.getMessage()
+            + System.lineSeparator();
+    Throwable cause = thrown == null ? message.getThrowable() : thrown;
+    if (traces && cause != null) {
+      text += Trace.of(cause);
+    }
+    // One call, so that the lines of two threads do not mix.
+    System.err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+    System.err.flush();
+  }
+
+  @Override
+  protected String getFullyQualifiedCallerName() {
+    return LineLogger.class.getName();
+  }
+
+  @Override
+  public boolean isTraceEnabled() {
+    return writes(Level.TRACE);
+  }
+
+  @Override
+  public boolean isDebugEnabled() {
+    return writes(Level.DEBUG);
+  }
+
+  @Override
+  public boolean isInfoEnabled() {
+    return writes(Level.INFO);
+  }
+
+  @Override
+  public boolean isWarnEnabled() {
+    return writes(Level.WARN);
+  }
+
+  @Override
+  public boolean isErrorEnabled() {
+    return writes(Level.ERROR);
+  }
+
+  private boolean writes(Level level) {
+    return level.toInt() >= least.toInt();
+  }
+
+  /** A class of its own, so that only a process that prints a stack trace loads Logback. */
+  private static final class Trace {
+    private Trace() {}
+
+    static String of(Throwable thrown) {
+      return ThrowableProxyUtil.asString(new ThrowableProxy(thrown));
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.tools.cli.Logging;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.BasicMDCAdapter;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.NOPLogger;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+
+/**
+ * The log of a command: one line for each state change, on standard error, because standard output
+ * is for answers.
+ *
+ * <p>Logback would write the same lines, but keep 200 classes in the memory of every node.
+ */
+public final class LogLines implements SLF4JServiceProvider {
+  private static final String API_VERSION = "2.0.99";
+  private static final String OWN = "io.echofield.swarmkit.";
+
+  /** This library logs an error for each network cable that is unplugged. */
+  private static final String SILENCED = "javax.jmdns.";
+
+  private final Level ownLevel = Logging.level();
+  private final boolean traces = Logging.hasTraces();
+  private final ConcurrentMap<String, Logger> loggers = new ConcurrentHashMap<>();
+  private final IMarkerFactory markers = new BasicMarkerFactory();
+  private final MDCAdapter mdc = new BasicMDCAdapter();
+
+  /** Makes this JVM use this log. Must be called before anything is logged. */
+  public static void install() {
+    System.setProperty("slf4j.provider", LogLines.class.getName());
+    System.setProperty("slf4j.internal.verbosity", "WARN");
+  }
+
+  @Override
+  public void initialize() {}
+
+  @Override
+  public ILoggerFactory getLoggerFactory() {
+    return name -> loggers.computeIfAbsent(name, this::logger);
+  }
+
+  private Logger logger(String name) {
+    String path = name + ".";
+    return path.startsWith(SILENCED)
+        ? NOPLogger.NOP_LOGGER
+        : new LineLogger(name, path.startsWith(OWN) ? ownLevel : Level.WARN, traces);
+  }
+
+  @Override
+  public IMarkerFactory getMarkerFactory() {
+    return markers;
+  }
+
+  @Override
+  public MDCAdapter getMDCAdapter() {
+    return mdc;
+  }
+
+  @Override
+  public String getRequestedApiVersion() {
+    return API_VERSION;
+  }
+}

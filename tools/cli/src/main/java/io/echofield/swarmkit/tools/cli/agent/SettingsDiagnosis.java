@@ -1,0 +1,66 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.Configured;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
+import io.echofield.swarmkit.tools.show.Doc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The part of {@code doctor} that checks an agent's settings. */
+final class SettingsDiagnosis {
+  /** Options that choose a node but do not change how it works. */
+  private static final Set<String> NAMING = Set.of("--node-id", "--data-dir");
+
+  private SettingsDiagnosis() {}
+
+  /**
+   * Shows the file and options of a running agent. Reads the file again, because an error added
+   * since the start would prevent the next one.
+   *
+   * @param answer the agent's answer to {@code config.show}
+   */
+  static Diagnosis ofRunning(Doc answer) {
+    String file = answer.text("file");
+    List<Fault> faults =
+        file.isEmpty() || (Files.exists(Path.of(file)) && !Files.isReadable(Path.of(file)))
+            ? List.of()
+            : Configured.read(AgentFlags.none().with(Flag.CONFIG, file))
+                .fold(loaded -> List.of(), faulty -> faulty.faults());
+    if (!faults.isEmpty()) {
+      return Diagnosis.fix(
+          "settings",
+          faults.get(0).line(),
+          "correct it before the agent starts again",
+          "echofield config check " + ShellWord.of(file));
+    }
+    String flags =
+        answer.docs("settings").stream()
+            .map(setting -> setting.text("from"))
+            .filter(from -> from.startsWith("--") && !NAMING.contains(from))
+            .distinct()
+            .collect(Collectors.joining(" "));
+    String found = file.isEmpty() ? "no file" : file;
+    return Diagnosis.ok(
+        "settings",
+        flags.isEmpty()
+            ? found + (file.isEmpty() ? ", so the defaults apply" : "")
+            : found + ", " + flags);
+  }
+
+  /** Returns all settings, one per line, with their origins. */
+  static String text(Doc answer) {
+    return answer.docs("settings").stream()
+        .map(
+            one ->
+                "%s: %s  # %s%n"
+                    .formatted(one.text("setting"), one.text("value"), one.text("from")))
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Sends keep-alive messages to a watchdog only while the node's thread works.
+ *
+ * <p>Each tick asks that thread for an answer, and the message follows the answer. While one
+ * request is open, it sends no other. One thread calls {@link #tick}.
+ */
+final class WatchdogFeeder {
+  private final Supplier<CompletableFuture<Boolean>> loop;
+  private final Runnable feed;
+  private CompletableFuture<?> asked = CompletableFuture.completedFuture(null);
+
+  /**
+   * @param loop sends a request to the node's thread; see {@link
+   *     io.echofield.swarmkit.app.Agent#alive}
+   * @param feed sends the keep-alive message. Runs on the thread that brings the answer, and must
+   *     not block.
+   */
+  WatchdogFeeder(Supplier<CompletableFuture<Boolean>> loop, Runnable feed) {
+    this.loop = loop;
+    this.feed = feed;
+  }
+
+  /** Called at each keep-alive interval. */
+  void tick() {
+    if (asked.isDone()) {
+      asked =
+          loop.get()
+              .thenAccept(
+                  alive -> {
+                    if (alive) {
+                      feed.run();
+                    }
+                  });
+    }
+  }
+}

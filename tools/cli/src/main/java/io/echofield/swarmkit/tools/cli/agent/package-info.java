@@ -1,0 +1,2 @@
+/** Commands that run, stop, pause and diagnose an agent. */
+package io.echofield.swarmkit.tools.cli.agent;

@@ -1,0 +1,212 @@
+package io.echofield.swarmkit.tools.cli.config;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.LocalChecks;
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.settings.explain.RuleNow;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.tools.cli.status.ChecksOnce;
+import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.TimeText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What is known of this machine's health for a configuration file.
+ *
+ * @param now the rules by these readings; empty if there are none
+ * @param from the node whose agent took them; empty if they were taken here
+ * @param line says where they come from, or how to get some; may be empty
+ */
+record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line) {
+  static final LatestReadings NONE =
+      new LatestReadings(
+          Optional.empty(),
+          Optional.empty(),
+          "To see which rules are true now, add --now: it runs the checks once.");
+
+  /** An agent that does not answer must not delay the command for long. */
+  private static final int CALL_MILLIS_MAX = 3_000;
+
+  /** After this time no further agent is asked. */
+  private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+  private static final List<String> ABOUT_RULES = List.of("health.checks.", "remediation.");
+
+  /** Runs the checks of the configuration once. */
+  static LatestReadings taken(SettingsResult.Loaded loaded, int timeoutMillis) {
+    Path folder = NodeFolders.nearest(loaded.settings().dataDir());
+    ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, loaded.settings()), timeoutMillis);
+    Map<String, String> silent = new TreeMap<>();
+    once.faults().forEach((check, why) -> silent.put(check, "failed: " + why));
+    return new LatestReadings(
+        Optional.of(new RuleNow(loaded.settings().checks().named(), once.found(), silent)),
+        Optional.empty(),
+        "");
+  }
+
+  /** Asks the running agent that uses the same file. Runs no check. */
+  static LatestReadings ofAgent(SettingsResult.Loaded loaded) {
+    return fromAgent(loaded, (calls, settings) -> readings(calls, settings, loaded)).orElse(NONE);
+  }
+
+  /** Returns the shared texts of the running agent that uses the same file; empty if none does. */
+  static Optional<List<SharedText>> shared(SettingsResult.Loaded loaded) {
+    return fromAgent(
+        loaded, (calls, settings) -> Optional.of(SharedText.of(settings.document().get("shared"))));
+  }
+
+  /** Asks an agent, whose answer to {@code config.show} is known. */
+  private interface Question<T> {
+    Optional<T> ask(AgentCalls calls, ApiAnswer settings);
+  }
+
+  private static <T> Optional<T> fromAgent(SettingsResult.Loaded loaded, Question<T> question) {
+    RunningAgents known = RunningAgents.of(Surroundings.ofThisProcess());
+    Set<RunningAgent> agents =
+        new LinkedHashSet<>(known.find(Optional.empty(), Optional.of(loaded.settings().dataDir())));
+    if (loaded.file().isPresent()) {
+      // Options may have given it another data folder than the file.
+      agents.addAll(known.list());
+    }
+    long begun = System.nanoTime();
+    return agents.stream()
+        .takeWhile(agent -> System.nanoTime() - begun < NANOS_MAX)
+        .flatMap(agent -> ask(agent, loaded, question).stream())
+        .findFirst();
+  }
+
+  /** Empty if the agent uses another file. */
+  private static <T> Optional<T> ask(
+      RunningAgent agent, SettingsResult.Loaded loaded, Question<T> question) {
+    try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
+      ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
+      return settings.isError() || !isSame(loaded.file(), new Doc(settings.document()).text("file"))
+          ? Optional.empty()
+          : question.ask(calls, settings);
+    } catch (IOException e) {
+      return Optional.empty(); // it has just ended, or does not answer this user
+    }
+  }
+
+  /** Empty if the agent has no readings yet. */
+  private static Optional<LatestReadings> readings(
+      AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
+    ApiAnswer answer = calls.call("health.show", Map.of());
+    Doc health = new Doc(answer.document());
+    if (answer.isError() || !health.has("time")) {
+      return Optional.empty();
+    }
+    SortedMap<String, String> used = new TreeMap<>();
+    new Doc(settings.document())
+        .docs("settings")
+        .forEach(one -> used.put(one.text("setting"), one.text("value")));
+    String node = health.text("node");
+    String age = TimeText.age(health.text("time"), Instant.now());
+    // Without a time if the machine's clock was not set.
+    String line = "By the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
+    boolean isEdited = !aboutRules(used).equals(aboutRules(given(loaded)));
+    return Optional.of(
+        new LatestReadings(
+            Optional.of(
+                new RuleNow(
+                    loaded.settings().checks().named(),
+                    findings(health),
+                    silent(loaded, used, health))),
+            Optional.of(node),
+            isEdited
+                ? line + " It still uses the file as it was before; restart it to apply changes."
+                : line));
+  }
+
+  private static boolean isSame(Optional<Path> file, String other) {
+    try {
+      return file.isEmpty()
+          ? other.isEmpty()
+          : !other.isEmpty() && Files.isSameFile(file.get(), Path.of(other));
+    } catch (IOException e) {
+      return false; // the agent's file is gone
+    }
+  }
+
+  /** The settings that differ from the defaults, as {@code config show} has them. */
+  private static SortedMap<String, String> given(SettingsResult.Loaded loaded) {
+    SortedMap<String, String> given = new TreeMap<>();
+    for (Map.Entry<String, EffectiveSetting> one : loaded.chosen().entrySet()) {
+      if (one.getValue().origin().kind() != Origin.Kind.DEFAULT) {
+        given.put(one.getKey(), one.getValue().value());
+      }
+    }
+    return given;
+  }
+
+  private static SortedMap<String, String> aboutRules(SortedMap<String, String> settings) {
+    SortedMap<String, String> some = new TreeMap<>(settings);
+    some.keySet().removeIf(key -> ABOUT_RULES.stream().noneMatch(key::startsWith));
+    return some;
+  }
+
+  /** Why checks of the file have no readings, or none that count. */
+  private static Map<String, String> silent(
+      SettingsResult.Loaded loaded, SortedMap<String, String> used, Doc health) {
+    Map<String, String> silent = new LinkedHashMap<>();
+    for (String fault : health.texts("faults")) {
+      String[] parts = fault.replaceFirst("^check ", "").split(": ", 2);
+      if (parts.length == 2) {
+        silent.put(parts[0], "failed: " + parts[1]);
+      }
+    }
+    SortedMap<String, String> given = given(loaded);
+    for (NamedCheck check : loaded.settings().checks().named()) {
+      String key = "health.checks." + check.subject().kind() + "." + check.name();
+      if (!String.valueOf(given.get(key)).equals(used.get(key))) {
+        silent.put(check.name(), "is new or changed; --now runs it");
+      }
+    }
+    return silent;
+  }
+
+  private static Findings findings(Doc health) {
+    SortedMap<String, String> reasons = new TreeMap<>();
+    for (String field : List.of("readings", "details")) {
+      for (Doc row : health.docs(field)) {
+        if (row.has("reason")) {
+          reasons.put(row.text("name"), row.text("reason"));
+        }
+      }
+    }
+    return new Findings(readings(health, "readings"), readings(health, "details"), reasons);
+  }
+
+  private static List<Reading> readings(Doc health, String field) {
+    List<Reading> readings = new ArrayList<>();
+    for (Doc row : health.docs(field)) {
+      long milli = Math.round(row.real("value") * 1_000);
+      readings.add(new Reading(row.text("name"), milli, HealthState.OK));
+    }
+    return readings;
+  }
+}

@@ -1,0 +1,2 @@
+/** The {@code config} commands. */
+package io.echofield.swarmkit.tools.cli.config;

@@ -1,0 +1,241 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.carry.BundleFiles;
+import io.echofield.swarmkit.app.carry.BundleImporter;
+import io.echofield.swarmkit.app.carry.CarryException;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.Effort;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import io.echofield.swarmkit.tools.show.SyncPages;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks files that other nodes exported, and imports them if wanted.
+ *
+ * <p>In a folder, an unusable file does not keep the others from being imported.
+ */
+final class FileImport {
+  /** New entries need a commit, which takes some seconds on a slow and busy card. */
+  private static final Effort EFFORT = new Effort(Duration.ofSeconds(60), false);
+
+  private final Globals globals;
+  private final AgentCalls agent;
+  private final boolean imports;
+  private final boolean inFolder;
+
+  private FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
+    this.globals = globals;
+    this.agent = agent;
+    this.imports = imports;
+    this.inFolder = inFolder;
+  }
+
+  /**
+   * The result for one file.
+   *
+   * @param exit exit code for this file alone
+   * @param checked empty if the file is unusable
+   * @param document the row of the answer
+   */
+  private record Row(
+      int exit, Optional<BundleImporter.Checked> checked, Map<String, Object> document) {
+    static Row unusable(Path file, int exit, String fault, String next) {
+      Map<String, Object> row = new LinkedHashMap<>();
+      row.put("file", file.toString());
+      row.put("good", false);
+      row.put("refused", exit == Exit.DENIED);
+      row.put("fault", fault);
+      row.put("next", next);
+      return new Row(exit, Optional.empty(), row);
+    }
+
+    Row incomplete(Path missing) {
+      document.put("missing", missing.toString());
+      return new Row(Exit.FAILED, checked, document);
+    }
+  }
+
+  /**
+   * Checks a file with its further volumes, or all files of a folder, and prints the results.
+   *
+   * @param imports whether to import the intact entries
+   * @return the exit code
+   */
+  static int run(Globals globals, Path given, boolean imports) {
+    List<Row> rows;
+    try (AgentCalls agent = globals.agent(EFFORT)) {
+      FileImport files = new FileImport(globals, agent, imports, Files.isDirectory(given));
+      rows = files.inFolder ? files.folder(given) : files.volumes(given);
+    }
+    int exit = exit(rows.stream().map(Row::exit).toList());
+    Map<String, Object> document = Answers.document(imports ? "sync.import" : "sync.verify");
+    document.put("good", exit == Exit.OK);
+    document.put("files", rows.stream().map(Row::document).toList());
+    return Answers.print(globals, new ApiAnswer(exit, document), "files", SyncPages::taken);
+  }
+
+  /**
+   * Returns the exit code of the first fault. Files of other swarms beside usable ones are no
+   * fault: a disk may serve several swarms, and a script has nothing to repeat.
+   */
+  private static int exit(List<Integer> exits) {
+    boolean onlyOthers = exits.stream().allMatch(exit -> exit == Exit.DENIED);
+    return exits.stream()
+        .filter(exit -> exit != Exit.OK && (onlyOthers || exit != Exit.DENIED))
+        .findFirst()
+        .orElse(Exit.OK);
+  }
+
+  private List<Row> folder(Path folder) {
+    List<Row> rows = new ArrayList<>();
+    MissingVolumes missing = new MissingVolumes();
+    for (Path file : files(folder)) {
+      Row row = row(file);
+      rows.add(row);
+      missing.add(file, row.checked());
+    }
+    missing.gaps().forEach(gap -> rows.add(missing(gap)));
+    return rows;
+  }
+
+  private List<Row> volumes(Path first) {
+    List<Row> rows = new ArrayList<>();
+    Optional<Path> next = Optional.of(first);
+    while (next.isPresent()) {
+      Row row = row(next.get());
+      next = row.checked().flatMap(FileImport::following);
+      Optional<Path> missing = next.filter(path -> !Files.exists(path));
+      if (missing.isPresent()) {
+        rows.add(row.incomplete(missing.get()));
+        return rows;
+      }
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  /** Returns the exported files of a folder, including those that inboxes wrote there. */
+  private static List<Path> files(Path given) {
+    List<Path> files = new ArrayList<>();
+    for (Path folder : List.of(given, given.resolve(BundleFiles.FOLDER))) {
+      if (Files.isDirectory(folder)) {
+        try (DirectoryStream<Path> all =
+            Files.newDirectoryStream(folder, "*" + SyncExportVerb.SUFFIX + "*")) {
+          all.forEach(files::add);
+        } catch (IOException e) {
+          throw unreadable(folder, e);
+        }
+      }
+    }
+    files.removeIf(file -> file.getFileName().toString().startsWith("."));
+    if (files.isEmpty()) {
+      throw new Failure(
+          Exit.USAGE, "no file of a node is in " + given, "check that the stick is mounted");
+    }
+    files.sort(null);
+    return files;
+  }
+
+  private Row missing(MissingVolumes.Gap gap) {
+    boolean one = gap.from() == gap.to();
+    String which =
+        one ? "volume " + gap.from() : Texts.format("volumes %d to %d", gap.from(), gap.to());
+    String fault =
+        "%s of an export by %s %s not there".formatted(which, gap.maker(), one ? "is" : "are");
+    String next =
+        "copy %s there, and %s".formatted(one ? "it" : "them", imports ? "import" : "verify");
+    Row row = Row.unusable(gap.file(), Exit.FAILED, fault, next + " again");
+    row.document().put("missing", gap.file().toString());
+    return row;
+  }
+
+  /** Returns the path of the next volume; empty if the export ends here. */
+  private static Optional<Path> following(BundleImporter.Checked checked) {
+    long number = MissingVolumes.volume(checked);
+    String name = checked.file().getFileName().toString();
+    String own = number == 1 ? "" : "." + number;
+    return checked.extent().more() && name.endsWith(own) && !BundleFiles.isOfInbox(checked.file())
+        ? Optional.of(
+            BundleFiles.volume(
+                checked.file().resolveSibling(name.substring(0, name.length() - own.length())),
+                (int) number + 1))
+        : Optional.empty();
+  }
+
+  private Row row(Path file) {
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      return row(new BundleImporter(agent, Optional.empty(), line::at), file);
+    } catch (CarryException e) {
+      // Any other code is a fault of the node, such as a full disk: it would refuse all files.
+      if (inFolder && (e.exit() == Exit.DENIED || e.exit() == Exit.FAILED)) {
+        return Row.unusable(file, e.exit(), e.getMessage(), e.next());
+      }
+      throw new Failure(e.exit(), e.getMessage(), e.next(), e);
+    } catch (IOException e) {
+      Failure failure = unreadable(file, e);
+      if (inFolder && Files.exists(file)) {
+        return Row.unusable(file, failure.exit(), failure.what(), failure.next());
+      }
+      throw failure;
+    }
+  }
+
+  private Row row(BundleImporter taker, Path file) throws IOException {
+    BundleImporter.Checked checked = taker.check(file, imports);
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("file", file.toString());
+    row.put("maker", checked.maker());
+    long made = checked.head().manifest().time().wallMillis();
+    row.put("made", Instant.ofEpochMilli(made / 1_000 * 1_000).toString());
+    row.put("volume", MissingVolumes.volume(checked));
+    row.put("good", checked.extent().whole());
+    checked
+        .fault()
+        .ifPresent(
+            fault -> {
+              row.put("fault", fault.reason());
+              row.put("fault_byte", fault.offset());
+              row.put("good_bytes", checked.extent().goodBytes());
+            });
+    if (imports) {
+      BundleImporter.Taken taken = taker.take(checked);
+      row.put("entries", taken.entries());
+      row.put("new", taken.fresh());
+    } else {
+      row.put("entries", taker.entries(checked));
+    }
+    int exit = checked.extent().whole() ? Exit.OK : Exit.FAILED;
+    return new Row(exit, Optional.of(checked), row);
+  }
+
+  private static Failure unreadable(Path file, IOException e) {
+    return Files.exists(file)
+        ? new Failure(
+            Exit.UNAVAILABLE,
+            "cannot read %s (%s)".formatted(file, e.getClass().getSimpleName()),
+            "plug the stick in again and repeat the command: it continues where it stopped",
+            e)
+        : new Failure(
+            Exit.USAGE,
+            "there is no file " + file,
+            "check its name, and that the stick is mounted",
+            e);
+  }
+}

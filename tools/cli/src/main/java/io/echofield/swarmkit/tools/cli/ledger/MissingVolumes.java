@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.app.carry.BundleFiles;
+import io.echofield.swarmkit.app.carry.BundleImporter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds missing volumes of the exports in a folder. One thread. */
+final class MissingVolumes {
+  private static final Pattern FURTHER = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
+
+  /**
+   * Key: path of the first volume, which may itself be missing. The value is empty for an unusable
+   * file.
+   */
+  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> exports =
+      new TreeMap<>();
+
+  /**
+   * A run of missing volumes.
+   *
+   * @param export path of the first volume
+   * @param from number of the first missing volume
+   * @param to number of the last one that is known to be missing
+   * @param maker node that wrote the export
+   */
+  record Gap(Path export, int from, int to, String maker) {
+    Path file() {
+      return BundleFiles.volume(export, from);
+    }
+  }
+
+  /** Adds a file; {@code checked} is empty if the file is unusable. */
+  void add(Path file, Optional<BundleImporter.Checked> checked) {
+    // Nodes delete files of their own from a travelling stick one by one, so gaps are normal there.
+    if (BundleFiles.isOfInbox(file)) {
+      return;
+    }
+    String name = file.getFileName().toString();
+    Matcher further = FURTHER.matcher(name);
+    int named = further.matches() ? Integer.parseInt(further.group(2)) : 1;
+    long volume = checked.map(MissingVolumes::volume).orElse((long) named);
+    if (volume == 1) {
+      put(file, 1, checked);
+    } else if (volume == named) {
+      put(file.resolveSibling(further.group(1)), named, checked);
+    } // a renamed volume does not tell the names of the others.
+  }
+
+  static long volume(BundleImporter.Checked checked) {
+    return Math.max(1, checked.head().manifest().volume());
+  }
+
+  private void put(Path export, int volume, Optional<BundleImporter.Checked> checked) {
+    exports.computeIfAbsent(export, any -> new TreeMap<>()).put(volume, checked);
+  }
+
+  List<Gap> gaps() {
+    List<Gap> gaps = new ArrayList<>();
+    exports.forEach((export, volumes) -> gaps.addAll(gaps(export, volumes)));
+    return gaps;
+  }
+
+  private static List<Gap> gaps(
+      Path export, SortedMap<Integer, Optional<BundleImporter.Checked>> volumes) {
+    List<Gap> gaps = new ArrayList<>();
+    int last = 0;
+    boolean ended = false;
+    for (Map.Entry<Integer, Optional<BundleImporter.Checked>> each : volumes.entrySet()) {
+      int volume = each.getKey();
+      Optional<BundleImporter.Checked> checked = each.getValue();
+      // Volumes after the end of an export are left over from an older, longer one that it
+      // replaces.
+      if (checked.isPresent() && volume > last + 1 && !ended) {
+        gaps.add(new Gap(export, last + 1, volume - 1, checked.get().maker()));
+      }
+      last = volume;
+      ended = checked.filter(file -> file.extent().whole() && !file.extent().more()).isPresent();
+    }
+    Optional<BundleImporter.Checked> end = volumes.get(last);
+    if (end.filter(file -> file.extent().more()).isPresent()) {
+      gaps.add(new Gap(export, last + 1, last + 1, end.get().maker()));
+    }
+    return gaps;
+  }
+}

@@ -1,0 +1,2 @@
+/** The {@code ledger} and {@code sync} commands. */
+package io.echofield.swarmkit.tools.cli.ledger;

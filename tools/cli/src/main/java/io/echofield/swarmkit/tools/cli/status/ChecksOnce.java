@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.tools.cli.status;
+
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.machine.Daemons;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The results of health checks that ran once in this process, without an agent.
+ *
+ * @param faults of checks that failed, by their names
+ */
+public record ChecksOnce(Findings found, SortedMap<String, String> faults) {
+  /** Extra wait for a check that ends exactly at the deadline. */
+  private static final long GRACE_NANOS = 500_000_000;
+
+  /** Runs all checks at the same time, each on its own thread, as an agent does. */
+  public static ChecksOnce run(SortedMap<String, HealthCheck> checks, int timeoutMillis) {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("check"));
+    SortedMap<String, Future<Findings>> running = new TreeMap<>();
+    checks.forEach((name, check) -> running.put(name, threads.submit(() -> check.look(deadline))));
+    Findings found = Findings.of(List.of());
+    SortedMap<String, String> faults = new TreeMap<>();
+    for (Map.Entry<String, Future<Findings>> look : running.entrySet()) {
+      try {
+        long left = Math.max(0, deadline + GRACE_NANOS - System.nanoTime());
+        found = found.and(look.getValue().get(left, TimeUnit.NANOSECONDS));
+      } catch (ExecutionException e) {
+        faults.put(look.getKey(), String.valueOf(e.getCause().getMessage()));
+      } catch (TimeoutException e) {
+        faults.put(look.getKey(), "did not end in time");
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        faults.put(look.getKey(), "was interrupted");
+      }
+    }
+    threads.shutdownNow();
+    return new ChecksOnce(found, faults);
+  }
+}

@@ -1,0 +1,166 @@
+package io.echofield.swarmkit.tools.cli.status;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.LiveSize;
+import io.echofield.swarmkit.tools.cli.StopHook;
+import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.Drawing;
+import io.echofield.swarmkit.tools.show.TimeText;
+import io.echofield.swarmkit.tools.show.WatchFrames;
+import io.echofield.swarmkit.tools.show.WatchFrames.View;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The live screen of {@code watch}. Queries the agent once a second until the user quits. */
+final class WatchScreen {
+  private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TASKS_MAX = 100;
+  private static final int CALL_MILLIS_MAX = 3_000;
+
+  /**
+   * Switches to the alternate screen without a cursor. {@link #LEAVE} restores the previous
+   * content.
+   */
+  private static final String ENTER = "\u001b[?1049h\u001b[?25l\u001b[H";
+
+  private static final String LEAVE = "\u001b[?25h\u001b[?1049l";
+
+  // fixed
+  private final Globals globals;
+  private final PrintStream out;
+  private final Drawing drawing;
+  private final WatchFrames frames;
+
+  // current content
+  private View view = View.FLEET;
+  private Doc overview = new Doc(Map.of());
+  private Doc tasks = new Doc(Map.of());
+  private long answeredNanos = System.nanoTime();
+  private Optional<AgentCalls> agent = Optional.empty();
+  private boolean closed;
+
+  WatchScreen(Globals globals) {
+    this.globals = globals;
+    this.out = globals.terminal().out();
+    this.drawing = new Drawing(out, new LiveSize());
+    this.frames = new WatchFrames(globals.paint());
+  }
+
+  int run() throws IOException, InterruptedException {
+    agent = connect();
+    if (agent.isEmpty()) {
+      throw AgentChoice.notRunning(globals);
+    }
+    look();
+    KeyReader keys = KeyReader.open(globals.terminal().in(), globals.terminal().inIsTerminal());
+    StopHook hook = StopHook.of(() -> close(keys));
+    try {
+      out.print(ENTER);
+      watch(keys);
+    } finally {
+      close(keys);
+      hook.close();
+      agent.ifPresent(AgentCalls::close);
+    }
+    return Exit.OK;
+  }
+
+  private void watch(KeyReader keys) throws IOException, InterruptedException {
+    long askedNanos = System.nanoTime();
+    while (true) {
+      draw();
+      int key = keys.next();
+      if (key == 'q') {
+        return;
+      }
+      View next = view.after(key);
+      if (next != view || System.nanoTime() - askedNanos >= ASK_EVERY_NANOS) {
+        view = next;
+        look();
+        askedNanos = System.nanoTime();
+      }
+    }
+  }
+
+  /**
+   * Synchronized with {@link #draw}: after a signal, no frame may overwrite the restored screen.
+   */
+  private synchronized void close(KeyReader keys) {
+    if (!closed) {
+      closed = true;
+      keys.close();
+      out.print(LEAVE);
+      out.flush();
+    }
+  }
+
+  private synchronized void draw() {
+    if (!closed) {
+      Instant now = Instant.now();
+      drawing.draw(List.of(), size -> frames.lines(view, overview, tasks, trouble(), size, now));
+    }
+  }
+
+  private String trouble() {
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - answeredNanos);
+    String node = overview.text("node");
+    return agent.isPresent() && seconds < 5
+        ? ""
+        : node + " has not answered for " + TimeText.seconds(seconds) + ".";
+  }
+
+  /** Queries what the view needs. Connects again if the agent was restarted. */
+  private void look() {
+    if (agent.isEmpty()) {
+      agent = connect();
+    }
+    if (agent.isEmpty()) {
+      return;
+    }
+    ApiAnswer answer = agent.get().call("overview", Map.of());
+    if (answer.isError()) {
+      if (!overview.has("headline")) {
+        Answers.check(answer);
+      }
+      agent.get().close();
+      agent = Optional.empty();
+      return;
+    }
+    overview = new Doc(answer.document());
+    answeredNanos = System.nanoTime();
+    if (view == View.TASKS) {
+      tasks =
+          new Doc(
+              agent
+                  .get()
+                  .call("task.list", Map.of("limit", TASKS_MAX, "hide_internal", true))
+                  .document());
+    }
+  }
+
+  /** Connects to a running agent only: an open store would keep a stopped one from starting. */
+  private Optional<AgentCalls> connect() {
+    try {
+      Optional<RunningAgent> running = AgentChoice.running(globals);
+      return running.map(found -> AgentChoice.calls(found, CALL_MILLIS_MAX));
+    } catch (Failure e) {
+      if (overview.has("headline")) {
+        // The agent answered before, so it may return.
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+}

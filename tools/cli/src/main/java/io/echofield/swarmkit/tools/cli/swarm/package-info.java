@@ -1,0 +1,2 @@
+/** Commands about the members of a swarm. */
+package io.echofield.swarmkit.tools.cli.swarm;

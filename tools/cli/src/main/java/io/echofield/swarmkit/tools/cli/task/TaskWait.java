@@ -1,0 +1,123 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.Notes;
+import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.Table;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits for the end of a task. Its result goes to standard output, and what it waits for to
+ * standard error. The task does not depend on this command.
+ */
+final class TaskWait {
+  private static final long PAUSE_MILLIS_MIN = 100;
+  private static final long PAUSE_MILLIS_MAX = 1_000;
+
+  /** Longest wait for an agent that has stopped: the task may be its upgrade. */
+  private static final long RESTART_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+
+  private final Globals globals;
+  private final String id;
+  private AgentCalls agent;
+
+  TaskWait(Globals globals, AgentCalls agent, String id) {
+    this.agent = agent;
+    this.globals = globals;
+    this.id = id;
+  }
+
+  /** Returns the exit code: 0 only if the task is done. */
+  int untilEnd() {
+    String told = "";
+    for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      ApiAnswer answer = ask("task.show");
+      Doc task = new Doc(answer.document()).doc("task");
+      if (isOver(task)) {
+        return print(answer, task);
+      }
+      // A task that ends within a second needs no word about its steps.
+      if (pause == PAUSE_MILLIS_MAX && !task.text("why").equals(told)) {
+        told = task.text("why");
+        Notes.print(globals, List.of(told));
+      }
+      sleep(pause);
+    }
+  }
+
+  private static boolean isOver(Doc task) {
+    return switch (task.text("status")) {
+      case "done", "cancelled" -> true;
+      case "failed" -> !task.text("code").equals("task-retries");
+      default -> task.flag("expired") || task.has("blocked");
+    };
+  }
+
+  private ApiAnswer ask(String call) {
+    ApiAnswer answer = agent.call(call, Map.of("id", id));
+    if (answer.exit() == Exit.UNAVAILABLE) {
+      Notes.print(globals, List.of("The agent does not answer; waiting for it."));
+    }
+    long end = System.nanoTime() + RESTART_NANOS_MAX;
+    while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
+      sleep(PAUSE_MILLIS_MAX);
+      Optional<RunningAgent> next = AgentChoice.running(globals);
+      if (next.isPresent()) {
+        agent = AgentChoice.calls(next.get(), globals.timeoutMillis());
+        answer = agent.call(call, Map.of("id", id));
+      }
+    }
+    if (answer.isError()) {
+      throw stopped(answer.exit(), answer.text("error"));
+    }
+    return answer;
+  }
+
+  private Failure stopped(int exit, String why) {
+    return new Failure(exit, why, "the task stays: echofield task show " + id);
+  }
+
+  private int print(ApiAnswer answer, Doc task) {
+    boolean done = task.text("status").equals("done");
+    ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
+    int exit = Answers.print(globals, shown, "", (doc, paint, now) -> result(task));
+    if (!done) {
+      Doc why = new Doc(ask("why.task").document());
+      globals.terminal().err().println("echofield: " + Table.printable(task.text("why")));
+      if (!why.flag("nothing_to_do")) {
+        Notes.print(globals, Paragraph.lines("Next: " + why.text("next") + "."));
+      }
+    }
+    return exit;
+  }
+
+  private static List<String> result(Doc task) {
+    return task.docs("remarks").stream()
+        .filter(remark -> remark.text("kind").equals("result"))
+        .reduce((earlier, later) -> later)
+        .stream()
+        .flatMap(result -> result.text("text").lines())
+        .map(Table::printable)
+        .toList();
+  }
+
+  private void sleep(long millis) {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw stopped(Exit.FAILED, "interrupted");
+    }
+  }
+}

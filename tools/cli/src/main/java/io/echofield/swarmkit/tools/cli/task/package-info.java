@@ -1,0 +1,2 @@
+/** The {@code task} commands. */
+package io.echofield.swarmkit.tools.cli.task;

@@ -1,0 +1,242 @@
+package io.echofield.swarmkit.tools.cli.tree;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.DidYouMean;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.DurationArgument;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.PathArgument;
+import io.echofield.swarmkit.tools.cli.SizeArgument;
+import io.echofield.swarmkit.tools.cli.Terminal;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Parses and runs a command, and returns its exit code. */
+public final class CommandLineRun {
+  private static final int USAGE_COLUMNS = 80;
+
+  /** The values of an enum, as picocli lists them. */
+  private static final Pattern CONSTANTS = Pattern.compile("\\[[A-Z_, ]+\\]");
+
+  /**
+   * The beginning of picocli's message on an invalid value, up to the name of the option or
+   * parameter.
+   */
+  private static final String OF = "(?i)^invalid value for (?:option|positional parameter)[^:]*?";
+
+  private static final Pattern PLACE = Pattern.compile(OF + "(?:'([^']+)'[^:]*|\\(([^)]+)\\)): ");
+
+  private static final Pattern CHOICE =
+      Pattern.compile(
+          OF
+              + "'?\\(?(--[a-z-]+|[A-Z]+)\\)?'?(?: \\([^)]*\\))?: expected one of \\[(.*)\\]"
+              + " \\(case-insensitive\\) but was '(.*)'$");
+
+  private CommandLineRun() {}
+
+  /** Runs a command with the streams, environment and agents of this process. */
+  public static int ofProcess(String[] arguments) {
+    return run(arguments, Globals.ofProcess());
+  }
+
+  /**
+   * Runs a command.
+   *
+   * @param agents returns calls to the agent that the options choose
+   * @return the exit code
+   */
+  public static int run(
+      String[] arguments, Terminal terminal, boolean colour, Function<Globals, AgentCalls> agents) {
+    return run(arguments, new Globals(terminal, colour, agents));
+  }
+
+  private static int run(String[] arguments, Globals globals) {
+    List<String> words = CheckVerb.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
+    // picocli would warn about a text with one quote in it, which it then reads correctly.
+    CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
+    CommandLine root = new CommandLine(globals);
+    Verbs.register(root, globals, words);
+    // This setting reaches only commands that are registered already.
+    root.setCaseInsensitiveEnumValuesAllowed(true);
+    // A text that begins with @ is no file of further arguments.
+    root.setExpandAtFiles(false);
+    root.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+    root.registerConverter(Duration.class, DurationArgument::parse);
+    root.registerConverter(Path.class, PathArgument::convert);
+    root.registerConverter(SizeArgument.class, SizeArgument::convert);
+    root.setParameterExceptionHandler((thrown, typed) -> refuse(globals, thrown));
+    root.setExecutionExceptionHandler(
+        (thrown, line, parsed) -> Answers.failed(globals, arguments, thrown));
+    root.setExecutionStrategy(
+        parsed -> help(globals.terminal(), parsed).orElseGet(() -> execute(parsed)));
+    return root.execute(words.toArray(String[]::new));
+  }
+
+  /**
+   * Turns {@code help task add} into {@code task add --help}, and {@code --version}, which other
+   * programs have, into {@code version}.
+   */
+  private static List<String> replaceAliases(List<String> arguments) {
+    String first = arguments.isEmpty() ? "" : arguments.get(0);
+    List<String> words = new ArrayList<>(arguments);
+    if (first.equals("help")) {
+      words.remove(0);
+      words.add("--help");
+    } else if (words.contains("--version") && Verbs.words(words).isEmpty()) {
+      words.set(words.indexOf("--version"), "version");
+    }
+    return words;
+  }
+
+  private static int execute(ParseResult parsed) {
+    return new CommandLine.RunLast().execute(parsed);
+  }
+
+  private static Optional<Integer> help(Terminal terminal, ParseResult parsed) {
+    ParseResult last = parsed;
+    boolean asked = last.isUsageHelpRequested();
+    while (last.hasSubcommand()) {
+      last = last.subcommand();
+      asked |= last.isUsageHelpRequested();
+    }
+    if (!asked) {
+      return Optional.empty();
+    }
+    if (last == parsed) {
+      terminal.out().print(Globals.overview());
+    } else {
+      usage(last.commandSpec().commandLine(), terminal.out());
+    }
+    return Optional.of(Exit.OK);
+  }
+
+  static void usage(CommandLine verb, PrintStream stream) {
+    UsageMessageSpec usage = verb.getCommandSpec().usageMessage();
+    usage.width(USAGE_COLUMNS);
+    usage.description(paragraphs(usage.description()));
+    usage.descriptionHeading("%n");
+    usage.commandListHeading("%n");
+    if (!verb.getCommandSpec().positionalParameters().isEmpty()) {
+      usage.parameterListHeading("%n");
+    } else if (!own(verb.getCommandSpec()).isEmpty()) {
+      usage.optionListHeading("%n");
+    }
+    verb.getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandLineRun::ownOptions);
+    verb.usage(stream);
+    stream.println();
+    stream.println("Options of every command, and exit codes: echofield help");
+  }
+
+  /**
+   * Joins the lines of each paragraph, so that picocli can wrap them. The first sentence and
+   * indented lines stay separate.
+   */
+  private static String[] paragraphs(String[] lines) {
+    List<String> texts = new ArrayList<>();
+    boolean flows = false;
+    for (String line : lines) {
+      boolean ofText = !line.isEmpty() && !line.startsWith(" ");
+      if (flows && ofText) {
+        texts.add(texts.remove(texts.size() - 1) + " " + line);
+      } else {
+        texts.add(line);
+      }
+      flows = ofText && texts.size() > 1;
+    }
+    return texts.toArray(String[]::new);
+  }
+
+  /** Returns the help on a command's own options, without the global ones. */
+  private static String ownOptions(Help help) {
+    Help.Layout layout = help.createDefaultLayout();
+    layout.addOptions(own(help.commandSpec()), help.parameterLabelRenderer());
+    return layout.toString();
+  }
+
+  private static List<OptionSpec> own(CommandSpec spec) {
+    return spec.options().stream().filter(o -> !o.inherited() && !o.hidden()).toList();
+  }
+
+  private static int refuse(Globals globals, ParameterException thrown) {
+    CommandSpec spec = thrown.getCommandLine().getCommandSpec();
+    String name = spec.qualifiedName();
+    String line =
+        thrown instanceof UnmatchedArgumentException unmatched
+            ? unmatched(spec, unmatched)
+            : thrown instanceof MissingParameterException missing && !missing.getMissing().isEmpty()
+                ? missing(spec, missing)
+                : plain(thrown.getMessage());
+    if (spec.userObject() instanceof CheckVerb) {
+      return CheckVerb.unknown(globals, line + "; see echofield check --help");
+    }
+    return Answers.print(globals, new Failure(Exit.USAGE, line, "see " + name + " --help", thrown));
+  }
+
+  private static String unmatched(CommandSpec spec, UnmatchedArgumentException thrown) {
+    String typed = thrown.getUnmatched().get(0);
+    if (thrown.isUnknownOption()) {
+      String flag = typed.contains("=") ? typed.substring(0, typed.indexOf('=')) : typed;
+      return "unknown option \"" + flag + "\"" + suggestion(flag, spec.optionsMap().keySet());
+    }
+    if (spec.subcommands().isEmpty()) {
+      return "unexpected word \"" + typed + "\"";
+    }
+    return "unknown command \"" + typed + "\"" + suggestion(typed, spec.subcommands().keySet());
+  }
+
+  private static String suggestion(String typed, Collection<String> known) {
+    return DidYouMean.of(typed, known).map(word -> ", did you mean \"" + word + "\"?").orElse("");
+  }
+
+  /** Rewrites a message of picocli without Java's type names and constants. */
+  static String plain(String text) {
+    String message =
+        CONSTANTS
+            .matcher(text)
+            .replaceAll(m -> m.group().toLowerCase(Locale.ROOT))
+            .replaceFirst(" is not an? (?:int|long)$", " is not a whole number in range");
+    Matcher choice = CHOICE.matcher(message);
+    if (choice.matches()) {
+      String words = choice.group(2).replaceFirst(", ([^,]*)$", " or $1");
+      return "%s must be %s, not \"%s\"".formatted(choice.group(1), words, choice.group(3));
+    }
+    Matcher place = PLACE.matcher(message);
+    if (place.find()) {
+      String name = place.group(1) == null ? place.group(2) : place.group(1);
+      return name + ": " + message.substring(place.end());
+    }
+    return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
+  }
+
+  /** Returns a message such as {@code task add needs ACTION}. */
+  private static String missing(CommandSpec spec, MissingParameterException thrown) {
+    String names =
+        thrown.getMissing().stream()
+            .map(each -> each.isOption() ? ((OptionSpec) each).longestName() : each.paramLabel())
+            .collect(Collectors.joining(" and "));
+    return spec.qualifiedName().replaceFirst("^echofield ", "") + " needs " + names;
+  }
+}

@@ -1,0 +1,65 @@
+package io.echofield.swarmkit.tools.demo;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.Failure;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+
+/** A file for the report that a long run writes at its end. */
+public record ReportFile(Path file) {
+  /**
+   * Checks before a long run that the report can be written at its end. Leaves the file as it was.
+   */
+  public void check() {
+    if (file.toString().toLowerCase(Locale.ROOT).endsWith(".svg")) {
+      throw new Failure(
+          Exit.USAGE, "a report is an HTML page, not " + file, "name it like day.html");
+    } else if (Files.isDirectory(file)) {
+      throw failure("is a directory", null);
+    }
+    boolean there = Files.exists(file);
+    try {
+      Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+      if (!there) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw failure(reason(e), e);
+    }
+  }
+
+  public void write(String page) {
+    try {
+      Files.writeString(file, page);
+    } catch (IOException e) {
+      throw failure(reason(e), e);
+    }
+  }
+
+  /** Returns the reason without the path with which most of these messages begin. */
+  private String reason(IOException e) {
+    if (e instanceof NoSuchFileException) {
+      Path folder = file.toAbsolutePath().getParent();
+      return Files.isDirectory(folder) ? "no file can be created there" : "there is no such folder";
+    } else if (e instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (e instanceof FileSystemException failed && failed.getReason() != null) {
+      return failed.getReason();
+    }
+    return String.valueOf(e.getMessage());
+  }
+
+  private Failure failure(String why, IOException cause) {
+    return new Failure(
+        Exit.CANNOT_CREATE,
+        "cannot write " + file + ": " + why,
+        "name a file in a folder that has space and can be written to",
+        cause);
+  }
+}
