@@ -16,7 +16,7 @@ import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.SwarmPlugin;
-import io.echofield.swarmkit.app.agents.ClosedService;
+import io.echofield.swarmkit.app.agents.InaccessibleService;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.link.Link;
@@ -82,7 +82,7 @@ class SupportedClassesTest {
           NodeHost.class,
           NodeHost.Change.class,
           HttpServers.class,
-          ClosedService.class,
+          InaccessibleService.class,
           Entry.class);
 
   @BeforeAll

@@ -10,8 +10,8 @@ public final class Documents {
   private Documents() {}
 
   /** Returns a new document whose first field is its schema: {@code echofield.VERB/1}. */
-  public static Row of(String verb) {
-    return new Row().with("schema", "echofield." + verb + "/1");
+  public static Row of(String call) {
+    return new Row().with("schema", "echofield." + call + "/1");
   }
 
   /** Adds the state, reason and next step of a link of a node that is not running. */

@@ -59,16 +59,16 @@ public final class NodeClient {
   }
 
   /** Returns the answer to a command, with the ID of its task. */
-  public ApiAnswer command(Command command, String verb) {
+  public ApiAnswer command(Command command, String call) {
     Reply.Result result = NodeAnswers.await(driver.command(command));
     if (result instanceof Reply.Refused refused) {
       return ApiAnswer.error(exit(refused.kind()), refused.reason(), next(refused.kind()));
     }
-    return accepted(verb, ((Reply.Accepted) result).task());
+    return accepted(call, ((Reply.Accepted) result).task());
   }
 
-  public static ApiAnswer accepted(String verb, Optional<TaskId> task) {
-    return Documents.of(verb).with("id", task.map(TaskId::toString)).ok();
+  public static ApiAnswer accepted(String call, Optional<TaskId> task) {
+    return Documents.of(call).with("id", task.map(TaskId::toString)).ok();
   }
 
   private static int exit(Reply.Refused.Kind kind) {

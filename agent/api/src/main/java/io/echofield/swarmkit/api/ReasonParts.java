@@ -11,15 +11,16 @@ public final class ReasonParts {
 
   /** Returns the words for lists. */
   public static String brief(Reason reason) {
-    String brief = Words.of(reason, "short");
-    return brief.isEmpty() ? Words.of(reason) : brief;
+    String brief = MessageCatalog.of(reason, "short");
+    return brief.isEmpty() ? MessageCatalog.of(reason) : brief;
   }
 
   /** Returns what to do, first about the reasons within this one; empty if nothing. */
   public static String next(Reason reason) {
     Stream<Reason> within =
         Stream.of("cause", "waits").flatMap(name -> reason.cause(name).stream());
-    return Stream.concat(within.map(ReasonParts::next), Stream.of(Words.of(reason, "next")))
+    return Stream.concat(
+            within.map(ReasonParts::next), Stream.of(MessageCatalog.of(reason, "next")))
         .filter(next -> !next.isEmpty())
         .collect(Collectors.joining("; "));
   }
@@ -27,13 +28,13 @@ public final class ReasonParts {
   /** Adds a reason as programs read it. */
   public static void put(Map<String, Object> document, Reason reason) {
     document.put("code", reason.code().word());
-    document.put("fields", Words.fields(reason));
-    put(document, Words.COMMAND, reason.cause("waits").orElse(reason));
+    document.put("fields", MessageCatalog.fields(reason));
+    put(document, MessageCatalog.COMMAND, reason.cause("waits").orElse(reason));
   }
 
   /** Adds a part of the words under its name, if the reason has it. */
   public static void put(Map<String, Object> document, String part, Reason reason) {
-    String text = Words.of(reason, part);
+    String text = MessageCatalog.of(reason, part);
     if (!text.isEmpty()) {
       document.put(part, text);
     }

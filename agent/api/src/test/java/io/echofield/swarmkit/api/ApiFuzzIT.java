@@ -39,7 +39,7 @@ class ApiFuzzIT {
   /** Reads its arguments as the real calls do. */
   private static final class Calls implements AgentCalls {
     @Override
-    public ApiAnswer call(String verb, Map<String, Object> values) {
+    public ApiAnswer call(String call, Map<String, Object> values) {
       try {
         Arguments arguments = new Arguments(values);
         return new ApiAnswer(

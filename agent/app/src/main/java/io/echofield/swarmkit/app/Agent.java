@@ -124,7 +124,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   public static Agent start(
       SettingsResult.Loaded loaded, RunningAgents known, Optional<BrokerFactory> brokers)
       throws AgentException {
-    LateDisk.await(loaded);
+    MountWait.await(loaded);
     Agent agent = new Agent(loaded.settings(), brokers, true);
     agent.loaded = Optional.of(loaded);
     return start(agent, Optional.of(known));

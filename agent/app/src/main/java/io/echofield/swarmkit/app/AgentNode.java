@@ -33,7 +33,7 @@ import io.echofield.swarmkit.app.notices.NoticeDispatcher;
 import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.app.pause.Pauses;
 import io.echofield.swarmkit.app.pause.SwarmPauseEnd;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.app.shared.SharedFile;
 import io.echofield.swarmkit.app.shared.SharedSettingsService;
@@ -148,7 +148,7 @@ public final class AgentNode implements AutoCloseable {
   static AgentNode start(Settings configured, Optional<BrokerFactory> brokers, Runnable stop)
       throws AgentException {
     NodeFolders folder = new NodeFolders(configured.dataDir());
-    Settings own = KeptSettings.read(folder).over(configured);
+    Settings own = StoredSettings.read(folder).over(configured);
     SharedFile stored = SharedFile.read(folder.root());
     Settings settings = stored.over(own);
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
@@ -176,7 +176,7 @@ public final class AgentNode implements AutoCloseable {
               EventLogger.start(
                   folder.events(), settings.nodeId().text(), node.api, node.driver, causes));
       node.welcome(injector.getInstance(EnrolmentDispatcher.class));
-      KeptSettings.read(folder).inboxes(settings).forEach(node.inboxes::add);
+      StoredSettings.read(folder).inboxes(settings).forEach(node.inboxes::add);
       Optional<HomeAssistant> home =
           settings
               .tools()
@@ -193,7 +193,7 @@ public final class AgentNode implements AutoCloseable {
               earlier.lastLinks(),
               node::waitsForBroker);
       node.alive = HeartbeatService.start(settings, parts.notices(), alarms);
-      node.alive.ifPresent(duty -> node.closers.add(duty::close));
+      node.alive.ifPresent(service -> node.closers.add(service::close));
       node.closers.add(alarms::close);
       if (identity.closed().isPresent()) {
         Pauses pauses = new Pauses(settings.dataDir());
@@ -230,10 +230,11 @@ public final class AgentNode implements AutoCloseable {
             Optional.of(HubHost.start(settings, identity, admissions.invitations(), node.driver));
       }
       if (identity.closed().isPresent()) {
-        SettingsReloader refit = new SettingsReloader(parts);
+        SettingsReloader reloader = new SettingsReloader(parts);
         node.shared =
             Optional.of(
-                new SharedSettingsService(own, stored, node.driver, next -> node.use(next, refit)));
+                new SharedSettingsService(
+                    own, stored, node.driver, next -> node.use(next, reloader)));
         node.shared.get().start();
       }
       return node;
@@ -244,11 +245,11 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** See {@link SharedSettingsService.Node#use}. */
-  private boolean use(Settings next, SettingsReloader refit) {
-    boolean used = next.equals(settings) || refit.to(next);
+  private boolean use(Settings next, SettingsReloader reloader) {
+    boolean used = next.equals(settings) || reloader.to(next);
     if (used) {
       settings = next;
-      catalog = refit.catalog();
+      catalog = reloader.catalog();
     }
     return used;
   }
@@ -278,7 +279,7 @@ public final class AgentNode implements AutoCloseable {
   static AgentNode offline(Settings configured, Runnable stop) throws AgentException {
     NodeFolders folder = new NodeFolders(configured.dataDir());
     Settings settings =
-        SharedFile.read(folder.root()).over(KeptSettings.read(folder).over(configured));
+        SharedFile.read(folder.root()).over(StoredSettings.read(folder).over(configured));
     Identity identity = Identity.load(folder.keys(), settings.topicRoot());
     Injector injector = NodeComposition.offline(settings, identity);
     Admissions admissions = Admissions.load(folder.keys(), settings.topicRoot());

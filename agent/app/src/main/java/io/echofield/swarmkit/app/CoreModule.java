@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
-import io.echofield.swarmkit.app.links.FoundBrokers;
+import io.echofield.swarmkit.app.links.BrokerSelection;
 import io.echofield.swarmkit.app.links.LinkNames;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
@@ -11,7 +11,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.membership.roster.RosterResender;
 import io.echofield.swarmkit.app.membership.roster.RosterWatch;
-import io.echofield.swarmkit.check.host.Reach;
+import io.echofield.swarmkit.check.host.ReachTargets;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -39,9 +39,9 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
-import io.echofield.swarmkit.security.AheadVerifier;
 import io.echofield.swarmkit.security.Ed25519Verifier;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.security.PrefetchVerifier;
+import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
@@ -106,13 +106,13 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  OwnCard ownCard(Settings settings, Identity identity, ActionCatalog catalog) {
-    return new OwnCard(settings, catalog, identity.closed().isEmpty());
+  CardBuilder ownCard(Settings settings, Identity identity, ActionCatalog catalog) {
+    return new CardBuilder(settings, catalog, identity.closed().isEmpty());
   }
 
   @Provides
   @Singleton
-  Card firstCard(OwnCard card) {
+  Card firstCard(CardBuilder card) {
     return card.get();
   }
 
@@ -158,7 +158,7 @@ public final class CoreModule extends AbstractModule {
 
   private static List<String> outward(Settings settings) {
     return settings.checks().named().stream()
-        .filter(check -> check.subject() instanceof Reach)
+        .filter(check -> check.subject() instanceof ReachTargets)
         .map(check -> check.name() + Term.UP)
         .toList();
   }
@@ -185,9 +185,9 @@ public final class CoreModule extends AbstractModule {
       EntryCodec entries,
       FrameCodec frames,
       SwarmKeys keys,
-      AheadVerifier verifier,
+      PrefetchVerifier verifier,
       ExecutionGate gate,
-      OwnCard card) {
+      CardBuilder card) {
     return (restored, reader, found) -> {
       SwarmNode node =
           new SwarmNode(
@@ -207,7 +207,7 @@ public final class CoreModule extends AbstractModule {
               restored.withLinks(
                   link ->
                       settings.links().contains(link)
-                          || !link.text().startsWith(FoundBrokers.PREFIX)),
+                          || !link.text().startsWith(BrokerSelection.PREFIX)),
               found);
       keys.begin(node.roster());
       return node;
@@ -222,8 +222,8 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  AheadVerifier verifier() {
-    return new AheadVerifier(new Ed25519Verifier(), Runtime.getRuntime().availableProcessors());
+  PrefetchVerifier verifier() {
+    return new PrefetchVerifier(new Ed25519Verifier(), Runtime.getRuntime().availableProcessors());
   }
 
   /** Empty in an open swarm, whose key never changes. */
@@ -249,7 +249,7 @@ public final class CoreModule extends AbstractModule {
   NodeDriver driver(
       Settings settings,
       NodeStore store,
-      ContinuityKeeper keeper,
+      ContinuityStore keeper,
       NodeFactory factory,
       Set<Link> links,
       Jobs jobs,

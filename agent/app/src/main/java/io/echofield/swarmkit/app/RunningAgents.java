@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.app.agents.AgentRecord;
 import io.echofield.swarmkit.app.agents.ApiToken;
-import io.echofield.swarmkit.app.agents.ClosedService;
+import io.echofield.swarmkit.app.agents.InaccessibleService;
 import io.echofield.swarmkit.app.agents.ServiceFolder;
 import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -236,7 +236,7 @@ public final class RunningAgents {
   }
 
   /** Returns the service of this machine, if it does not answer this user. */
-  public Optional<ClosedService> closedService() {
+  public Optional<InaccessibleService> closedService() {
     return service.closed();
   }
 

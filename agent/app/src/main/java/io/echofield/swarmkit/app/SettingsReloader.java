@@ -21,7 +21,7 @@ import io.echofield.swarmkit.feature.history.HealthHistory;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
-import io.echofield.swarmkit.security.AheadVerifier;
+import io.echofield.swarmkit.security.PrefetchVerifier;
 import java.util.Map;
 import java.util.Set;
 
@@ -62,7 +62,7 @@ final class SettingsReloader {
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
     Identity identity = first.getInstance(Identity.class);
     CoreModule core = new CoreModule();
-    OwnCard card = core.ownCard(settings, identity, catalog);
+    CardBuilder card = core.ownCard(settings, identity, catalog);
     NodeFactory factory =
         core.nodeFactory(
             core.nodeSettings(settings, card.get()),
@@ -70,13 +70,13 @@ final class SettingsReloader {
             first.getInstance(EntryCodec.class),
             first.getInstance(FrameCodec.class),
             first.getInstance(SwarmKeys.class),
-            first.getInstance(AheadVerifier.class),
+            first.getInstance(PrefetchVerifier.class),
             next.getInstance(ExecutionGate.class),
             card);
     Jobs fresh = next.getInstance(Jobs.class);
     // Not interruptible: the driver takes the jobs whether or not anybody waits.
     NodeDriver driver = first.getInstance(NodeDriver.class);
-    if (!driver.refit(factory, fresh).join()) {
+    if (!driver.reloader(factory, fresh).join()) {
       fresh.stop(0);
       return false;
     }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.app.settings.explain.Preflight;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -38,7 +38,7 @@ public sealed interface SettingsResult {
      * @throws AgentException if that cannot be read
      */
     public Map<String, EffectiveSetting> inForce() throws AgentException {
-      return KeptSettings.read(new NodeFolders(settings.dataDir())).inForce(settings, chosen);
+      return StoredSettings.read(new NodeFolders(settings.dataDir())).inForce(settings, chosen);
     }
 
     /**

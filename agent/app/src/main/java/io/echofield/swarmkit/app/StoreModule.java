@@ -4,7 +4,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import io.echofield.swarmkit.app.ledger.ContinuityFile;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
@@ -32,7 +32,7 @@ final class StoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ContinuityKeeper continuity(Settings settings) {
+  ContinuityStore continuity(Settings settings) {
     NodeFolders folder = new NodeFolders(settings.dataDir());
     return ContinuityFile.of(folder.continuity(), settings.nodeId(), live);
   }

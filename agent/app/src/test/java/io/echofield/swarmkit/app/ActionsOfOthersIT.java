@@ -238,12 +238,12 @@ class ActionsOfOthersIT {
     return ok(agent, "why.task", Map.of("id", id));
   }
 
-  private static ApiAnswer ok(Agent agent, String verb) {
-    return ok(agent, verb, Map.of());
+  private static ApiAnswer ok(Agent agent, String call) {
+    return ok(agent, call, Map.of());
   }
 
-  private static ApiAnswer ok(Agent agent, String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.api().call(verb, arguments);
+  private static ApiAnswer ok(Agent agent, String call, Map<String, Object> arguments) {
+    ApiAnswer answer = agent.api().call(call, arguments);
     assertThat(answer.exit()).as("%s", answer).isEqualTo(Exit.OK);
     return answer;
   }

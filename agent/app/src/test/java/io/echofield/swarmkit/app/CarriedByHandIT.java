@@ -120,8 +120,8 @@ class CarriedByHandIT {
   }
 
   /** The exit code depends on the load of the machine that runs the test. */
-  private static List<Map<?, ?>> rows(Agent base, String verb, String field) {
-    List<?> rows = (List<?>) base.api().call(verb, Map.of()).document().get(field);
+  private static List<Map<?, ?>> rows(Agent base, String call, String field) {
+    List<?> rows = (List<?>) base.api().call(call, Map.of()).document().get(field);
     return rows.stream().<Map<?, ?>>map(row -> (Map<?, ?>) row).toList();
   }
 

@@ -135,9 +135,9 @@ class ClosedSwarmIT {
       ok(van, "swarm.remove", Map.of("node", "base"));
       try (Agent base = start("base")) {
         await(PATIENCE).until(() -> members(base) == 2);
-        for (String verb : List.of("swarm.invite", "swarm.rotate", "swarm.backup")) {
-          assertThat(base.api().call(verb, Map.of()).text("error"))
-              .as("the first machine comes back: %s", verb)
+        for (String call : List.of("swarm.invite", "swarm.rotate", "swarm.backup")) {
+          assertThat(base.api().call(call, Map.of()).text("error"))
+              .as("the first machine comes back: %s", call)
               .contains("was removed");
         }
         assertThat(base.api().call("swarm.recover", Map.of("text", recovery)).exit())

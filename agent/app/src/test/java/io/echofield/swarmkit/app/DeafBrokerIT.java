@@ -5,8 +5,8 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.fixtures.BrokerDoor;
-import io.echofield.swarmkit.fixtures.BrokerDoor.Version5;
+import io.echofield.swarmkit.fixtures.BrokerProxy;
+import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.Mosquitto;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -32,7 +32,7 @@ class DeafBrokerIT {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic elsewhere/#"));
     String shared = "file:" + folder.resolve("shared");
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + acl);
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED);
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED);
         Agent a =
             TestAgents.start(
                 folder, "a", "mqtt://127.0.0.1:" + door.port() + "?name=deaf", shared);

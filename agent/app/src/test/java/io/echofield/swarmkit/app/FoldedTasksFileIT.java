@@ -81,12 +81,12 @@ class FoldedTasksFileIT {
   }
 
   /** Many at once, so that they share their commits. */
-  private static void callAll(Agent agent, String verb, List<Map<String, Object>> arguments)
+  private static void callAll(Agent agent, String call, List<Map<String, Object>> arguments)
       throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(100);
     try {
       List<Callable<ApiAnswer>> calls = new ArrayList<>();
-      arguments.forEach(each -> calls.add(() -> ok(agent, verb, each)));
+      arguments.forEach(each -> calls.add(() -> ok(agent, call, each)));
       for (Future<ApiAnswer> done : threads.invokeAll(calls)) {
         done.get();
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.agents.ApiToken;
-import io.echofield.swarmkit.app.agents.ClosedService;
+import io.echofield.swarmkit.app.agents.InaccessibleService;
 import io.echofield.swarmkit.app.agents.ServiceFolder;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -173,7 +173,7 @@ class RunningAgentsTest {
     Files.setPosixFilePermissions(service, PosixFilePermissions.fromString("---------"));
     String owner = Files.getOwner(service).getName();
     // Root can read everything.
-    assertThat(agents().closedService().map(ClosedService::user))
+    assertThat(agents().closedService().map(InaccessibleService::user))
         .isEqualTo(ThisUser.isRoot() ? Optional.empty() : Optional.of(owner));
   }
 

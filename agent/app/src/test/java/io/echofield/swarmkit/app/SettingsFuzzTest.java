@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
@@ -110,7 +110,7 @@ class SettingsFuzzTest {
   void damagedKeptSettingsAreReadOrRefused(@TempDir Path folder) throws Exception {
     Settings configured = new SettingsFixture(folder).settings(AgentFlags.none());
     NodeFolders folders = new NodeFolders(folder);
-    KeptSettings.NONE
+    StoredSettings.NONE
         .withName(new NodeId("van-2"))
         .withTopics("farm", "north")
         .withBroker(BrokerSetting.everywhere(8_883))
@@ -124,7 +124,7 @@ class SettingsFuzzTest {
             AgentException.class,
             input -> {
               Files.write(folders.kept(), input);
-              KeptSettings kept = KeptSettings.read(folders);
+              StoredSettings kept = StoredSettings.read(folders);
               kept.inboxes(kept.over(configured));
             });
     Fuzzer.test(target, Fuzzer.cases() / PART);

@@ -38,8 +38,8 @@ final class TestAgents {
   }
 
   /** The answer to a call that must succeed. */
-  static ApiAnswer ok(Agent agent, String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.api().call(verb, arguments);
+  static ApiAnswer ok(Agent agent, String call, Map<String, Object> arguments) {
+    ApiAnswer answer = agent.api().call(call, arguments);
     // Several calls report the health of this machine by their exit code, and it may be busy.
     assertThat(answer.exit()).as("%s", answer).isIn(Exit.OK, Exit.DEGRADED);
     return answer;

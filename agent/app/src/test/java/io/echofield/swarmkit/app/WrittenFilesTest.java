@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.pause.Pause;
 import io.echofield.swarmkit.app.pause.Pauses;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
@@ -96,7 +96,7 @@ class WrittenFilesTest {
   void keptSettingsMayBeEdited(Editor editor) throws Exception {
     NodeFolders folders = new NodeFolders(folder);
     editor.save(folders.kept(), "node_id: van-2\ncell: north\n");
-    assertThat(KeptSettings.read(folders).name()).contains(new NodeId("van-2"));
+    assertThat(StoredSettings.read(folders).name()).contains(new NodeId("van-2"));
   }
 
   @ParameterizedTest

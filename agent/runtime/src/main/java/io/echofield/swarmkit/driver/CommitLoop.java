@@ -14,7 +14,7 @@ import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Restored;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class CommitLoop implements NodeLoop {
 
   // fixed
   private final StoreGuard store;
-  private final ContinuityKeeper keeper;
+  private final ContinuityStore keeper;
   private final NodeLinks links;
   private final Supplier<Now> clocks;
   private final ToLongBiFunction<SwarmNode, Now> companion;
@@ -79,7 +79,7 @@ final class CommitLoop implements NodeLoop {
   /** {@code companion}: see {@link AfterCommitHook#attend}. */
   CommitLoop(
       StoreGuard store,
-      ContinuityKeeper keeper,
+      ContinuityStore keeper,
       NodeFactory factory,
       NodeLinks links,
       Jobs jobs,
@@ -354,8 +354,8 @@ final class CommitLoop implements NodeLoop {
     return !runningJobs.running().isEmpty();
   }
 
-  /** See {@link NodeDriver#refit}. */
-  void refit(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
+  /** See {@link NodeDriver#reloader}. */
+  void reloader(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
     refits.add(() -> done.complete(refitNow(otherFactory, otherJobs)));
   }
 

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.Link;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class NodeDriver {
   private final NodeId name;
   private final StoreGuard store;
   private final Inbox inbox = new Inbox();
-  private final Promises promises = new Promises();
+  private final PendingFutures promises = new PendingFutures();
   private final NodeLinks links;
   private final CommitLoop loop;
 
@@ -60,7 +60,7 @@ public final class NodeDriver {
   public NodeDriver(
       NodeId name,
       NodeStore store,
-      ContinuityKeeper keeper,
+      ContinuityStore keeper,
       NodeFactory factory,
       List<Link> links,
       Jobs jobs,
@@ -101,9 +101,9 @@ public final class NodeDriver {
    * action runs, a frame is half taken or the store takes no writes. The caller stops the jobs that
    * are no longer used.
    */
-  public CompletableFuture<Boolean> refit(NodeFactory factory, Jobs jobs) {
+  public CompletableFuture<Boolean> reloader(NodeFactory factory, Jobs jobs) {
     CompletableFuture<Boolean> done = promises.make();
-    inbox.put(l -> loop.refit(factory, jobs, done));
+    inbox.put(l -> loop.reloader(factory, jobs, done));
     return done;
   }
 

@@ -69,7 +69,7 @@ final class NodeLinks {
   void start(Link link, long session) {
     LinkHello hello =
         new LinkHello(node, session, () -> healthText.render(session, Optional.empty()));
-    link.start(hello, new LinkInlet(link, inbox, enrolment, up, healthText, scout));
+    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, scout));
   }
 
   /** Takes a link out of the list, still running; empty if there is none of this name. */

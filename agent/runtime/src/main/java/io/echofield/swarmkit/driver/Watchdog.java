@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.link.Link;
-import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ final class Watchdog {
   private final List<Link> links;
   private final Runnable afterwards;
 
-  private final Silence silence = new Silence();
+  private final StallTimer silence = new StallTimer();
 
   // owned by the watching thread
   private boolean hangs;
@@ -62,7 +62,7 @@ final class Watchdog {
   private void watch(CompletableFuture<?> ended) {
     while (true) {
       try {
-        ended.get(Silence.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        ended.get(StallTimer.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException e) {
         look();
@@ -74,7 +74,7 @@ final class Watchdog {
 
   void look() {
     long silentMillis = silence.look();
-    if (silentMillis >= LOOKS_MAX * Silence.LOOK_MILLIS && !hangs) {
+    if (silentMillis >= LOOKS_MAX * StallTimer.LOOK_MILLIS && !hangs) {
       hangs = true;
       LOG.error(
           "thread={} state=hangs after_ms={} action=suspend-links at=\"{}\""

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * sleeps between its tasks, and any thread may wake it.
  */
 public final class LinkThread {
-  private final LinkBoard board;
+  private final LinkStatusRecorder recorder;
   private final Semaphore wakes = new Semaphore(0);
   private volatile Thread thread;
   private volatile boolean stopping;
@@ -21,10 +21,10 @@ public final class LinkThread {
   }
 
   /**
-   * @param board of the link, which shows it as stopped when the thread ends
+   * @param recorder of the link, which shows it as stopped when the thread ends
    */
-  public LinkThread(LinkBoard board) {
-    this.board = board;
+  public LinkThread(LinkStatusRecorder recorder) {
+    this.recorder = recorder;
   }
 
   /**
@@ -43,7 +43,7 @@ public final class LinkThread {
 
   private void start(ThreadGroup group, Work work) {
     if (thread != null) {
-      throw new IllegalStateException("link " + board.name() + " was started already");
+      throw new IllegalStateException("link " + recorder.name() + " was started already");
     }
     Thread created = new Thread(group, () -> run(work), threadName());
     created.setDaemon(true);
@@ -52,7 +52,7 @@ public final class LinkThread {
   }
 
   private String threadName() {
-    return "link-" + board.name();
+    return "link-" + recorder.name();
   }
 
   private void run(Work work) {
@@ -61,7 +61,7 @@ public final class LinkThread {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // only the end of the process interrupts this thread
     } finally {
-      board.stopped();
+      recorder.stopped();
     }
   }
 

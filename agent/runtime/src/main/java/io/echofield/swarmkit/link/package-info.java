@@ -1,6 +1,6 @@
 /**
  * The port through which a node reaches other nodes. To add a transport, implement {@link
  * io.echofield.swarmkit.link.Link}; {@link io.echofield.swarmkit.link.LinkThread} and {@link
- * io.echofield.swarmkit.link.LinkBoard} help with its thread and its status.
+ * io.echofield.swarmkit.link.LinkStatusRecorder} help with its thread and its status.
  */
 package io.echofield.swarmkit.link;

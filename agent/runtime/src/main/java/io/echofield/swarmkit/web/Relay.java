@@ -41,7 +41,7 @@ final class Relay {
 
   // fixed
   private final InetSocketAddress server;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
   private final Selector selector;
   private final Thread thread = new Thread(this::run, "relay");
 
@@ -51,8 +51,8 @@ final class Relay {
 
   private volatile boolean closing;
 
-  private Relay(ServerSocketChannel door, Selector selector, InetSocketAddress server) {
-    this.door = door;
+  private Relay(ServerSocketChannel listener, Selector selector, InetSocketAddress server) {
+    this.listener = listener;
     this.selector = selector;
     this.server = server;
     thread.setDaemon(true);
@@ -64,15 +64,15 @@ final class Relay {
    * @throws IOException if the address cannot be bound
    */
   static Relay bind(InetSocketAddress address, InetSocketAddress server) throws IOException {
-    ServerSocketChannel door = ServerSocketChannel.open();
+    ServerSocketChannel listener = ServerSocketChannel.open();
     try {
-      door.socket().bind(address); // throws an IOException for an unknown host too
-      door.configureBlocking(false);
+      listener.socket().bind(address); // throws an IOException for an unknown host too
+      listener.configureBlocking(false);
       Selector selector = Selector.open();
-      door.register(selector, SelectionKey.OP_ACCEPT);
-      return new Relay(door, selector, server);
+      listener.register(selector, SelectionKey.OP_ACCEPT);
+      return new Relay(listener, selector, server);
     } catch (IOException | RuntimeException e) {
-      door.close();
+      listener.close();
       throw e;
     }
   }
@@ -82,7 +82,7 @@ final class Relay {
   }
 
   int port() {
-    return door.socket().getLocalPort();
+    return listener.socket().getLocalPort();
   }
 
   /**
@@ -101,13 +101,13 @@ final class Relay {
 
   private void run() {
     try (selector;
-        door) {
+        listener) {
       while (!closing) {
         turn(LOOK_MILLIS);
         long late = System.nanoTime() - REST_NANOS_MAX;
         List.copyOf(pairs).stream().filter(pair -> pair.hasRestSince(late)).forEach(Pair::close);
       }
-      door.close();
+      listener.close();
       long end = System.nanoTime() + LAST_NANOS_MAX;
       while (!pairs.isEmpty() && System.nanoTime() - end < 0) {
         turn(TimeUnit.NANOSECONDS.toMillis(LAST_NANOS_MAX) / 10);
@@ -142,7 +142,7 @@ final class Relay {
 
   private void accept() {
     try {
-      SocketChannel caller = door.accept();
+      SocketChannel caller = listener.accept();
       if (caller != null) {
         pairs.add(new Pair(caller));
       }

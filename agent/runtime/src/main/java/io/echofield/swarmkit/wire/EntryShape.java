@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.wire;
 
-import io.echofield.swarmkit.wire.Shape.Field;
-import io.echofield.swarmkit.wire.Shape.ValueType;
+import io.echofield.swarmkit.wire.MessageShape.Field;
+import io.echofield.swarmkit.wire.MessageShape.ValueType;
 
 /** The messages of {@code entry.proto}. {@code EntryShapeTest} fails if that file differs. */
 final class EntryShape {
@@ -12,29 +12,30 @@ final class EntryShape {
   private static final Field FIXED32 = Field.of(ValueType.FIXED32);
   private static final Field BYTES = Field.of(ValueType.BYTES);
 
-  private static final Shape PARAMETER = Shape.of(BYTES, BYTES);
-  private static final Shape SPEC =
-      Shape.of(UINT32, UINT32, UINT32, UINT32, Field.of(PARAMETER).repeated());
-  private static final Shape CREATE =
-      Shape.of(BYTES, BYTES, BYTES, FIXED32, Field.of(SPEC), ENUM, BYTES.repeated(), BYTES);
-  private static final Shape EDIT = Shape.of(Field.of(SPEC));
-  private static final Shape LIFE = Shape.of(UINT32, UINT32, ENUM, BYTES);
-  private static final Shape CANCEL = Shape.of(UINT32, BYTES);
-  private static final Shape REOPEN = Shape.of(UINT32);
-  private static final Shape APPROVE = Shape.of(UINT32);
-  private static final Shape NOTE = Shape.of(BYTES);
-  private static final Shape RESULT = Shape.of(UINT32, UINT32, BYTES);
-  private static final Shape EARLIER = Shape.of(FIXED32, UINT32);
-  private static final Shape EPOCH_START = Shape.of(Field.of(EARLIER).repeated(), ENUM);
+  private static final MessageShape PARAMETER = MessageShape.of(BYTES, BYTES);
+  private static final MessageShape SPEC =
+      MessageShape.of(UINT32, UINT32, UINT32, UINT32, Field.of(PARAMETER).repeated());
+  private static final MessageShape CREATE =
+      MessageShape.of(BYTES, BYTES, BYTES, FIXED32, Field.of(SPEC), ENUM, BYTES.repeated(), BYTES);
+  private static final MessageShape EDIT = MessageShape.of(Field.of(SPEC));
+  private static final MessageShape LIFE = MessageShape.of(UINT32, UINT32, ENUM, BYTES);
+  private static final MessageShape CANCEL = MessageShape.of(UINT32, BYTES);
+  private static final MessageShape REOPEN = MessageShape.of(UINT32);
+  private static final MessageShape APPROVE = MessageShape.of(UINT32);
+  private static final MessageShape NOTE = MessageShape.of(BYTES);
+  private static final MessageShape RESULT = MessageShape.of(UINT32, UINT32, BYTES);
+  private static final MessageShape EARLIER = MessageShape.of(FIXED32, UINT32);
+  private static final MessageShape EPOCH_START =
+      MessageShape.of(Field.of(EARLIER).repeated(), ENUM);
 
-  private static final Shape MEMBER =
-      Shape.of(BYTES, BYTES, ENUM.repeated(), UINT32.repeated(), FIXED32);
-  private static final Shape HEAD = Shape.of(FIXED32, UINT32, BYTES);
-  private static final Shape REVOKE = Shape.of(BYTES, Field.of(HEAD).repeated());
-  private static final Shape WRAPPED_KEY = Shape.of(UINT32, BYTES, BYTES);
-  private static final Shape PAUSE = Shape.of(UINT32, BOOL);
-  private static final Shape ROSTER_ITEM =
-      Shape.of(
+  private static final MessageShape MEMBER =
+      MessageShape.of(BYTES, BYTES, ENUM.repeated(), UINT32.repeated(), FIXED32);
+  private static final MessageShape HEAD = MessageShape.of(FIXED32, UINT32, BYTES);
+  private static final MessageShape REVOKE = MessageShape.of(BYTES, Field.of(HEAD).repeated());
+  private static final MessageShape WRAPPED_KEY = MessageShape.of(UINT32, BYTES, BYTES);
+  private static final MessageShape PAUSE = MessageShape.of(UINT32, BOOL);
+  private static final MessageShape ROSTER_ITEM =
+      MessageShape.of(
           UINT32,
           Field.choice(MEMBER),
           Field.choice(REVOKE),
@@ -42,8 +43,8 @@ final class EntryShape {
           Field.choice(PAUSE),
           UINT32);
 
-  static final Shape ENTRY =
-      Shape.of(
+  static final MessageShape ENTRY =
+      MessageShape.of(
           BYTES, // author
           FIXED32, // epoch
           UINT32, // seq

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.wire;
 
 import com.google.protobuf.WireFormat;
-import io.echofield.swarmkit.wire.Shape.Field;
+import io.echofield.swarmkit.wire.MessageShape.Field;
 
 /**
  * Checks protobuf bytes against their schema, and refuses any that readers could understand
@@ -29,11 +29,11 @@ final class StrictSyntax {
    *
    * @param seen fields before {@code from}, a bit for each number
    */
-  static void check(Shape type, byte[] bytes, int from, long seen) throws InvalidBytes {
+  static void check(MessageShape type, byte[] bytes, int from, long seen) throws InvalidBytes {
     new StrictSyntax(bytes, from).message(type, bytes.length, seen);
   }
 
-  private void message(Shape type, int end, long before) throws InvalidBytes {
+  private void message(MessageShape type, int end, long before) throws InvalidBytes {
     long fields = before;
     boolean chosen = false;
     while (at < end) {
@@ -48,7 +48,7 @@ final class StrictSyntax {
         throw new InvalidBytes("a field comes twice");
       }
       fields |= bit;
-      if (field.use() == Shape.Use.CHOICE) {
+      if (field.use() == MessageShape.Use.CHOICE) {
         if (chosen) {
           throw new InvalidBytes("two fields of one choice");
         }
@@ -96,7 +96,7 @@ final class StrictSyntax {
       while (at < inner) {
         element(field, inner);
       }
-    } else if (field.type() == Shape.ValueType.MESSAGE) {
+    } else if (field.type() == MessageShape.ValueType.MESSAGE) {
       message(field.inner(), inner, 0);
     } else {
       at = inner;
@@ -105,7 +105,7 @@ final class StrictSyntax {
 
   /** Reads one number; returns whether it is zero. */
   private boolean element(Field field, int end) throws InvalidBytes {
-    return field.type() == Shape.ValueType.FIXED32 ? fixed(4, end) : number(field, end);
+    return field.type() == MessageShape.ValueType.FIXED32 ? fixed(4, end) : number(field, end);
   }
 
   private boolean number(Field field, int end) throws InvalidBytes {

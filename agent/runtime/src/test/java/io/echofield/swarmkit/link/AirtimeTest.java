@@ -9,7 +9,7 @@ class AirtimeTest {
 
   @Test
   void airtimeOlderThanAnHourIsForgotten() {
-    LastHour hour = new LastHour();
+    HourlySum hour = new HourlySum();
     // System.nanoTime may start with a negative value.
     long start = -90 * MINUTE;
     hour.add(100, start);

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 class LinkThreadTest {
   private static final long LONG_MILLIS = 60_000;
 
-  private final LinkBoard board = new LinkBoard(new LinkName("mast"), "mqtt", "mast:1883");
-  private final LinkThread thread = new LinkThread(board);
+  private final LinkStatusRecorder recorder =
+      new LinkStatusRecorder(new LinkName("mast"), "mqtt", "mast:1883");
+  private final LinkThread thread = new LinkThread(recorder);
   private final BlockingQueue<Boolean> woken = new LinkedBlockingQueue<>();
 
   @Test
@@ -22,7 +23,7 @@ class LinkThreadTest {
     thread.start(() -> woken.add(thread.sleep(LONG_MILLIS)));
     assertThat(woken.take()).isTrue();
     thread.awaitEnd(LONG_MILLIS);
-    assertThat(board.status().reason()).isEqualTo("stopped");
+    assertThat(recorder.status().reason()).isEqualTo("stopped");
   }
 
   @Test
@@ -48,10 +49,10 @@ class LinkThreadTest {
 
   @Test
   void onlyAChangedReasonIsReported() {
-    assertThat(board.down("no answer", "")).isTrue();
-    assertThat(board.down("no answer", "")).isFalse();
-    assertThat(board.down("refused", "")).isTrue();
-    board.enter(State.UP, "", "");
-    assertThat(board.down("refused", "")).isTrue();
+    assertThat(recorder.down("no answer", "")).isTrue();
+    assertThat(recorder.down("no answer", "")).isFalse();
+    assertThat(recorder.down("refused", "")).isTrue();
+    recorder.enter(State.UP, "", "");
+    assertThat(recorder.down("refused", "")).isTrue();
   }
 }

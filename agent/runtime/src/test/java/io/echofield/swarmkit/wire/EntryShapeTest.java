@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.echofield.swarmkit.wire.Shape.Field;
-import io.echofield.swarmkit.wire.Shape.Use;
+import io.echofield.swarmkit.wire.MessageShape.Field;
+import io.echofield.swarmkit.wire.MessageShape.Use;
 import io.echofield.swarmkit.wire.v1.Entry;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class EntryShapeTest {
     compare(EntryShape.ENTRY, Entry.getDescriptor());
   }
 
-  private static void compare(Shape shape, Descriptor message) {
+  private static void compare(MessageShape shape, Descriptor message) {
     assertThat(message.getOneofs()).as(message.getFullName()).hasSizeLessThan(2);
     assertThat(shape.fields().keySet())
         .as(message.getFullName())

@@ -484,7 +484,7 @@ class NodeDriverTest {
     Inbox inbox = new Inbox();
     Bytes message = EnrolWire.encode(new EnrolMessage.KeyAnswer(1, List.of(Bytes.ofHex("01"))));
     LinkEvents inlet =
-        new LinkInlet(
+        new LinkEventAdapter(
             new RecordingLink(),
             inbox,
             (link, m) -> taken.add(m),

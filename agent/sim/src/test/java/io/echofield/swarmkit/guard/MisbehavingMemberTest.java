@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.guard;
 
-import static io.echofield.swarmkit.guard.ClosedSwarm.HARMLESS;
-import static io.echofield.swarmkit.guard.ClosedSwarm.MINUTE;
-import static io.echofield.swarmkit.guard.ClosedSwarm.REPAIR;
+import static io.echofield.swarmkit.guard.GuardedSwarm.HARMLESS;
+import static io.echofield.swarmkit.guard.GuardedSwarm.MINUTE;
+import static io.echofield.swarmkit.guard.GuardedSwarm.REPAIR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -46,14 +46,14 @@ class MisbehavingMemberTest {
   private static final long ANSWERS_BYTES_MAX = 500_000;
 
   /** One misdeed, with what must hold beside {@link #allIsWell}. */
-  private record Way(String name, Consumer<ClosedSwarm> misdeed) {
+  private record Way(String name, Consumer<GuardedSwarm> misdeed) {
     @Override
     public String toString() {
       return name;
     }
   }
 
-  private static Way way(String name, Consumer<ClosedSwarm> misdeed) {
+  private static Way way(String name, Consumer<GuardedSwarm> misdeed) {
     return new Way(name, misdeed);
   }
 
@@ -86,7 +86,7 @@ class MisbehavingMemberTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("ways")
   void theOtherNodesStayHealthyWhenAMemberMisbehaves(Way way) {
-    ClosedSwarm swarm = new ClosedSwarm();
+    GuardedSwarm swarm = new GuardedSwarm();
     TaskId before = swarm.operator.add(swarm.target, REPAIR).orElseThrow();
     swarm.run(MINUTE);
     long bytes = swarm.cell.bytes;
@@ -99,7 +99,7 @@ class MisbehavingMemberTest {
   }
 
   /** The honest nodes agree, and each task of the operator ran once. */
-  private static void allIsWell(ClosedSwarm s, List<TaskId> tasks) {
+  private static void allIsWell(GuardedSwarm s, List<TaskId> tasks) {
     assertThat(s.honest).allMatch(VirtualNode::running);
     assertThat(s.swarm.converged()).as("converged").isTrue();
     for (VirtualNode node : s.honest) {
@@ -113,7 +113,7 @@ class MisbehavingMemberTest {
     assertThat(tasks).allSatisfy(task -> assertThat(s.runs(task)).isOne());
   }
 
-  private static void forgesTask(ClosedSwarm s) {
+  private static void forgesTask(GuardedSwarm s) {
     Entry forged = s.inNameOf(s.operator, 50, Bytes.EMPTY, s.create(REPAIR, Optional.of(s.target)));
     s.say(forged);
     s.run(MINUTE);
@@ -122,7 +122,7 @@ class MisbehavingMemberTest {
     assertThat(s.runs(task)).isZero();
   }
 
-  private static void isRefused(ClosedSwarm s, String action) {
+  private static void isRefused(GuardedSwarm s, String action) {
     Entry create = s.own(Bytes.EMPTY, s.create(action, Optional.of(s.target)));
     Entry harmless = s.own(Bytes.EMPTY, s.create(HARMLESS, Optional.of(s.target)));
     s.say(create, harmless);
@@ -133,14 +133,14 @@ class MisbehavingMemberTest {
     assertThat(s.runs(TaskId.of(harmless.id()))).as("what the node does allow").isOne();
   }
 
-  private static void reportsForeignTask(ClosedSwarm s) {
+  private static void reportsForeignTask(GuardedSwarm s) {
     TaskId task = waiting(s);
     s.say(s.own(task.bytes(), new Body.Life(0, 1, Phase.DONE, "")));
     runsOnceConnected(s, task);
   }
 
   /** The one misdeed that delays a task: the forged status is marked, and a reopen ends it. */
-  private static void forgesStatus(ClosedSwarm s) {
+  private static void forgesStatus(GuardedSwarm s) {
     TaskId task = waiting(s);
     Entry forged =
         s.inNameOf(s.target, 60, task.key().bytes(), new Body.Life(0, 1, Phase.DONE, ""));
@@ -159,7 +159,7 @@ class MisbehavingMemberTest {
     assertThat(s.runs(task)).isOne();
   }
 
-  private static void writesInTheFuture(ClosedSwarm s) {
+  private static void writesInTheFuture(GuardedSwarm s) {
     HybridTime far = HybridTime.ofWall(s.wall() + 80L * 365 * 24 * 60 * MINUTE);
     Entry create =
         s.entry(
@@ -177,7 +177,7 @@ class MisbehavingMemberTest {
     assertThat(s.target.core().clockSuspects()).isPositive();
   }
 
-  private static void forksItsLog(ClosedSwarm s) {
+  private static void forksItsLog(GuardedSwarm s) {
     LogId log = new LogId(s.key().author(), 98);
     HybridTime now = HybridTime.ofWall(s.wall());
     Entry one =
@@ -198,7 +198,7 @@ class MisbehavingMemberTest {
     }
   }
 
-  private static void changesRoster(ClosedSwarm s) {
+  private static void changesRoster(GuardedSwarm s) {
     Body.RosterItem.Item revoke = new Body.RosterItem.Revoke(s.operator.author(), List.of());
     Body.RosterItem.Item promotion =
         new Body.RosterItem.Member(
@@ -221,12 +221,12 @@ class MisbehavingMemberTest {
   }
 
   /** A task of the operator for a node that has no connection. */
-  private static TaskId waiting(ClosedSwarm s) {
+  private static TaskId waiting(GuardedSwarm s) {
     s.target.cut(s.cell);
     return s.operator.add(s.target, REPAIR).orElseThrow();
   }
 
-  private static void runsOnceConnected(ClosedSwarm s, TaskId task) {
+  private static void runsOnceConnected(GuardedSwarm s, TaskId task) {
     s.run(MINUTE);
     assertThat(s.view(s.third, task).status()).isEqualTo(TaskStatus.OPEN);
     s.target.heal(s.cell);
@@ -235,13 +235,13 @@ class MisbehavingMemberTest {
     assertThat(s.runs(task)).isOne();
   }
 
-  private static void cancels(ClosedSwarm s) {
+  private static void cancels(GuardedSwarm s) {
     TaskId task = waiting(s);
     s.say(s.own(task.bytes(), new Body.Cancel(0, "no")));
     runsOnceConnected(s, task);
   }
 
-  private static void reopens(ClosedSwarm s) {
+  private static void reopens(GuardedSwarm s) {
     TaskId task = s.operator.add(s.target, REPAIR).orElseThrow();
     s.run(MINUTE);
     for (int gen = 1; gen <= Body.Life.GEN_MAX; gen++) {
@@ -252,7 +252,7 @@ class MisbehavingMemberTest {
     assertThat(s.runs(task)).isOne();
   }
 
-  private static void edits(ClosedSwarm s) {
+  private static void edits(GuardedSwarm s) {
     TaskId task = waiting(s);
     TreeMap<String, String> parameters = new TreeMap<>();
     parameters.put("path", "/");
@@ -263,7 +263,7 @@ class MisbehavingMemberTest {
   }
 
   /** No other node can claim the task then, but the operator can begin it again. */
-  private static void claimsForEver(ClosedSwarm s) {
+  private static void claimsForEver(GuardedSwarm s) {
     TaskId task = s.operator.addForAny(REPAIR, 1).orElseThrow();
     s.say(s.own(task.bytes(), new Body.Life(0, Body.Life.TERM_MAX, Phase.CLAIMED, "")));
     s.run(5 * MINUTE);
@@ -275,7 +275,7 @@ class MisbehavingMemberTest {
     assertThat(s.runs(task)).isOne();
   }
 
-  private static void renewsForeignLease(ClosedSwarm s) {
+  private static void renewsForeignLease(GuardedSwarm s) {
     s.honest.forEach(node -> node.remedyMillis = 10 * MINUTE);
     TaskId task = s.operator.addForAny(REPAIR, 2).orElseThrow();
     s.run(10_000);
@@ -299,7 +299,7 @@ class MisbehavingMemberTest {
   }
 
   /** Another node takes over then: the task runs twice, but not more often, and that shows. */
-  private static void hidesRenewals(ClosedSwarm s) {
+  private static void hidesRenewals(GuardedSwarm s) {
     s.honest.forEach(node -> node.remedyMillis = 4 * MINUTE);
     TaskId task = s.operator.addForAny(REPAIR, 2).orElseThrow();
     s.run(10_000);
@@ -313,12 +313,12 @@ class MisbehavingMemberTest {
     assertThat(s.view(s.operator, task).doubleRun()).isTrue();
   }
 
-  private static void replays(ClosedSwarm s) {
-    List<ClosedSwarm.Sent> all = new ArrayList<>(s.heard);
+  private static void replays(GuardedSwarm s) {
+    List<GuardedSwarm.Sent> all = new ArrayList<>(s.heard);
     s.third.goodbye();
     s.run(1_000);
     s.third.crash();
-    for (ClosedSwarm.Sent old : all) {
+    for (GuardedSwarm.Sent old : all) {
       s.cell.publishedElsewhere(old.node().id(), old.channel(), 0, old.frame());
     }
     s.run(1_000);
@@ -335,7 +335,7 @@ class MisbehavingMemberTest {
         stamp, Digests.NONE, 1, 0, false, leases, health, "", Bytes.EMPTY, goodbye);
   }
 
-  private static void forgesGoodbye(ClosedSwarm s) {
+  private static void forgesGoodbye(GuardedSwarm s) {
     Message notice =
         beacon(new Message.Stamp(s.third.core().session(), 900), Optional.empty(), true, List.of());
     s.sayAs(s.third.author(), notice, false);
@@ -345,13 +345,13 @@ class MisbehavingMemberTest {
   }
 
   /** How another node sees this one. */
-  private static PeerState state(ClosedSwarm s, VirtualNode node) {
+  private static PeerState state(GuardedSwarm s, VirtualNode node) {
     VirtualNode other = node.equals(s.operator) ? s.target : s.operator;
     return other.core().board().view(node.author(), s.wall()).orElseThrow().state();
   }
 
   /** The stamp is the highest of all; it applies for the maximum age of health. */
-  private static void forgesHealth(ClosedSwarm s) {
+  private static void forgesHealth(GuardedSwarm s) {
     HealthReport bad =
         new HealthReport(
             HealthState.CRITICAL, 0, HybridTime.ofWall(s.wall()), List.of(), 0, 0, 0, 0, 0);
@@ -363,7 +363,7 @@ class MisbehavingMemberTest {
     assertThat(state(s, s.third)).isEqualTo(PeerState.OK);
   }
 
-  private static void opensManyLogs(ClosedSwarm s) {
+  private static void opensManyLogs(GuardedSwarm s) {
     for (int epoch = 1_000; epoch < 2_000; epoch++) {
       LogId log = new LogId(s.key().author(), epoch);
       Body body = new Body.EpochStart(List.of(), Body.EpochStart.Cause.SEEN);
@@ -372,7 +372,7 @@ class MisbehavingMemberTest {
     s.run(MINUTE);
   }
 
-  private static void wantsEverything(ClosedSwarm s) {
+  private static void wantsEverything(GuardedSwarm s) {
     List<Message.Want.LogRange> all = new ArrayList<>();
     s.operator
         .core()
@@ -386,7 +386,7 @@ class MisbehavingMemberTest {
     }
   }
 
-  private static void inventsHeads(ClosedSwarm s) {
+  private static void inventsHeads(GuardedSwarm s) {
     for (int i = 1; i <= 200; i++) {
       LogId log = new LogId(s.third.author(), 5_000 + i);
       IdSum sum = IdSum.ZERO.plus(new EntryId(Bytes.ofHex("ab".repeat(32))));
@@ -398,7 +398,7 @@ class MisbehavingMemberTest {
     }
   }
 
-  private static void inventsFingerprints(ClosedSwarm s) {
+  private static void inventsFingerprints(GuardedSwarm s) {
     for (int i = 1; i <= 200; i++) {
       Message.Beacon beacon =
           Messages.beacon(
@@ -417,7 +417,7 @@ class MisbehavingMemberTest {
     }
   }
 
-  private static void beginsFragments(ClosedSwarm s) {
+  private static void beginsFragments(GuardedSwarm s) {
     for (int i = 1; i <= 1_000; i++) {
       Bytes id = Bytes.ofHex(Texts.format("%016x", i));
       s.say(new Message.Frag(id, 1_024, 0, Bytes.copyOf(new byte[100])));

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
@@ -25,8 +25,8 @@ class CoreLikeWritesTest {
 
   @Test
   void theWritesAreThoseThatTheCoresLedgerMakes() {
-    RosterBook nobody =
-        new RosterBook(hash, ToyKeys.VERIFIER, Optional.empty(), ToyKeys.of("self"));
+    RosterState nobody =
+        new RosterState(hash, ToyKeys.VERIFIER, Optional.empty(), ToyKeys.of("self"));
     ListLedger written = new ListLedger();
     Ledger ledger = new Ledger(hash, nobody, written, List.of(), LiveDigest.EMPTY, 0);
     CoreLikeWrites source = new CoreLikeWrites(7, codec);

@@ -2,12 +2,12 @@ package io.echofield.swarmkit.testkit;
 
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.store.ContinuityStore;
 import java.io.IOException;
 import java.util.Optional;
 
 /** A record beside the store, in heap, on a disk that fails when asked to. */
-public final class MemoryKeeper implements ContinuityKeeper {
+public final class MemoryKeeper implements ContinuityStore {
   public volatile boolean failing;
   private volatile Optional<Continuity> record = Optional.empty();
 

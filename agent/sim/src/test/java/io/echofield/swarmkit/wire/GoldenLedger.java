@@ -16,7 +16,7 @@ import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Proofs;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -74,7 +74,7 @@ final class GoldenLedger {
 
   private static final GoldenLedger HELD = new GoldenLedger();
 
-  private final RosterBook roster;
+  private final RosterState roster;
   private final Ledger ledger;
 
   /** One who claims to be base and signs with another key. */
@@ -100,7 +100,7 @@ final class GoldenLedger {
     store.open();
     Ed25519Verifier verifier = new Ed25519Verifier();
     Optional<Bytes> authority = Optional.of(GoldenVectors.AUTHORITY.publicKey());
-    roster = new RosterBook(GoldenVectors.HASH, verifier, authority, GoldenVectors.ROVER);
+    roster = new RosterState(GoldenVectors.HASH, verifier, authority, GoldenVectors.ROVER);
     ledger = new Ledger(GoldenVectors.HASH, roster, store.reader(), List.of(), LiveDigest.EMPTY, 0);
     held().values().forEach(ledger::merge);
     Proofs proofs = new Proofs(GoldenVectors.HASH, ledger, roster, verifier, GoldenVectors.ROVER);
@@ -115,7 +115,7 @@ final class GoldenLedger {
     return HELD.ledger;
   }
 
-  static RosterBook roster() {
+  static RosterState roster() {
     return HELD.roster;
   }
 

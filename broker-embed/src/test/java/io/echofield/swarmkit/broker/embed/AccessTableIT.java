@@ -146,7 +146,7 @@ class AccessTableIT {
   private final ConcurrentMap<String, Object> clientIds = new ConcurrentHashMap<>();
 
   @TempDir static Path folder;
-  private Fleet fleet;
+  private BrokerClients fleet;
   private InProcessBroker broker;
   private BrokerEndpoints endpoints;
   private Client witness;
@@ -206,25 +206,29 @@ class AccessTableIT {
 
   @BeforeAll
   void start() throws Exception {
-    fleet = new Fleet(folder);
+    fleet = new BrokerClients(folder);
     broker =
         new InProcessBroker(
             fleet.settings(
-                Fleet.with(
-                    Fleet.members("base", "van-1"),
-                    List.of(Fleet.invited("van-2"), Fleet.invited("")),
+                BrokerClients.with(
+                    BrokerClients.members("base", "van-1"),
+                    List.of(BrokerClients.invited("van-2"), BrokerClients.invited("")),
                     List.of(
-                        Fleet.tool(
+                        BrokerClients.tool(
                             "home",
                             List.of("swarm/#", "homeassistant/#"),
                             List.of("homeassistant/#")),
-                        Fleet.tool("temp", List.of(), List.of("sensors/temp")),
-                        Fleet.tool("phone", List.of("alarms/#"), List.of()),
-                        Fleet.tool("witness", List.of("#"), List.of("witness"))))));
+                        BrokerClients.tool("temp", List.of(), List.of("sensors/temp")),
+                        BrokerClients.tool("phone", List.of("alarms/#"), List.of()),
+                        BrokerClients.tool("witness", List.of("#"), List.of("witness"))))));
     endpoints = broker.start(state -> {});
     witness =
         Client.connect(
-            endpoints.port(), "w", "witness", Fleet.toolPassword("witness"), Optional.empty());
+            endpoints.port(),
+            "w",
+            "witness",
+            BrokerClients.toolPassword("witness"),
+            Optional.empty());
     assertThat(witness.subscribe("#")).isEqualTo(1);
   }
 
@@ -364,11 +368,11 @@ class AccessTableIT {
     return switch (one.credential()) {
       case "signed" -> fleet.signedPassword(user);
       case "derived" -> Swarm.password(user);
-      case "replayed" -> Fleet.signedPassword(user, user, Bytes.copyOf(new byte[32]));
-      case "forged" -> Fleet.signedPassword(user, "base", fleet.certificate().pin());
-      case "invited" -> Fleet.invitedPassword(user, "van-2");
-      case "guest" -> Fleet.invitedPassword(user, "");
-      case "tool" -> Fleet.toolPassword(user);
+      case "replayed" -> BrokerClients.signedPassword(user, user, Bytes.copyOf(new byte[32]));
+      case "forged" -> BrokerClients.signedPassword(user, "base", fleet.certificate().pin());
+      case "invited" -> BrokerClients.invitedPassword(user, "van-2");
+      case "guest" -> BrokerClients.invitedPassword(user, "");
+      case "tool" -> BrokerClients.toolPassword(user);
       case "none" -> null;
       default -> throw new IllegalArgumentException(one.credential());
     };

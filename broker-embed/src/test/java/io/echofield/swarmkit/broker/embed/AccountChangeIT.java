@@ -33,14 +33,14 @@ class AccountChangeIT {
           "swarm/ledger/tail/van-1/3");
 
   @TempDir static Path folder;
-  private static Fleet fleet;
+  private static BrokerClients fleet;
   private static InProcessBroker broker;
   private static BrokerEndpoints endpoints;
 
   @BeforeAll
   static void start() throws Exception {
-    fleet = new Fleet(folder);
-    broker = new InProcessBroker(fleet.settings(Fleet.members("base")));
+    fleet = new BrokerClients(folder);
+    broker = new InProcessBroker(fleet.settings(BrokerClients.members("base")));
     endpoints = broker.start(state -> {});
   }
 
@@ -51,8 +51,8 @@ class AccountChangeIT {
 
   @BeforeEach
   void forgetTheTestBefore() {
-    broker.admit(Fleet.members("nobody"));
-    broker.admit(Fleet.members("base", "van-1", "van-2"));
+    broker.admit(BrokerClients.members("nobody"));
+    broker.admit(BrokerClients.members("base", "van-1", "van-2"));
   }
 
   @Test
@@ -68,7 +68,7 @@ class AccountChangeIT {
       // A message that is kept while the broker looks for kept ones arrives twice.
       await().until(() -> Set.copyOf(base.received()).size() == TOPICS_OF_VAN_1.size() + 1);
 
-      broker.admit(Fleet.members("base", "van-2"));
+      broker.admit(BrokerClients.members("base", "van-2"));
       await().until(() -> removed.isLost() && second.isLost());
       assertThat(base.isLost()).isFalse();
       assertThat(retained("van-2")).containsExactly("swarm/health/base=kept");
@@ -81,24 +81,24 @@ class AccountChangeIT {
   void aTableWithoutMembersAdmitsNobodyAndRemovesNoMessages() throws Exception {
     try (Client base = member("base", "base")) {
       assertThat(base.publish("swarm/health/base", "kept", true)).isZero();
-      broker.admit(Fleet.members());
+      broker.admit(BrokerClients.members());
       await().until(base::isLost);
       refused(() -> member("base", "base"));
     }
-    broker.admit(Fleet.members("base", "van-2"));
+    broker.admit(BrokerClients.members("base", "van-2"));
     assertThat(retained("van-2")).containsExactly("swarm/health/base=kept");
   }
 
   @Test
   void aMemberWithANewKeyTakesTheNameOver() throws Exception {
     try (Client before = member("van-1", "van-1")) {
-      TreeMap<NodeId, Bytes> keys = new TreeMap<>(Fleet.members("base", "van-1").members());
+      TreeMap<NodeId, Bytes> keys = new TreeMap<>(BrokerClients.members("base", "van-1").members());
       keys.put(new NodeId("van-1"), keys.get(new NodeId("base")));
       broker.admit(new BrokerAccess(Swarm.KEY, keys, false, List.of(), List.of()));
       await().until(before::isLost);
     }
     refused(() -> member("van-1", "van-1"));
-    String password = Fleet.signedPassword("van-1", "base", fleet.certificate().pin());
+    String password = BrokerClients.signedPassword("van-1", "base", fleet.certificate().pin());
     connect("van-1", "van-1", password, Optional.empty()).close();
   }
 
@@ -109,7 +109,11 @@ class AccountChangeIT {
       Bytes newKey = Bytes.ofHex("77");
       broker.admit(
           new BrokerAccess(
-              newKey, Fleet.members("base", "van-1").members(), false, List.of(), List.of()));
+              newKey,
+              BrokerClients.members("base", "van-1").members(),
+              false,
+              List.of(),
+              List.of()));
       assertThat(tls.publish("swarm/health/van-1", "x", false)).isZero();
       assertThat(plain.publish("swarm/health/base", "x", false)).isZero();
       refused(() -> Client.node(endpoints.port(), "base", "base~2", Optional.empty()));
@@ -118,13 +122,13 @@ class AccountChangeIT {
 
   @Test
   void aMachineThatJoinsKeepsItsConnectionAndOneThatDoesNotLosesIt() throws Exception {
-    BrokerAccess before = Fleet.members("base", "van-2");
-    broker.admit(Fleet.with(before, List.of(Fleet.invited("")), List.of()));
+    BrokerAccess before = BrokerClients.members("base", "van-2");
+    broker.admit(BrokerClients.with(before, List.of(BrokerClients.invited("")), List.of()));
     try (Client joins = guest("sta-1");
         Client stays = guest("sta-2")) {
       assertThat(joins.publish("swarm/health/sta-1", "kept", true)).isZero();
       assertThat(stays.publish("swarm/health/sta-2", "kept", true)).isZero();
-      broker.admit(Fleet.members("base", "van-2", "sta-1"));
+      broker.admit(BrokerClients.members("base", "van-2", "sta-1"));
       await().until(stays::isLost);
       assertThat(joins.publish("swarm/sync/all", "x", false)).isZero();
       assertThat(retained("van-2")).containsExactly("swarm/health/sta-1=kept");
@@ -134,29 +138,29 @@ class AccountChangeIT {
 
   @Test
   void aToolLosesItsConnectionWithItsAccountOrItsRights() throws Exception {
-    BrokerAccess members = Fleet.members("base");
+    BrokerAccess members = BrokerClients.members("base");
     List<String> read = List.of("swarm/#");
     List<String> write = List.of("home/#");
     broker.admit(
-        Fleet.with(
+        BrokerClients.with(
             members,
             List.of(),
             List.of(
-                Fleet.tool("home", read, write),
-                Fleet.tool("sensor", read, List.of("sensors/#")),
-                Fleet.tool("other", List.of("#"), write))));
+                BrokerClients.tool("home", read, write),
+                BrokerClients.tool("sensor", read, List.of("sensors/#")),
+                BrokerClients.tool("other", List.of("#"), write))));
     try (Client home = tool("home");
         Client sensor = tool("sensor");
         Client other = tool("other")) {
       assertThat(home.publish("home/x", "kept", true)).isZero();
       assertThat(sensor.publish("sensors/x", "kept", true)).isZero();
       broker.admit(
-          Fleet.with(
+          BrokerClients.with(
               members,
               List.of(),
               List.of(
-                  Fleet.tool("home", List.of("swarm/health/#"), write),
-                  Fleet.tool("other", List.of("#"), write))));
+                  BrokerClients.tool("home", List.of("swarm/health/#"), write),
+                  BrokerClients.tool("other", List.of("#"), write))));
       await().until(() -> home.isLost() && sensor.isLost());
       assertThat(other.subscribe("#")).isEqualTo(1);
       await().until(() -> other.received().contains("home/x=kept"));
@@ -173,7 +177,7 @@ class AccountChangeIT {
       assertThat(van.publish("swarm/health/van-1", "kept", true)).isZero();
     }
     broker.stop();
-    broker.admit(Fleet.members("base", "van-2"));
+    broker.admit(BrokerClients.members("base", "van-2"));
     endpoints = broker.start(state -> {});
     assertThat(retained("van-2")).isEmpty();
   }
@@ -197,11 +201,11 @@ class AccountChangeIT {
   }
 
   private Client guest(String node) throws Exception {
-    return connect(node, node, Fleet.invitedPassword(node, ""), Optional.empty());
+    return connect(node, node, BrokerClients.invitedPassword(node, ""), Optional.empty());
   }
 
   private Client tool(String name) throws Exception {
-    return connect(name, "x", Fleet.toolPassword(name), Optional.empty());
+    return connect(name, "x", BrokerClients.toolPassword(name), Optional.empty());
   }
 
   private Client connect(String user, String clientId, String password, Optional<String> will)

@@ -61,7 +61,7 @@ class EvictionTest {
    * @param there those of them that really are connected
    */
   private void evict(List<String> marked, List<String> there) {
-    AccessTable table = new AccessTable(Fleet.members("van-1"), Optional.empty());
+    AccessTable table = new AccessTable(BrokerClients.members("van-1"), Optional.empty());
     AccessPolicy policy = new AccessPolicy(new NodeTopics("swarm"), Anonymous.HEALTH, table);
     ClientService clients = clients(marked, new ArrayList<>(there));
     new Eviction(policy, logins, clients, retained(), () -> uptimeSeconds).run();

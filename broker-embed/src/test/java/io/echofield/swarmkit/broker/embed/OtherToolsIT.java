@@ -30,22 +30,23 @@ class OtherToolsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir static Path folder;
-  private static Fleet fleet;
+  private static BrokerClients fleet;
   private static InProcessBroker broker;
   private static BrokerEndpoints endpoints;
 
   @BeforeAll
   static void start() throws Exception {
-    fleet = new Fleet(folder);
+    fleet = new BrokerClients(folder);
     broker =
         new InProcessBroker(
             fleet.settings(
-                Fleet.with(
-                    Fleet.members("base"),
+                BrokerClients.with(
+                    BrokerClients.members("base"),
                     List.of(),
                     List.of(
-                        Fleet.tool("bridge", List.of("swarm/#"), List.of("site/#")),
-                        Fleet.tool("home", List.of("swarm/#", "site/#"), List.of("home/#"))))));
+                        BrokerClients.tool("bridge", List.of("swarm/#"), List.of("site/#")),
+                        BrokerClients.tool(
+                            "home", List.of("swarm/#", "site/#"), List.of("home/#"))))));
     endpoints = broker.start(state -> {});
   }
 
@@ -87,7 +88,7 @@ class OtherToolsIT {
                 endpoints.tlsPort().orElseThrow(),
                 protocol,
                 authority,
-                Fleet.toolPassword("bridge")));
+                BrokerClients.toolPassword("bridge")));
     Process bridge =
         new ProcessBuilder("mosquitto", "-c", settings.toString())
             .redirectErrorStream(true)
@@ -96,7 +97,11 @@ class OtherToolsIT {
     try (Client base = Client.node(endpoints.port(), "base");
         Client home =
             Client.connect(
-                endpoints.port(), "", "home", Fleet.toolPassword("home"), Optional.empty())) {
+                endpoints.port(),
+                "",
+                "home",
+                BrokerClients.toolPassword("home"),
+                Optional.empty())) {
       assertThat(home.subscribe("site/#")).isEqualTo(1);
       assertThat(base.publish("swarm/health/base", "ok", true)).isZero();
       await(PATIENCE).until(() -> Swarm.listens(port));
@@ -115,7 +120,7 @@ class OtherToolsIT {
     MqttConnectOptions options = new MqttConnectOptions();
     options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1);
     options.setUserName("home");
-    options.setPassword(Fleet.toolPassword("home").toCharArray());
+    options.setPassword(BrokerClients.toolPassword("home").toCharArray());
     options.setKeepAliveInterval(0);
     try (MqttClient first = new MqttClient("tcp://127.0.0.1:" + endpoints.port(), "", null);
         MqttClient second = new MqttClient("tcp://127.0.0.1:" + endpoints.port(), "", null)) {

@@ -35,27 +35,27 @@ class TlsListenerIT {
   private static final Duration RENEWAL_MAX = Duration.ofSeconds(25);
 
   @TempDir Path folder;
-  private Fleet fleet;
+  private BrokerClients fleet;
 
   @BeforeEach
   void makeKeys() throws Exception {
-    fleet = new Fleet(folder);
+    fleet = new BrokerClients(folder);
   }
 
   @Test
   @Needs.Mosquitto
   void portsAccountsAndCertificateSurviveAKilledChild() throws Exception {
-    BrokerAccess members = Fleet.members("base", "van-1");
+    BrokerAccess members = BrokerClients.members("base", "van-1");
     List<BrokerState> states = new CopyOnWriteArrayList<>();
     ChildBroker broker = new ChildBroker(fleet.settings(members));
     try {
       BrokerEndpoints endpoints = broker.start(states::add);
       int tlsPort = endpoints.tlsPort().orElseThrow();
       broker.admit(
-          Fleet.with(
-              Fleet.members("base"),
+          BrokerClients.with(
+              BrokerClients.members("base"),
               List.of(),
-              List.of(Fleet.tool("home", List.of("swarm/#"), List.of()))));
+              List.of(BrokerClients.tool("home", List.of("swarm/#"), List.of()))));
       await().until(() -> !isAdmitted(tlsPort, "van-1") && isAdmitted(tlsPort, "base"));
 
       ProcessHandle.of(endpoints.pid()).orElseThrow().destroyForcibly();
@@ -76,11 +76,11 @@ class TlsListenerIT {
   void aTakenPortIsFoundOnEitherListener() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
-      assertPortInUse(fleet.settings(Fleet.members("base"), 0, port), port);
-      assertPortInUse(fleet.settings(Fleet.members("base"), port, 0), port);
+      assertPortInUse(fleet.settings(BrokerClients.members("base"), 0, port), port);
+      assertPortInUse(fleet.settings(BrokerClients.members("base"), port, 0), port);
     }
     int free = FreePort.find();
-    assertPortInUse(fleet.settings(Fleet.members("base"), free, free), free);
+    assertPortInUse(fleet.settings(BrokerClients.members("base"), free, free), free);
   }
 
   @Test
@@ -114,7 +114,7 @@ class TlsListenerIT {
               "-u",
               "home",
               "-P",
-              Fleet.toolPassword("home"),
+              BrokerClients.toolPassword("home"),
               "-t",
               "swarm/#",
               "-C",
@@ -141,7 +141,7 @@ class TlsListenerIT {
 
   private static String namesServed(int tlsPort, String authority) throws Exception {
     try (SSLSocket socket =
-        (SSLSocket) Fleet.trusting(authority).createSocket("127.0.0.1", tlsPort)) {
+        (SSLSocket) BrokerClients.trusting(authority).createSocket("127.0.0.1", tlsPort)) {
       socket.startHandshake();
       X509Certificate served = (X509Certificate) socket.getSession().getPeerCertificates()[0];
       return served.getSubjectAlternativeNames().toString();
@@ -157,7 +157,7 @@ class TlsListenerIT {
         Anonymous.NONE,
         Optional.of(tls),
         false,
-        Fleet.members("base"));
+        BrokerClients.members("base"));
   }
 
   private static void assertPortInUse(BrokerSettings settings, int port) {

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
 import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.tools.cli.agent.AgentRunParser;
 import io.echofield.swarmkit.tools.cli.agent.LogLines;
-import io.echofield.swarmkit.tools.cli.agent.PlainRun;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import java.io.IOException;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class EchoField {
       new RootProcess(System.err).serve(System.in, System.out);
       return;
     }
-    Optional<Integer> exit = PlainRun.of(arguments);
+    Optional<Integer> exit = AgentRunParser.of(arguments);
     System.exit(exit.isPresent() ? exit.get() : CommandLineRun.ofProcess(arguments));
   }
 }

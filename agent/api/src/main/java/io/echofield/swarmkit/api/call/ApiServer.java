@@ -103,8 +103,8 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Lets a handler answer a call, also by GET. */
-  public void stream(String verb, Stream handler) {
-    streams.put(verb, handler);
+  public void stream(String call, Stream handler) {
+    streams.put(call, handler);
   }
 
   /** Returns whether a request comes from this machine, and not from a web page. */
@@ -136,9 +136,9 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    String verb = exchange.getRequestURI().getPath().substring(PATH.length());
+    String call = exchange.getRequestURI().getPath().substring(PATH.length());
     String method = exchange.getRequestMethod();
-    Stream stream = streams.get(verb);
+    Stream stream = streams.get(call);
     if (!allowed(exchange)
         || !(method.equals("POST") || (stream != null && method.equals("GET")))) {
       answer(
@@ -160,31 +160,31 @@ public final class ApiServer implements AutoCloseable {
           413,
           ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
     } else if (stream != null) {
-      stream.handle(exchange, ignored(verb, body, exchange.getRequestURI()));
+      stream.handle(exchange, ignored(call, body, exchange.getRequestURI()));
     } else {
-      ApiAnswer answer = call(verb, body, exchange.getRequestURI());
+      ApiAnswer answer = call(call, body, exchange.getRequestURI());
       answer(exchange, answer.isError() ? 400 : 200, answer);
     }
   }
 
-  private static Map<String, Object> ignored(String verb, byte[] body, URI uri) {
+  private static Map<String, Object> ignored(String call, byte[] body, URI uri) {
     try {
-      return CheckedCall.allIgnored(verb, CallBody.arguments(body, uri));
+      return CheckedCall.allIgnored(call, CallBody.arguments(body, uri));
     } catch (CallRefusal e) {
       return Map.of("warning", e.getMessage());
     }
   }
 
-  private ApiAnswer call(String verb, byte[] body, URI uri) {
+  private ApiAnswer call(String call, byte[] body, URI uri) {
     try {
       Map<String, Object> arguments = CallBody.arguments(body, uri);
-      return CallThreads.work(() -> calls.call(verb, arguments));
+      return CallThreads.work(() -> calls.call(call, arguments));
     } catch (CallRefusal e) {
       return e.answer();
     } catch (NodeStoppedException e) {
       return ApiAnswer.error(Exit.UNAVAILABLE, "the agent is stopping", "start it again");
     } catch (RuntimeException e) {
-      LOG.error("api={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
+      LOG.error("api={} state=failed reason=\"{}\"", call, e.getMessage(), e);
       return ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
     }
   }

@@ -29,10 +29,10 @@ public final class HttpAgentCalls implements AgentCalls {
   }
 
   @Override
-  public ApiAnswer call(String verb, Map<String, Object> arguments) {
+  public ApiAnswer call(String call, Map<String, Object> arguments) {
     HttpURLConnection connection;
     try {
-      connection = send(verb, JSON.std.asBytes(arguments));
+      connection = send(call, JSON.std.asBytes(arguments));
     } catch (ConnectException e) {
       return ApiAnswer.error(
           Exit.UNAVAILABLE, "no agent answers on " + place, "see why: echofield doctor");
@@ -42,9 +42,9 @@ public final class HttpAgentCalls implements AgentCalls {
     try {
       return receive(connection);
     } catch (IOException e) {
-      return RepeatableCalls.contains(verb, arguments)
+      return IdempotentCalls.contains(call, arguments)
           ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e))
-          : ApiAnswer.unanswered(verb, reason(e));
+          : ApiAnswer.unanswered(call, reason(e));
     }
   }
 
@@ -66,8 +66,8 @@ public final class HttpAgentCalls implements AgentCalls {
   }
 
   /** Sends a whole request: from here on the agent may carry it out. */
-  private HttpURLConnection send(String verb, byte[] body) throws IOException {
-    URI uri = URI.create("http://" + place + ApiServer.PATH + verb);
+  private HttpURLConnection send(String call, byte[] body) throws IOException {
+    URI uri = URI.create("http://" + place + ApiServer.PATH + call);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setConnectTimeout(timeoutMillis);
     connection.setReadTimeout(timeoutMillis);

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 final class AbsenceCalls {
   private final NodeClient client;
   private final AgentInfo info;
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
 
-  AbsenceCalls(NodeClient client, AgentInfo info, AlarmIndex book) {
+  AbsenceCalls(NodeClient client, AgentInfo info, AlarmIndex alarmIndex) {
     this.client = client;
     this.info = info;
-    this.book = book;
+    this.alarmIndex = alarmIndex;
   }
 
   ApiAnswer away(Arguments arguments) {
@@ -51,16 +51,17 @@ final class AbsenceCalls {
   }
 
   private ApiAnswer declare(String typed, State state, long untilMillis) {
-    client.untilTrue(book::follow);
+    client.untilTrue(alarmIndex::follow);
     Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
     client.run(node -> requireRight(node, machine, "when %s is away"));
-    String verb = state == State.AWAY ? "node.away" : "node.back";
-    boolean changes = state == State.AWAY || client.ask(node -> book.away(machine).isPresent());
+    String call = state == State.AWAY ? "node.away" : "node.back";
+    boolean changes =
+        state == State.AWAY || client.ask(node -> alarmIndex.away(machine).isPresent());
     long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
-            ? client.command(AlarmTasks.presence(machine, state, untilMillis, session), verb)
-            : Documents.of(verb).ok();
+            ? client.command(AlarmTasks.presence(machine, state, untilMillis, session), call)
+            : Documents.of(call).ok();
     if (!answer.isError()) {
       Map<String, Object> document = answer.document();
       document.put("node", client.ask(node -> node.nameOf(machine)));

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.Reason;
@@ -52,7 +52,7 @@ public final class AgentApi implements AgentCalls {
   private final NodeDriver driver;
 
   private final NodeClient client;
-  private final KnownProblems known;
+  private final AckCalls known;
   private final AgentInfo info;
   private final Runnable stop;
   private final FleetHistory memory = new FleetHistory();
@@ -67,7 +67,7 @@ public final class AgentApi implements AgentCalls {
   public AgentApi(NodeDriver driver, AgentInfo info, KnownActions actions, Runnable stop) {
     this.driver = driver;
     this.client = new NodeClient(driver);
-    this.known = new KnownProblems(client, memory, this::problems);
+    this.known = new AckCalls(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
     verbs.put("status", a -> status(a.flag("removed_links")));
@@ -84,8 +84,8 @@ public final class AgentApi implements AgentCalls {
     verbs.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
     verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     verbs.put("ledger.compact", a -> ledgerCompact());
-    verbs.putAll(new TaskCalls(client, info, actions, memory.book()).verbs());
-    AbsenceCalls absences = new AbsenceCalls(client, info, memory.book());
+    verbs.putAll(new TaskCalls(client, info, actions, memory.alarmIndex()).verbs());
+    AbsenceCalls absences = new AbsenceCalls(client, info, memory.alarmIndex());
     verbs.put("node.away", absences::away);
     verbs.put("node.back", absences::back);
     verbs.put("ack", known::ack);
@@ -94,10 +94,10 @@ public final class AgentApi implements AgentCalls {
   }
 
   @Override
-  public ApiAnswer call(String verb, Map<String, Object> arguments) {
-    Function<Arguments, ApiAnswer> answer = verbs.get(verb);
+  public ApiAnswer call(String call, Map<String, Object> arguments) {
+    Function<Arguments, ApiAnswer> answer = verbs.get(call);
     if (answer == null) {
-      return CheckedCall.unknown(verb);
+      return CheckedCall.unknown(call);
     }
     try {
       return answer.apply(new Arguments(arguments));
@@ -131,7 +131,8 @@ public final class AgentApi implements AgentCalls {
   /** Computes the hash and reads changed tasks, in as few steps as possible. */
   private void readAll() {
     Function<SwarmNode, Boolean> hash = towardsHash();
-    client.untilTrue(node -> hash.apply(node) && (!info.live() || memory.book().follow(node)));
+    client.untilTrue(
+        node -> hash.apply(node) && (!info.live() || memory.alarmIndex().follow(node)));
   }
 
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
@@ -158,7 +159,7 @@ public final class AgentApi implements AgentCalls {
 
   /** Reads changed tasks in small steps. */
   private void readTasks() {
-    client.untilTrue(node -> node.ledger().listNext() && memory.book().follow(node));
+    client.untilTrue(node -> node.ledger().listNext() && memory.alarmIndex().follow(node));
   }
 
   /** Answers with the list of problems, which on a running node depends on all tasks. */
@@ -245,7 +246,7 @@ public final class AgentApi implements AgentCalls {
   /** Reads the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
     client.untilTrue(node -> node.ledger().listNext());
-    List<TaskPlace> newest =
+    List<TaskSortKey> newest =
         ask(
             node ->
                 node.ledger()
@@ -264,7 +265,7 @@ public final class AgentApi implements AgentCalls {
   }
 
   private ApiAnswer nodeList() {
-    client.untilTrue(memory.book()::follow);
+    client.untilTrue(memory.alarmIndex()::follow);
     return nodes(NodeDocuments::nodes);
   }
 

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.node;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.core.heal.Episode;
@@ -48,7 +48,7 @@ final class HealthReasons {
   void put(Map<String, Object> document) {
     document.put("troubles", troubles().values().stream().map(this::row).toList());
     document.put("faults", node.faults());
-    document.put("week", Words.of(progress.week()));
+    document.put("week", MessageCatalog.of(progress.week()));
   }
 
   /** Returns the unwell readings, and those on which a rule is about to act. */
@@ -97,9 +97,9 @@ final class HealthReasons {
             .with("task", episode.task().map(Object::toString))
             .with("text", ReasonParts.brief(reason));
     ReasonParts.put(rule, reason);
-    return rule.with("tried", progress.tried(episode).stream().map(Words::of).toList())
+    return rule.with("tried", progress.tried(episode).stream().map(MessageCatalog::of).toList())
         .with("often", progress.often(episode).map(ReasonParts::brief))
-        .with("next", Words.of(reason, Words.COMMAND))
-        .withSaid("next", Words.of(reason, "next"));
+        .with("next", MessageCatalog.of(reason, MessageCatalog.COMMAND))
+        .withSaid("next", MessageCatalog.of(reason, "next"));
   }
 }

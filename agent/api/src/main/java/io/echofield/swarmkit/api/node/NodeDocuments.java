@@ -4,9 +4,9 @@ import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Phrase;
 import io.echofield.swarmkit.api.problem.Presence;
@@ -82,7 +82,7 @@ final class NodeDocuments {
     document.put("peers", peerRows());
     document.put("links", withRemoved ? links().rowsWithRemoved() : links().rows());
     document.put("deferred", node.deferred());
-    document.put("speakers", speakers());
+    document.put("speakers", senders());
     document.put("speakers_unreachable", unreachableSpeakers());
     document.put("problems", withCommands(problems));
     return new ApiAnswer(healthy() ? Exit.OK : Exit.DEGRADED, document);
@@ -188,17 +188,17 @@ final class NodeDocuments {
   }
 
   /** Returns the names of the reachable nodes that send messages to people. */
-  List<String> speakers() {
-    return speakers(true);
+  List<String> senders() {
+    return senders(true);
   }
 
   /** Returns the other senders, which still report this node when it is missing. */
   List<String> unreachableSpeakers() {
-    return speakers(false);
+    return senders(false);
   }
 
-  private List<String> speakers(boolean reachable) {
-    return snapshot.book().speakers().stream()
+  private List<String> senders(boolean reachable) {
+    return snapshot.alarmIndex().senders().stream()
         .filter(
             speaker ->
                 snapshot.peers().stream()
@@ -241,7 +241,7 @@ final class NodeDocuments {
     row.put("age_s", 0L);
     row.withSaid("version", node.version());
     node.card(node.self()).ifPresent(card -> putCard(row, card));
-    new Presence(snapshot.book(), nowMillis).put(row, node.self());
+    new Presence(snapshot.alarmIndex(), nowMillis).put(row, node.self());
     return row.with("self", true);
   }
 
@@ -260,14 +260,14 @@ final class NodeDocuments {
     view.via().ifPresent(reporter -> row.put("via", node.nameOf(reporter)));
     snapshot.memory().links().of(view).ifPresent(link -> row.put("link", link.text()));
     view.peer().map(Peer::author).flatMap(node::card).ifPresent(card -> putCard(row, card));
-    new Presence(snapshot.book(), nowMillis).put(row, view);
+    new Presence(snapshot.alarmIndex(), nowMillis).put(row, view);
     return row.with("self", false);
   }
 
   /** A node that does not run receives nothing, so the silence of others says nothing. */
   private String reason(PeerView view) {
     boolean unknown = !info.live() && view.state() == PeerState.SILENT && view.peer().isPresent();
-    return unknown ? Words.of(Phrase.NO_NEWS.reason()) : view.reason();
+    return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();
   }
 
   private void putPeer(Row row, Peer peer) {

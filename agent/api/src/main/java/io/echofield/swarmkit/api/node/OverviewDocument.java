@@ -2,9 +2,9 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Phrase;
 import io.echofield.swarmkit.api.problem.Presence;
@@ -37,7 +37,7 @@ final class OverviewDocument {
     long nowMillis = snapshot.nowMillis();
     NodeDocuments documents = new NodeDocuments(snapshot);
     Map<String, Long> counts = counts(documents.state(), snapshot.peers());
-    Presence presence = new Presence(snapshot.book(), nowMillis);
+    Presence presence = new Presence(snapshot.alarmIndex(), nowMillis);
     List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
     Row document = Documents.of("overview");
     document.put("node", info.node().text());
@@ -67,7 +67,7 @@ final class OverviewDocument {
     }
     document.put("owed", documents.links().pending());
     document.put("pending", documents.links().pending());
-    document.put("speakers", documents.speakers());
+    document.put("speakers", documents.senders());
     document.put("speakers_unreachable", documents.unreachableSpeakers());
     return document;
   }
@@ -77,9 +77,9 @@ final class OverviewDocument {
 
     return new Row()
         .with("code", summary.code().word())
-        .with("needs", needs == 0 ? "" : Words.of(needed))
-        .with("text", Words.of(summary))
-        .with("short_needs", needs == 0 ? "" : Words.of(needed, "short"))
+        .with("needs", needs == 0 ? "" : MessageCatalog.of(needed))
+        .with("text", MessageCatalog.of(summary))
+        .with("short_needs", needs == 0 ? "" : MessageCatalog.of(needed, "short"))
         .with("short_text", ReasonParts.brief(summary));
   }
 

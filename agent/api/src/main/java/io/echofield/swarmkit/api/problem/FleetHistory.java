@@ -51,7 +51,7 @@ public final class FleetHistory {
   public record Kept(SortedMap<String, Spell> spells, SortedMap<Author, LinkName> lastLinks) {}
 
   private final LastLinks links = new LastLinks();
-  private final AlarmIndex book = new AlarmIndex();
+  private final AlarmIndex alarmIndex = new AlarmIndex();
 
   /** Periods of an earlier process that nothing has contradicted yet. */
   private final SortedMap<String, Spell> earlier = new TreeMap<>();
@@ -232,8 +232,8 @@ public final class FleetHistory {
   }
 
   /** Returns which machines are expected to be away, and which problems are acknowledged. */
-  public AlarmIndex book() {
-    return book;
+  public AlarmIndex alarmIndex() {
+    return alarmIndex;
   }
 
   public LastLinks links() {

@@ -81,7 +81,7 @@ final class HealthProblems {
   private Problem atWork(Reason rule) {
     return new Problem(
             ProblemCode.RULE_AT_WORK.reason().with("rule", rule), List.of(snapshot.self()))
-        .advise(Who.NOBODY, rule);
+        .advise(Responsible.NOBODY, rule);
   }
 
   private Optional<Problem> unwell(
@@ -116,7 +116,7 @@ final class HealthProblems {
     boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
     Problem problem = new Problem(reason, List.of(machine));
-    problem.advise(Who.ON_SITE, reason.with("look", look)).state(report.state().word());
+    problem.advise(Responsible.ON_SITE, reason.with("look", look)).state(report.state().word());
     for (Reading reading : bad) {
       problem.about(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
@@ -134,9 +134,9 @@ final class HealthProblems {
     if (repair
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
-      problem.by(Who.NOBODY).state("running");
+      problem.by(Responsible.NOBODY).state("running");
     } else if (reason.is(ProblemCode.DISK_LOW)) {
-      cleaning(machine).ifPresent(clean -> problem.advise(Who.YOU, clean));
+      cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
     }
     takeStalledRepair(machine.id(), bad.stream().findFirst())
         .ifPresentOrElse(
@@ -263,17 +263,18 @@ final class HealthProblems {
     problem.about(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
     if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
       Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
-      problem.advise(Who.YOU, reason(approve, stalled));
+      problem.advise(Responsible.YOU, reason(approve, stalled));
     } else if (stalled.kind() == StalledTask.For.APPROVAL) {
       problem.advise(
-          Who.ON_SITE, reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
+          Responsible.ON_SITE,
+          reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
     }
   }
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
   private Optional<Problem> pause(PeerView view, Reading reading) {
     Problem.Machine machine = snapshot.machine(view);
-    return new PeerPauses(snapshot.book())
+    return new PeerPauses(snapshot.alarmIndex())
         .of(view, reading)
         .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))
         .map(reason -> new Problem(reason, List.of(machine)));

@@ -38,7 +38,7 @@ final class MissingProblems {
 
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
-    this.presence = new Presence(snapshot.book(), snapshot.nowMillis());
+    this.presence = new Presence(snapshot.alarmIndex(), snapshot.nowMillis());
     for (LinkStatus link : snapshot.links()) {
       // A link that was down, also before a restart, is no better because it connects again.
       boolean stillDown =
@@ -103,7 +103,7 @@ final class MissingProblems {
   /** Whether a machine that shut down has an alert, or would have one with a sender here. */
   private boolean staysDown(PeerView view) {
     long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
-    return snapshot.book().isMissed(AlertedMachine.idOf(view))
+    return snapshot.alarmIndex().isMissed(AlertedMachine.idOf(view))
         || (isExpectedBack(view) && downMillis >= snapshot.info().alarms().silentAfterMillis());
   }
 

@@ -33,18 +33,18 @@ public record NodeSnapshot(
   /** Takes a snapshot and records state changes in the fleet history. */
   public static NodeSnapshot of(
       SwarmNode node, AgentInfo info, List<LinkStatus> links, FleetHistory memory, long nowMillis) {
-    boolean unused = memory.book().follow(node);
+    boolean unused = memory.alarmIndex().follow(node);
     List<PeerView> peers = memory.look(node, links, nowMillis);
     return new NodeSnapshot(node, info, links, memory, peers, new NodeNames(node), nowMillis);
   }
 
-  public AlarmIndex book() {
-    return memory.book();
+  public AlarmIndex alarmIndex() {
+    return memory.alarmIndex();
   }
 
   /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
   public Optional<Acknowledgement> known(Problem.Machine machine, String about, HealthState level) {
-    return book().known(node, machine.id(), about, level, nowMillis);
+    return alarmIndex().known(node, machine.id(), about, level, nowMillis);
   }
 
   public Problem.Machine self() {

@@ -90,7 +90,7 @@ final class OwnProblems {
   private Reason pauseOfSwarm() {
     List<String> operators = NodeNames.operators(node).sorted().toList();
     return snapshot
-        .book()
+        .alarmIndex()
         .pauseOfSwarm()
         .filter(pause -> pause.getValue().untilMillis() > 0)
         .map(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
-public record PeerPauses(AlarmIndex book) {
+public record PeerPauses(AlarmIndex alarmIndex) {
   /** A report gives the end of a pause in whole minutes, by another clock. */
   private static final long NEAR_MILLIS = 5 * 60_000;
 
@@ -33,7 +33,7 @@ public record PeerPauses(AlarmIndex book) {
         reading.milli() == 0 ? 0 : view.reportedWallMillis() + reading.milli() / 1_000 * 60_000;
     Optional<Announcement> said =
         view.author()
-            .flatMap(book::pause)
+            .flatMap(alarmIndex::pause)
             .filter(each -> whole && Math.abs(each.untilMillis() - end) < NEAR_MILLIS);
     return Optional.of(
         ReadingReasons.pause(

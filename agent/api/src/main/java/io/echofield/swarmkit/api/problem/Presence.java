@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Tells which machines are expected to be away. Called on the node's thread. */
-public record Presence(AlarmIndex book, long nowMillis) {
+public record Presence(AlarmIndex alarmIndex, long nowMillis) {
   /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 
@@ -24,7 +24,7 @@ public record Presence(AlarmIndex book, long nowMillis) {
   private static final int NAMED_MAX = 3;
 
   private OptionalLong awayUntil(Author machine) {
-    return book.away(machine).stream()
+    return alarmIndex.away(machine).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until > nowMillis)
         .findFirst();
@@ -36,7 +36,7 @@ public record Presence(AlarmIndex book, long nowMillis) {
    */
   OptionalLong lateSince(PeerView view) {
     long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
-    return view.author().filter(any -> !view.state().isThere()).flatMap(book::away).stream()
+    return view.author().filter(any -> !view.state().isThere()).flatMap(alarmIndex::away).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until <= nowMillis && until > heard)
         .findFirst();
@@ -45,10 +45,12 @@ public record Presence(AlarmIndex book, long nowMillis) {
   /** Returns whether a machine is missing and nobody needs to look for it. */
   public boolean isAway(PeerView view) {
     boolean longGone =
-        view.peer().filter(peer -> !book.isMissed(peer.author())).isPresent()
+        view.peer().filter(peer -> !alarmIndex.isMissed(peer.author())).isPresent()
             && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
     boolean expected =
-        view.author().filter(id -> awayUntil(id).isPresent() || book.comesAndGoes(id)).isPresent();
+        view.author()
+            .filter(id -> awayUntil(id).isPresent() || alarmIndex.comesAndGoes(id))
+            .isPresent();
     return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);
   }
 
@@ -61,7 +63,7 @@ public record Presence(AlarmIndex book, long nowMillis) {
   /** Adds {@code away_until} and {@code comes_and_goes} to a machine's row, each if it is so. */
   public void put(Map<String, Object> row, Author machine) {
     awayUntil(machine).ifPresent(until -> row.put("away_until", Documents.time(until)));
-    if (book.comesAndGoes(machine)) {
+    if (alarmIndex.comesAndGoes(machine)) {
       row.put("comes_and_goes", true);
     }
   }
@@ -94,6 +96,6 @@ public record Presence(AlarmIndex book, long nowMillis) {
     }
     return new Row()
         .with("nodes", away.stream().map(PeerView::label).toList())
-        .with("text", said.stream().map(Words::of).collect(Collectors.joining(" ")));
+        .with("text", said.stream().map(MessageCatalog::of).collect(Collectors.joining(" ")));
   }
 }

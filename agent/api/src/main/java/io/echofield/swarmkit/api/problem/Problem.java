@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
@@ -48,7 +48,7 @@ public final class Problem {
   private final List<Reason> details = new ArrayList<>();
   private List<Problem> parts = List.of();
   private Reason advice;
-  private Who who;
+  private Responsible who;
   private String state;
   private String stuck;
   private long sinceMillis;
@@ -98,13 +98,13 @@ public final class Problem {
   }
 
   /** Replaces the next step and the command. */
-  Problem advise(Who actor, Reason step) {
+  Problem advise(Responsible actor, Reason step) {
     who = actor;
     advice = step;
     return this;
   }
 
-  Problem by(Who actor) {
+  Problem by(Responsible actor) {
     who = actor;
     return this;
   }
@@ -150,11 +150,11 @@ public final class Problem {
   }
 
   public boolean needsPerson() {
-    return who() != Who.NOBODY;
+    return who() != Responsible.NOBODY;
   }
 
-  public Who who() {
-    return isKnown() ? Who.NOBODY : who;
+  public Responsible who() {
+    return isKnown() ? Responsible.NOBODY : who;
   }
 
   public String state() {
@@ -187,17 +187,20 @@ public final class Problem {
       row.put("since", Documents.time(sinceMillis));
       Documents.putAge(row, "age_s", sinceMillis, nowMillis);
     }
-    row.put("fields", Words.fields(reason));
+    row.put("fields", MessageCatalog.fields(reason));
     row.put("details", details.stream().map(detail -> detail.code().word()).toList());
-    row.put("what", Words.of(reason));
+    row.put("what", MessageCatalog.of(reason));
     String why =
-        Stream.concat(Stream.of(Words.of(reason, "why")), details.stream().map(Words::of))
+        Stream.concat(
+                Stream.of(MessageCatalog.of(reason, "why")),
+                details.stream().map(MessageCatalog::of))
             .collect(Collectors.joining(" "));
     row.withSaid("why", why.strip());
-    boolean heals = who == Who.NOBODY && ((ProblemCode) reason.code()).who != Who.NOBODY;
+    boolean heals =
+        who == Responsible.NOBODY && ((ProblemCode) reason.code()).who != Responsible.NOBODY;
     if (!heals) {
       ReasonParts.put(row, "next", advice);
-      ReasonParts.put(row, Words.COMMAND, advice);
+      ReasonParts.put(row, MessageCatalog.COMMAND, advice);
       row.withSaid("type_on", advice.text("type_on"));
     }
     row.put("by_itself", !needsPerson());
@@ -205,8 +208,8 @@ public final class Problem {
     if (needsPerson()) {
       row.put("ack", "echofield ack " + machines.get(0).typed() + " " + about());
     }
-    known.ifPresent(said -> row.put("known_until", Words.fields(said).get("until")));
-    known.ifPresent(said -> row.put("known", Words.of(said)));
+    known.ifPresent(said -> row.put("known_until", MessageCatalog.fields(said).get("until")));
+    known.ifPresent(said -> row.put("known", MessageCatalog.of(said)));
     return row;
   }
 }

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.api.problem;
 
-import static io.echofield.swarmkit.api.problem.Who.NOBODY;
-import static io.echofield.swarmkit.api.problem.Who.ON_SITE;
-import static io.echofield.swarmkit.api.problem.Who.OPERATOR;
-import static io.echofield.swarmkit.api.problem.Who.YOU;
+import static io.echofield.swarmkit.api.problem.Responsible.NOBODY;
+import static io.echofield.swarmkit.api.problem.Responsible.ON_SITE;
+import static io.echofield.swarmkit.api.problem.Responsible.OPERATOR;
+import static io.echofield.swarmkit.api.problem.Responsible.YOU;
 
 import io.echofield.swarmkit.core.text.Reason;
 
@@ -92,14 +92,14 @@ public enum ProblemCode implements Reason.Code {
   FRAMES_OF_REMOVED(NOBODY, "degraded"),
   FRAMES_REFUSED(NOBODY, "degraded");
 
-  final Who who;
+  final Responsible who;
   final String state;
 
-  ProblemCode(Who who) {
+  ProblemCode(Responsible who) {
     this(who, who == NOBODY ? "running" : "degraded");
   }
 
-  ProblemCode(Who who, String state) {
+  ProblemCode(Responsible who, String state) {
     this.who = who;
     this.state = state;
   }

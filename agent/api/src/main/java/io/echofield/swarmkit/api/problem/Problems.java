@@ -64,8 +64,10 @@ public final class Problems {
     }
     boolean isHere = problem.machines.equals(List.of(snapshot.self()));
     boolean operates = snapshot.node().ledger().operator(snapshot.node().self());
-    if (problem.who() == Who.ON_SITE ? isHere : problem.who() == Who.OPERATOR && operates) {
-      problem.by(Who.YOU);
+    if (problem.who() == Responsible.ON_SITE
+        ? isHere
+        : problem.who() == Responsible.OPERATOR && operates) {
+      problem.by(Responsible.YOU);
     }
     if (problem.needsPerson()) {
       known(problem, snapshot)

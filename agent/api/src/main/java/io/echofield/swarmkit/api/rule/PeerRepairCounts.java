@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api.rule;
 
-import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -76,7 +76,7 @@ public final class PeerRepairCounts {
           if (cure.reading().equals(reading) && count.helped() > 0 && lines.size() < LINES_MAX) {
             Reason helped = RuleReasons.helped(cure.action(), count.helped(), count.tried());
             Reason last = RuleReasons.last(helped, count.lastMillis(), nowMillis);
-            lines.add(Words.of(last.with("node", node.nameOf(cure.node())), "elsewhere"));
+            lines.add(MessageCatalog.of(last.with("node", node.nameOf(cure.node())), "elsewhere"));
           }
         });
     return lines;

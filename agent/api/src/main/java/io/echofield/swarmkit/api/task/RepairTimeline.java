@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.core.heal.Episode;
@@ -54,7 +54,8 @@ final class RepairTimeline {
     document.put("fired", note.seen());
     document.put("attempts", attempts(reason));
     Reason fired = RuleCode.RULE_FIRED.reason().with("node", node.nameOf(task.creator()));
-    document.put("why", Words.of(fired.with("when", note.condition()).with("seen", note.seen())));
+    document.put(
+        "why", MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen())));
     ReasonParts.put(document, "now", reason);
     if (episode.isPresent()
         && task.status() != TaskStatus.DONE
@@ -62,7 +63,7 @@ final class RepairTimeline {
       Reason ofRule = new RuleReasons(node, nowMillis).of(episode.get());
       document.put("now", ReasonParts.brief(ofRule));
       document.put("now_code", ofRule.code().word());
-      document.put("now_fields", Words.fields(ofRule));
+      document.put("now_fields", MessageCatalog.fields(ofRule));
       ReasonParts.put(document, "next", ofRule);
     }
   }
@@ -120,7 +121,7 @@ final class RepairTimeline {
   /** Returns the outcome of an attempt that did not fail. */
   private String outcome(boolean newest, Reason reason) {
     if (newest && (reason.is(TaskCode.TASK_HELPED) || reason.is(TaskCode.TASK_HELPED_BRIEFLY))) {
-      return Words.of(reason, "now");
+      return MessageCatalog.of(reason, "now");
     }
     boolean isNamed = task.status() == TaskStatus.DONE || task.status() == TaskStatus.RUNNING;
     return newest && isNamed ? task.status().word() : "ended";

@@ -15,7 +15,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -42,13 +42,13 @@ public final class TaskCalls {
   private final NodeClient client;
   private final AgentInfo info;
   private final KnownActions actions;
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
   private final TaskSearch search;
   private final TaskRequests requests;
 
   /** {@code actions}: those of this node. */
-  public TaskCalls(NodeClient client, AgentInfo info, KnownActions actions, AlarmIndex book) {
-    this.book = book;
+  public TaskCalls(NodeClient client, AgentInfo info, KnownActions actions, AlarmIndex alarmIndex) {
+    this.alarmIndex = alarmIndex;
     this.client = client;
     this.info = info;
     this.actions = actions;
@@ -176,7 +176,7 @@ public final class TaskCalls {
     TaskFilter filter =
         new TaskFilter(
             status, action, arguments.optionalText("node").map(this::nodeKeys), internal);
-    Optional<TaskPlace> after =
+    Optional<TaskSortKey> after =
         arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
     TaskSearch.Found found =
         arguments
@@ -191,12 +191,12 @@ public final class TaskCalls {
         .with(
             "counts", client.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis())))
         .with("tasks", tasks)
-        .with("next", found.next().map(TaskPlace::toString))
+        .with("next", found.next().map(TaskSortKey::toString))
         .ok();
   }
 
-  private TaskSearch.Found page(TaskFilter filter, Optional<TaskPlace> after, int limit) {
-    List<TaskPlace> page = client.ask(node -> node.ledger().page(filter, after, limit + 1));
+  private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
+    List<TaskSortKey> page = client.ask(node -> node.ledger().page(filter, after, limit + 1));
     return page.size() > limit
         ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
         : new TaskSearch.Found(page, Optional.empty());
@@ -221,8 +221,8 @@ public final class TaskCalls {
   }
 
   /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
-  private static TaskPlace place(String text, SwarmNode node) {
-    return TaskPlace.parse(text)
+  private static TaskSortKey place(String text, SwarmNode node) {
+    return TaskSortKey.parse(text)
         .or(() -> node.ledger().place(new Lookup(node).task(text).id().key()))
         .orElseThrow(
             () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
@@ -252,9 +252,9 @@ public final class TaskCalls {
   }
 
   /** Runs a command for one task. */
-  private ApiAnswer ofTask(Arguments arguments, String verb, Function<TaskKey, Command> command) {
+  private ApiAnswer ofTask(Arguments arguments, String call, Function<TaskKey, Command> command) {
     TaskKey task = client.ask(node -> new Lookup(node).task(arguments.text("id")).id().key());
-    return client.command(command.apply(task), verb);
+    return client.command(command.apply(task), call);
   }
 
   /** Answers with a document about one task. */
@@ -264,7 +264,7 @@ public final class TaskCalls {
   }
 
   private TaskDocuments documentsOf(SwarmNode node) {
-    boolean unused = book.follow(node); // a pause is shown without its note until then
-    return new TaskDocuments(node, book, System.currentTimeMillis());
+    boolean unused = alarmIndex.follow(node); // a pause is shown without its note until then
+    return new TaskDocuments(node, alarmIndex, System.currentTimeMillis());
   }
 }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -46,7 +46,7 @@ public final class TaskCounts {
     counts.put("given_up", node.ledger().givenUpTasks());
     List<TaskView> newest =
         node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
-            .filter(TaskPlace::unsettled)
+            .filter(TaskSortKey::unsettled)
             .flatMap(place -> node.ledger().task(place.task()).stream())
             .filter(task -> UNDER_WAY.contains(task.status()))
             .filter(task -> internal || !InternalTasks.has(task))

@@ -1,16 +1,16 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
@@ -38,19 +38,19 @@ public final class TaskDocuments {
   private final long nowMillis;
   private final EntryDocuments entries;
 
-  public TaskDocuments(SwarmNode node, AlarmIndex book, long nowMillis) {
+  public TaskDocuments(SwarmNode node, AlarmIndex alarmIndex, long nowMillis) {
     this.node = node;
     this.names = new NodeNames(node);
     this.order = new TaskOrder(node, nowMillis);
-    this.reasons = new TaskReasons(node, book, names, nowMillis);
+    this.reasons = new TaskReasons(node, alarmIndex, names, nowMillis);
     this.nowMillis = nowMillis;
     this.entries = new EntryDocuments(node, names);
   }
 
   /** Returns rows for the tasks at these places, without those that no longer match the filter. */
-  List<Object> rows(List<TaskPlace> places, TaskFilter filter) {
+  List<Object> rows(List<TaskSortKey> places, TaskFilter filter) {
     List<Object> rows = new ArrayList<>();
-    for (TaskPlace place : places) {
+    for (TaskSortKey place : places) {
       node.ledger()
           .task(place.task())
           .filter(filter::fits)
@@ -127,7 +127,9 @@ public final class TaskDocuments {
     document.put("status", task.status().word());
     document.put("expired", order.expired(task));
     document.put(
-        "why", Words.of(reason) + doubleRun(task).map(Words::of).map(" "::concat).orElse(""));
+        "why",
+        MessageCatalog.of(reason)
+            + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse(""));
     ReasonParts.put(document, reason);
     document.put("added", new TaskSentences(names).next(task.create()));
     Documents.putSince(document, task.updated().wallMillis());
@@ -137,7 +139,8 @@ public final class TaskDocuments {
       document.put("lease_until", Documents.time(lease.get().untilWallMillis()));
       document.put("lease_lost", lease.get().lost());
     }
-    node.waitingFor(task.id().key()).ifPresent(here -> document.put("here", Words.of(here)));
+    node.waitingFor(task.id().key())
+        .ifPresent(here -> document.put("here", MessageCatalog.of(here)));
     String next = ReasonParts.next(reason);
     document.put("next", next.isEmpty() ? "nothing" : next);
     document.put("nothing_to_do", next.isEmpty());

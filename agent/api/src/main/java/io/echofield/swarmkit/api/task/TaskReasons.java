@@ -39,8 +39,8 @@ final class TaskReasons {
   private final PeerPauses pauses;
   private final boolean isLinked;
 
-  TaskReasons(SwarmNode node, AlarmIndex book, NodeNames names, long nowMillis) {
-    this.pauses = new PeerPauses(book);
+  TaskReasons(SwarmNode node, AlarmIndex alarmIndex, NodeNames names, long nowMillis) {
+    this.pauses = new PeerPauses(alarmIndex);
     this.node = node;
     this.names = names;
     this.nowMillis = nowMillis;

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.SearchTerms;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
-import io.echofield.swarmkit.core.ledger.TaskWords;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds tasks by {@link TaskWords}. Any thread but the node's own. */
+/** Finds tasks by {@link SearchTerms}. Any thread but the node's own. */
 final class TaskSearch {
   /** Tasks that one call reads; a further call continues from there. */
   static final int READ_MAX = 20_000;
@@ -33,18 +33,18 @@ final class TaskSearch {
    * @param places in the order of lists
    * @param next where to continue; empty if nothing is left
    */
-  record Found(List<TaskPlace> places, Optional<TaskPlace> next) {}
+  record Found(List<TaskSortKey> places, Optional<TaskSortKey> next) {}
 
-  Found find(String text, TaskFilter filter, Optional<TaskPlace> after, int max) {
-    TaskWords words = client.ask(node -> TaskWords.of(text, word -> named(node, word)));
-    List<TaskPlace> found = new ArrayList<>();
-    Optional<TaskPlace> last = after;
+  Found find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
+    SearchTerms words = client.ask(node -> SearchTerms.of(text, word -> named(node, word)));
+    List<TaskSortKey> found = new ArrayList<>();
+    Optional<TaskSortKey> last = after;
     for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
-      Optional<TaskPlace> from = last;
-      List<TaskPlace> page =
+      Optional<TaskSortKey> from = last;
+      List<TaskSortKey> page =
           client.ask(node -> node.ledger().search(filter, words, from, PAGE_TASKS));
       for (int at = 0; at < page.size() && found.size() <= max; at += NodeClient.SLICE_TASKS) {
-        List<TaskPlace> slice =
+        List<TaskSortKey> slice =
             page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));
         found.addAll(client.ask(node -> having(words, slice, node)));
       }
@@ -58,7 +58,8 @@ final class TaskSearch {
     return new Found(found, last);
   }
 
-  private static List<TaskPlace> having(TaskWords words, List<TaskPlace> places, SwarmNode node) {
+  private static List<TaskSortKey> having(
+      SearchTerms words, List<TaskSortKey> places, SwarmNode node) {
     return places.stream()
         .filter(place -> node.ledger().task(place.task()).filter(words::areIn).isPresent())
         .toList();

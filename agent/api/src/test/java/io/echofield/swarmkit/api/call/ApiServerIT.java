@@ -40,7 +40,7 @@ class ApiServerIT {
     private final Thread closer = new Thread(() -> server.join().close(), "closer");
 
     @Override
-    public ApiAnswer call(String verb, Map<String, Object> arguments) {
+    public ApiAnswer call(String call, Map<String, Object> arguments) {
       closer.start();
       await().until(() -> WAITS_OR_ENDED.contains(closer.getState()));
       return new ApiAnswer(Exit.OK, Map.of("stopping", true));
@@ -59,8 +59,8 @@ class ApiServerIT {
     AgentCalls agent =
         new AgentCalls() {
           @Override
-          public ApiAnswer call(String verb, Map<String, Object> arguments) {
-            return new ApiAnswer(Exit.OK, Map.of("verb", verb));
+          public ApiAnswer call(String call, Map<String, Object> arguments) {
+            return new ApiAnswer(Exit.OK, Map.of("verb", call));
           }
 
           @Override

@@ -27,11 +27,11 @@ class CheckedCallTest {
 
   @ParameterizedTest
   @MethodSource("calls")
-  void everyArgumentHasABoundWhateverItsType(String verb) {
-    for (Argument argument : CallSignature.named(verb).orElseThrow().arguments()) {
+  void everyArgumentHasABoundWhateverItsType(String call) {
+    for (Argument argument : CallSignature.named(call).orElseThrow().arguments()) {
       String text = "x".repeat(argument.charactersMax() + 1);
       for (Object value : List.of(text, List.of(text), Map.of(text, "x"))) {
-        ApiAnswer answer = call(verb, Map.of(argument.name(), value));
+        ApiAnswer answer = call(call, Map.of(argument.name(), value));
 
         assertThat(answer.exit()).isEqualTo(Exit.USAGE);
         assertThat(answer.text("error")).contains(argument.name()).hasSizeLessThan(100);
@@ -42,20 +42,20 @@ class CheckedCallTest {
 
   @ParameterizedTest
   @MethodSource("calls")
-  void everyCallNamesAnUnknownArgumentAndDoesNotGetIt(String verb) {
-    assertThat(call(verb, Map.of("colour", "red")).document())
+  void everyCallNamesAnUnknownArgumentAndDoesNotGetIt(String call) {
+    assertThat(call(call, Map.of("colour", "red")).document())
         .containsEntry("ignored_arguments", List.of("colour"));
     assertThat(passed).containsExactly(Map.of());
   }
 
   @ParameterizedTest
   @MethodSource("calls")
-  void aCallThatIsNotRepeatableKnowsThatItChangesSomething(String verb) {
+  void aCallThatIsNotRepeatableKnowsThatItChangesSomething(String call) {
     boolean reads =
-        RepeatableCalls.contains(verb, Map.of())
-            || List.of("config.shared", "join.progress").contains(verb);
+        IdempotentCalls.contains(call, Map.of())
+            || List.of("config.shared", "join.progress").contains(call);
 
-    assertThat(reads || call(verb, Map.of("dry_run", true)).document().containsKey("dry_run"))
+    assertThat(reads || call(call, Map.of("dry_run", true)).document().containsKey("dry_run"))
         .isTrue();
   }
 
@@ -104,14 +104,14 @@ class CheckedCallTest {
     assertThat(call("task.list", Map.of("limit", Double.NaN)).exit()).isEqualTo(Exit.USAGE);
   }
 
-  private ApiAnswer call(String verb, Map<String, Object> given) {
+  private ApiAnswer call(String call, Map<String, Object> given) {
     return CheckedCall.answer(
-        verb,
+        call,
         given,
         new NodeId("base"),
         (form, arguments, dryRun) -> {
           passed.add(arguments);
-          return Documents.of(verb).ok();
+          return Documents.of(call).ok();
         });
   }
 }

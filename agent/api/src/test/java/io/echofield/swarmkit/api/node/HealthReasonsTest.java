@@ -2,8 +2,8 @@ package io.echofield.swarmkit.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.api.rule.RuleReasons;
@@ -105,7 +105,7 @@ class HealthReasonsTest {
     swarm.run(10 * MINUTE);
     assertThat(why())
         .containsEntry("troubles", List.of())
-        .containsEntry("week", Words.of(RuleCode.WEEK_WITHOUT_REPAIRS.reason()));
+        .containsEntry("week", MessageCatalog.of(RuleCode.WEEK_WITHOUT_REPAIRS.reason()));
     here.up = false;
     swarm.run(10 * MINUTE);
     assertThat(why()).containsEntry("troubles", List.of());
@@ -184,7 +184,7 @@ class HealthReasonsTest {
         .containsEntry("code", "task-helped")
         .containsEntry(
             "now",
-            Words.of(
+            MessageCatalog.of(
                 TaskCode.TASK_HELPED.reason().with("seen", "web_up 1").with("node", "node-0"),
                 "now"))
         .containsEntry("next", "nothing");

@@ -3,12 +3,13 @@ package io.echofield.swarmkit.api.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import org.junit.jupiter.api.Test;
 
 final class LinkDocumentsTest {
-  private final LinkBoard board = new LinkBoard(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
+  private final LinkStatusRecorder board =
+      new LinkStatusRecorder(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
 
   @Test
   void theLimitsOfALinkAreKnownOnceItWasUp() {

@@ -18,8 +18,8 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +88,8 @@ class MetricsTest {
 
   @Test
   void aLinkReportsItsStateAndTraffic() {
-    LinkBoard mast = new LinkBoard(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
+    LinkStatusRecorder mast =
+        new LinkStatusRecorder(new LinkName("mast"), "mqtt", "mqtt://mast:1883");
     mast.enter(LinkStatus.State.UP, "", "");
     mast.sent(100);
     mast.sent(20);

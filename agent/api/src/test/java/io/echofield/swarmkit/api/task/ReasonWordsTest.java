@@ -2,8 +2,8 @@ package io.echofield.swarmkit.api.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -23,7 +23,7 @@ class ReasonWordsTest {
   @Test
   void eachCodeHasATextAndEachKeyHasACode() throws IOException {
     Properties words = new Properties();
-    try (InputStream in = Words.class.getResourceAsStream("reasons.properties")) {
+    try (InputStream in = MessageCatalog.class.getResourceAsStream("reasons.properties")) {
       words.load(in);
     }
     List<String> codes =

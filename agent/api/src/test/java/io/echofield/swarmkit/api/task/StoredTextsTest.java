@@ -2,8 +2,8 @@ package io.echofield.swarmkit.api.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -52,9 +52,9 @@ class StoredTextsTest {
             .with("text", stored)
             .with("attempts", 1L)
             .with("attempts_max", 1L);
-    assertThat(Words.of(failed)).contains("it did not help: nginx is down");
-    assertThat(Words.fields(failed)).containsEntry("text", stored);
-    assertThat(Words.of(TaskCode.TASK_HELPED.reason().with("seen", "nginx_up 1"), "now"))
+    assertThat(MessageCatalog.of(failed)).contains("it did not help: nginx is down");
+    assertThat(MessageCatalog.fields(failed)).containsEntry("text", stored);
+    assertThat(MessageCatalog.of(TaskCode.TASK_HELPED.reason().with("seen", "nginx_up 1"), "now"))
         .isEqualTo("it helped: nginx is up");
   }
 

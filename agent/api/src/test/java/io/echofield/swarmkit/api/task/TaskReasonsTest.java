@@ -14,7 +14,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -70,11 +70,11 @@ class TaskReasonsTest {
   }
 
   private TaskDocuments documents(VirtualNode node) {
-    AlarmIndex book = new AlarmIndex();
-    while (!node.core().ledger().listNext() || !book.follow(node.core())) {
+    AlarmIndex alarmIndex = new AlarmIndex();
+    while (!node.core().ledger().listNext() || !alarmIndex.follow(node.core())) {
       // continues
     }
-    return new TaskDocuments(node.core(), book, nowMillis());
+    return new TaskDocuments(node.core(), alarmIndex, nowMillis());
   }
 
   private Map<String, Object> why(VirtualNode node, TaskId task) {
@@ -87,7 +87,7 @@ class TaskReasonsTest {
     while (!node.core().ledger().listNext()) {
       // continues
     }
-    TaskPlace place = node.core().ledger().place(task.key()).orElseThrow();
+    TaskSortKey place = node.core().ledger().place(task.key()).orElseThrow();
     return (Map<String, Object>) documents(node).rows(List.of(place), TaskFilter.ALL).get(0);
   }
 

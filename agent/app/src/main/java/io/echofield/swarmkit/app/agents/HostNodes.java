@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.agents;
 
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.ledger.ContinuityText;
-import io.echofield.swarmkit.app.ledger.MachineMarks;
+import io.echofield.swarmkit.app.ledger.MachineIdentity;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record HostNodes(Optional<Path> own, List<String> others) {
   /** Searches the data folders of all nodes of a user. */
-  public static HostNodes in(Path parent, MachineMarks machine) {
+  public static HostNodes in(Path parent, MachineIdentity machine) {
     if (!Files.isDirectory(parent)) {
       return new HostNodes(Optional.empty(), List.of());
     }
@@ -47,7 +47,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
    * Returns the last name of the node in a folder. Empty if it is unknown, or the name of another
    * host: a clone must get its own name.
    */
-  public static Optional<NodeId> nameIn(Path folder, MachineMarks machine) {
+  public static Optional<NodeId> nameIn(Path folder, MachineIdentity machine) {
     return text(folder)
         .filter(text -> !isHostName(text) || !machine.differ(text.machine()))
         .flatMap(ContinuityText::node);
@@ -58,7 +58,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
   }
 
   /** Earlier versions did not store the host's name, so their nodes may belong to any host. */
-  private static boolean isOf(ContinuityText text, MachineMarks machine) {
+  private static boolean isOf(ContinuityText text, MachineIdentity machine) {
     return text.host().isPresent() && machine.isSameHardware(text.machine());
   }
 

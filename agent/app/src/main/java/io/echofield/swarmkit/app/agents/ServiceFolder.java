@@ -60,13 +60,14 @@ public final class ServiceFolder {
    *
    * @return empty if this user may, or there is no such folder
    */
-  public Optional<ClosedService> closed() {
+  public Optional<InaccessibleService> closed() {
     if (!Files.isDirectory(folder) || Files.isReadable(folder)) {
       return Optional.empty();
     }
     try {
       PosixFileAttributes rights = Files.readAttributes(folder, PosixFileAttributes.class);
-      return Optional.of(new ClosedService(rights.owner().getName(), rights.group().getName()));
+      return Optional.of(
+          new InaccessibleService(rights.owner().getName(), rights.group().getName()));
     } catch (IOException e) {
       return Optional.empty(); // just gone
     }

@@ -21,7 +21,7 @@ import io.echofield.swarmkit.app.membership.calls.SwarmJoin;
 import io.echofield.swarmkit.app.membership.calls.SwarmLeave;
 import io.echofield.swarmkit.app.membership.calls.SwarmMembership;
 import io.echofield.swarmkit.app.membership.calls.SwarmRecovery;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.app.shared.ShareCalls;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.security.KeyException;
@@ -107,22 +107,22 @@ public final class CallRouter implements AgentCalls {
   }
 
   @Override
-  public ApiAnswer call(String verb, Map<String, Object> arguments) {
+  public ApiAnswer call(String call, Map<String, Object> arguments) {
     return CheckedCall.answer(
-        verb,
+        call,
         arguments,
         agent.name(),
-        (form, checked, dryRun) -> dryRun ? dryRun(form, checked) : route(verb, checked));
+        (form, checked, dryRun) -> dryRun ? dryRun(form, checked) : route(call, checked));
   }
 
   /** Says what a call would do, and checks as much of it as can be checked without a change. */
   private ApiAnswer dryRun(CallSignature form, Map<String, Object> arguments) {
-    String verb = form.name();
+    String call = form.name();
     Row would = Documents.of("dry-run").with("would", form.deed());
-    return switch (verb) {
+    return switch (call) {
       case "task.add" -> route("task.check", arguments);
-      case "config.share" -> route(verb, with(arguments, "check"));
-      case "swarm.create", "swarm.leave" -> route(verb, with(arguments, "dry_run"));
+      case "config.share" -> route(call, with(arguments, "check"));
+      case "swarm.create", "swarm.leave" -> route(call, with(arguments, "dry_run"));
       case "task.approve", "task.cancel", "task.reopen", "task.retry" -> {
         ApiAnswer shown = route("task.show", arguments);
         yield shown.isError()
@@ -142,29 +142,29 @@ public final class CallRouter implements AgentCalls {
     return more;
   }
 
-  private ApiAnswer route(String verb, Map<String, Object> arguments) {
-    if (BRIEF.contains(verb) || !(verbs.containsKey(verb) || verb.startsWith("sync."))) {
-      return gate.pass(() -> answer(verb, arguments));
+  private ApiAnswer route(String call, Map<String, Object> arguments) {
+    if (BRIEF.contains(call) || !(verbs.containsKey(call) || call.startsWith("sync."))) {
+      return gate.pass(() -> answer(call, arguments));
     }
     // The others may restart the node or take long, so they only wait for a restart to end.
-    ApiAnswer waited = gate.pass(() -> Documents.of(verb).ok());
-    return waited.isError() ? waited : answer(verb, arguments);
+    ApiAnswer waited = gate.pass(() -> Documents.of(call).ok());
+    return waited.isError() ? waited : answer(call, arguments);
   }
 
-  private ApiAnswer answer(String verb, Map<String, Object> arguments) {
-    Verb own = verbs.get(verb);
-    if (own == null && verb.startsWith("sync.")) {
-      return agent.node().carry().call(verb, arguments);
+  private ApiAnswer answer(String call, Map<String, Object> arguments) {
+    Verb own = verbs.get(call);
+    if (own == null && call.startsWith("sync.")) {
+      return agent.node().carry().call(call, arguments);
     } else if (own == null) {
-      Optional<ApiAnswer> refusal = routing.refusal(verb);
+      Optional<ApiAnswer> refusal = routing.refusal(call);
       ApiAnswer answer =
-          refusal.orElseGet(() -> agent.node().api().call(verb, routing.resolved(verb, arguments)));
+          refusal.orElseGet(() -> agent.node().api().call(call, routing.resolved(call, arguments)));
       if (answer.isError()) {
         return answer;
-      } else if (verb.equals("why.health")) {
+      } else if (call.equals("why.health")) {
         return new ApiAnswer(answer.exit(), history.withSince(answer));
       }
-      return switch (verb) {
+      return switch (call) {
         case "status" -> withSwarm(answer);
         case "overview" -> withSettings(answer);
         case "ack" -> forThisNode(answer);
@@ -190,7 +190,8 @@ public final class CallRouter implements AgentCalls {
     int limit = (int) arguments.number("limit", EVENTS_MAX, 1, EVENTS_MAX);
     return Documents.of("log.list")
         .with(
-            "events", agent.node().events().map(book -> book.rows(after, limit)).orElse(List.of()));
+            "events",
+            agent.node().events().map(logger -> logger.rows(after, limit)).orElse(List.of()));
   }
 
   /** Returns the settings of this process, even if its file has changed since. */
@@ -211,7 +212,7 @@ public final class CallRouter implements AgentCalls {
   private Map<String, Object> removeLink(Arguments arguments) throws AgentException {
     String name = arguments.text("name");
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    KeptSettings rest = KeptSettings.read(folders).without(agent.configured(), name);
+    StoredSettings rest = StoredSettings.read(folders).without(agent.configured(), name);
     agent.change(
         agent.node(),
         () -> {
@@ -282,7 +283,7 @@ public final class CallRouter implements AgentCalls {
     document.put("interval_s", Math.max(1, node.settings().syncIntervalMillis() / 1_000));
     document.put("max_age_s", node.settings().maxAgeMillis() / 1_000);
     node.closed().ifPresent(swarm -> document.put("title", swarm.title()));
-    node.events().ifPresent(book -> document.put("repairs", book.repairs()));
+    node.events().ifPresent(logger -> document.put("repairs", logger.repairs()));
     NoticeCalls.put(node, overview, document);
     return forThisNode(new ApiAnswer(overview.exit(), document));
   }

@@ -45,11 +45,11 @@ final class HistoryCalls {
       throw new AgentException(
           Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE");
     }
-    Optional<OtherHistory> other = OtherHistory.find(node, arguments.optionalText("node"));
+    Optional<PeerHistoryView> other = PeerHistoryView.find(node, arguments.optionalText("node"));
     long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
     long seconds = arguments.number("since_s", usual / 1_000, 1, YEAR_SECONDS);
     Map<String, Object> document = Documents.of("health.history");
-    document.put("node", other.map(OtherHistory::name).orElse(node.settings().nodeId().text()));
+    document.put("node", other.map(PeerHistoryView::name).orElse(node.settings().nodeId().text()));
     document.put("since_s", seconds);
     long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
     HistoryReport report =

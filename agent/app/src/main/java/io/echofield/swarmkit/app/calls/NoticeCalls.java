@@ -48,7 +48,7 @@ final class NoticeCalls {
         .with("destinations", rows)
         .with("alive", alive)
         .with("waiting", NoticeReport.waiting(rows))
-        .with("speakers", speakers(overview))
+        .with("speakers", senders(overview))
         .with("speakers_unreachable", unreachable(overview))
         .withSaid("command", node.notices().isPresent() ? "" : "echofield agent run")
         .with("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
@@ -88,16 +88,16 @@ final class NoticeCalls {
   static void put(AgentNode node, ApiAnswer answer, Map<String, Object> document) {
     List<Map<String, Object>> rows = dispatcher(node).rows();
 
-    List<String> speakers = speakers(answer).isEmpty() ? unreachable(answer) : speakers(answer);
-    Row notices = new Row().with("text", NoticeReport.text(rows, speakers));
-    if (rows.isEmpty() && speakers.isEmpty()) {
+    List<String> senders = senders(answer).isEmpty() ? unreachable(answer) : senders(answer);
+    Row notices = new Row().with("text", NoticeReport.text(rows, senders));
+    if (rows.isEmpty() && senders.isEmpty()) {
       notices.put("next", "echofield notices");
     }
     notices.put("to", rows.stream().map(row -> row.get("to")).toList());
     document.put("notices", notices.with("waiting", NoticeReport.waiting(rows)));
   }
 
-  private static List<String> speakers(ApiAnswer answer) {
+  private static List<String> senders(ApiAnswer answer) {
     return new Arguments(answer.document()).list("speakers");
   }
 

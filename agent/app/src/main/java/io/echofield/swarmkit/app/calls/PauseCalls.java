@@ -38,7 +38,7 @@ final class PauseCalls {
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.
    */
-  Map<String, Object> ofSwarm(String verb, boolean paused, Arguments arguments)
+  Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments)
       throws AgentException, KeyException, IOException {
     AgentNode node = agent.node();
     if (node.closed().isEmpty()) {
@@ -61,7 +61,7 @@ final class PauseCalls {
     if (paused) {
       announce(node, Announcement.State.PAUSED_SWARM, pause);
     }
-    Row document = Documents.of(verb).with("paused", paused).with("changed", before != paused);
+    Row document = Documents.of(call).with("paused", paused).with("changed", before != paused);
     put(document, pause);
     return document;
   }
@@ -99,13 +99,13 @@ final class PauseCalls {
    * Pauses or resumes this node, or one check of it with the rules that use its readings, by a file
    * that needs no agent.
    */
-  Map<String, Object> ofNode(String verb, boolean paused, Arguments arguments)
+  Map<String, Object> ofNode(String call, boolean paused, Arguments arguments)
       throws AgentException, IOException {
     AgentNode node = agent.node();
     Pauses pauses = pauses(node);
     Optional<String> service = arguments.optionalText("service");
     Row document =
-        Documents.of(verb).with("node", node.settings().nodeId().text()).with("paused", paused);
+        Documents.of(call).with("node", node.settings().nodeId().text()).with("paused", paused);
     if (service.isPresent()) {
       String check = check(node, service.get());
       document.put("service", check);

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Bounds;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +53,8 @@ final class SyncCalls {
           "name the folder where a stick is mounted");
     }
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    KeptSettings before = KeptSettings.read(folders);
-    KeptSettings updated = before.withInbox(place);
+    StoredSettings before = StoredSettings.read(folders);
+    StoredSettings updated = before.withInbox(place);
     if (updated.inboxes().size() > Bounds.LINKS_MAX) {
       throw new AgentException(
           Exit.USAGE, "there are too many inboxes", "echofield link remove NAME");
@@ -81,7 +81,7 @@ final class SyncCalls {
   }
 
   private Path knownPath(Path asked) throws AgentException {
-    return KeptSettings.read(new NodeFolders(agent.configured().dataDir())).inboxes().stream()
+    return StoredSettings.read(new NodeFolders(agent.configured().dataDir())).inboxes().stream()
         .map(Path::of)
         .filter(inbox -> real(inbox).equals(real(asked)))
         .findFirst()
@@ -125,7 +125,7 @@ final class SyncCalls {
   static List<Object> stopped(Settings settings, List<Map<String, Object>> links)
       throws AgentException {
     List<Object> rows = new ArrayList<>();
-    KeptSettings.read(new NodeFolders(settings.dataDir()))
+    StoredSettings.read(new NodeFolders(settings.dataDir()))
         .inboxes(settings)
         .forEach(
             (name, place) -> {

@@ -34,9 +34,9 @@ public final class TaskRouting {
   }
 
   /** Refuses a new task of a node that was removed from its swarm. */
-  public Optional<ApiAnswer> refusal(String verb) {
+  public Optional<ApiAnswer> refusal(String call) {
     AgentNode node = agent.node();
-    if (ADDING.contains(verb) && node.closed().isPresent() && node.authority().hasLeft()) {
+    if (ADDING.contains(call) && node.closed().isPresent() && node.authority().hasLeft()) {
       return Optional.of(
           ApiAnswer.error(
               Exit.DENIED,
@@ -47,9 +47,9 @@ public final class TaskRouting {
   }
 
   /** Returns the arguments, changed if the task has to wait for its node. */
-  public Map<String, Object> resolved(String verb, Map<String, Object> arguments) {
+  public Map<String, Object> resolved(String call, Map<String, Object> arguments) {
     Optional<String> on =
-        ADDING.contains(verb)
+        ADDING.contains(call)
             ? Optional.ofNullable(arguments.get(ON))
                 .map(typed -> typed.toString().toLowerCase(Locale.ROOT))
             : Optional.empty();

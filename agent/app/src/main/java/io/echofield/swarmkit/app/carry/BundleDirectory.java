@@ -78,7 +78,7 @@ final class BundleDirectory {
    *
    * @return the number of bytes written
    */
-  long leave(MediumPlace.Medium medium, long arrivals, Bytes headsNow) throws IOException {
+  long leave(MediumFinder.Medium medium, long arrivals, Bytes headsNow) throws IOException {
     Path folder = medium.folder();
     makeFolder(medium);
     removeUnfinished(folder);
@@ -119,7 +119,7 @@ final class BundleDirectory {
     return Texts.format("%s-%s.%d.bundle", node, ownKey, number);
   }
 
-  private static void makeFolder(MediumPlace.Medium medium) throws IOException {
+  private static void makeFolder(MediumFinder.Medium medium) throws IOException {
     Path folder = medium.folder();
     if (Files.notExists(folder, LinkOption.NOFOLLOW_LINKS)) {
       Files.createDirectory(folder);
@@ -135,7 +135,7 @@ final class BundleDirectory {
     }
   }
 
-  private static void requireThere(MediumPlace.Medium medium, Path folder) throws IOException {
+  private static void requireThere(MediumFinder.Medium medium, Path folder) throws IOException {
     if (!Files.isDirectory(folder) || !medium.holds(folder)) {
       throw new IOException("it was removed");
     }

@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
 /** Writes entries of a ledger to one file, or to several of a limited size. One thread. */
 public final class BundleFiles {
   /** The folder in which inboxes exchange files. */
-  public static final String FOLDER = MediumPlace.FOLDER;
+  public static final String FOLDER = MediumFinder.FOLDER;
 
   /** The largest file on FAT, less some room for the end of a file. */
   public static final long FAT_BYTES_MAX = (4L << 30) - (1L << 20);
@@ -93,7 +93,7 @@ public final class BundleFiles {
           progress.at("writing entries", entries, total);
         }
       }
-      Holdings.write(volume.bundle(), logs);
+      HeadsWriter.write(volume.bundle(), logs);
       progress.at("finishing the file", total, total);
       bytes += volume.finish(false);
     } finally {

@@ -201,8 +201,8 @@ public final class BundleImporter {
         Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);
   }
 
-  private ApiAnswer call(String verb, Map<String, Object> arguments) throws CarryException {
-    ApiAnswer answer = node.call(verb, arguments);
+  private ApiAnswer call(String call, Map<String, Object> arguments) throws CarryException {
+    ApiAnswer answer = node.call(call, arguments);
     if (answer.isError()) {
       throw CarryException.of(answer);
     }

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -41,7 +41,7 @@ final class CarriedMedium {
   private final Path place;
   private final BundleDirectory shelf;
   private final NodeDriver driver;
-  private final LinkBoard board;
+  private final LinkStatusRecorder recorder;
 
   // from look to look
   private Standing standing;
@@ -51,11 +51,11 @@ final class CarriedMedium {
   private int failures;
   private long pausedUntilMono = Long.MIN_VALUE;
 
-  CarriedMedium(Path place, BundleDirectory shelf, NodeDriver driver, LinkBoard board) {
+  CarriedMedium(Path place, BundleDirectory shelf, NodeDriver driver, LinkStatusRecorder recorder) {
     this.place = place;
     this.shelf = shelf;
     this.driver = driver;
-    this.board = board;
+    this.recorder = recorder;
     this.standing = new Standing(State.CONNECTING, "reading the files at " + place, STAY);
   }
 
@@ -64,8 +64,8 @@ final class CarriedMedium {
    * look.
    */
   record Standing(State state, String reason, String next) {
-    void show(LinkBoard board) {
-      board.enter(state, reason, next);
+    void show(LinkStatusRecorder recorder) {
+      recorder.enter(state, reason, next);
     }
   }
 
@@ -75,7 +75,7 @@ final class CarriedMedium {
    * @param asked whether a user waits: then the pause after a failure is skipped, and a changing
    *     ledger is written sooner
    */
-  Standing visit(MediumPlace.Medium there, boolean asked) {
+  Standing visit(MediumFinder.Medium there, boolean asked) {
     if (!asked && LinkThread.monoMillis() < pausedUntilMono) {
       return standing;
     }
@@ -92,13 +92,13 @@ final class CarriedMedium {
     return standing;
   }
 
-  private Standing use(MediumPlace.Medium there, long unsettledMillisMax) throws IOException {
+  private Standing use(MediumFinder.Medium there, long unsettledMillisMax) throws IOException {
     if (standing.state() != State.UP) {
-      standing.show(board);
+      standing.show(recorder);
     }
     long read = shelf.files().take(there.folder());
     if (read > 0) {
-      board.received(read);
+      recorder.received(read);
     }
     Held held =
         RunningLedgerSource.answer(
@@ -115,11 +115,11 @@ final class CarriedMedium {
           "mount it writable");
     }
     Standing writing = new Standing(State.CONNECTING, "writing to " + place, STAY);
-    writing.show(board);
+    writing.show(recorder);
     if (!isSettled(held.heads(), unsettledMillisMax)) {
       return writing;
     }
-    board.sent(shelf.leave(there, held.arrivals(), held.heads()));
+    recorder.sent(shelf.leave(there, held.arrivals(), held.heads()));
     lackingSinceMono = Long.MAX_VALUE;
     return complete();
   }

@@ -59,14 +59,14 @@ public final class CarryCalls implements AgentCalls {
   }
 
   @Override
-  public ApiAnswer call(String verb, Map<String, Object> values) {
+  public ApiAnswer call(String call, Map<String, Object> values) {
     Arguments arguments = new Arguments(values);
     try {
-      return switch (verb) {
+      return switch (call) {
         case "sync.maker" -> maker(arguments);
         case "sync.take" -> take(arguments);
         case "sync.lacking" -> lacking(arguments);
-        default -> ApiAnswer.error(Exit.USAGE, "there is no call " + verb, "");
+        default -> ApiAnswer.error(Exit.USAGE, "there is no call " + call, "");
       };
     } catch (IllegalArgumentException e) {
       return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");

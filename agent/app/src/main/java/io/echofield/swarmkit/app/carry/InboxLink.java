@@ -5,14 +5,14 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.link.BoardLink;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.Outgoing;
-import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.link.RecordingLink;
+import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>The core sends nothing over this link, since a stick cannot answer. Entries count as confirmed
  * if the files of other nodes show that they have them.
  */
-public final class InboxLink extends BoardLink {
+public final class InboxLink extends RecordingLink {
   private static final Logger LOG = LoggerFactory.getLogger(InboxLink.class);
 
   /** Pause between two looks at the place. */
@@ -54,10 +54,10 @@ public final class InboxLink extends BoardLink {
   // fixed
   private final LinkName name;
   private final Path place;
-  private final MediumPlace mounts;
+  private final MediumFinder mounts;
   private final MediaInUse inUse;
   private final Function<Path, CarriedMedium> opener;
-  private final Silence silence = new Silence();
+  private final StallTimer silence = new StallTimer();
   private final Semaphore wake = new Semaphore(0);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Queue<CompletableFuture<Void>> questions = new ConcurrentLinkedQueue<>();
@@ -81,11 +81,11 @@ public final class InboxLink extends BoardLink {
       NodeDriver driver,
       CarryCalls calls,
       MediaInUse inUse) {
-    super(new LinkBoard(name, "inbox", place.toString()));
+    super(new LinkStatusRecorder(name, "inbox", place.toString()));
     this.name = name;
     this.place = place;
     this.inUse = inUse;
-    this.mounts = new MediumPlace(place, Path.of("/proc"));
+    this.mounts = new MediumFinder(place, Path.of("/proc"));
     BundleCache memory = new BundleCache();
     LedgerSource stock = new RunningLedgerSource(driver);
     BundleImporter taker = new BundleImporter(calls, Optional.of(name), this::working);
@@ -95,7 +95,7 @@ public final class InboxLink extends BoardLink {
                 at,
                 new BundleDirectory(node, maker, stock, taker, memory, this::working),
                 driver,
-                board);
+                recorder);
   }
 
   private void working(String doing, long done, long total) {
@@ -117,7 +117,7 @@ public final class InboxLink extends BoardLink {
     Thread made = Daemons.thread("link-" + name, this::run);
     thread = made;
     made.start();
-    Daemons.start("watch-" + name, () -> Silence.watch(stopped, this::reportSilence));
+    Daemons.start("watch-" + name, () -> StallTimer.watch(stopped, this::reportSilence));
   }
 
   /** Refuses all frames: live messages do not belong on a stick. */
@@ -140,8 +140,8 @@ public final class InboxLink extends BoardLink {
 
   /** Marks the state as unknown: the medium may lack entries. Any thread. */
   public void doubt() {
-    if (board.state() == State.UP) {
-      board.enter(State.CONNECTING, "reading the files at " + place, "leave the stick in");
+    if (recorder.state() == State.UP) {
+      recorder.enter(State.CONNECTING, "reading the files at " + place, "leave the stick in");
     }
   }
 
@@ -157,7 +157,7 @@ public final class InboxLink extends BoardLink {
   @Override
   public void stop(long graceMillis) {
     end(graceMillis + STOP_MARGIN_MILLIS);
-    board.stopped();
+    recorder.stopped();
   }
 
   private void end(long graceMillis) {
@@ -201,8 +201,8 @@ public final class InboxLink extends BoardLink {
 
   private void reportSilence() {
     long silentMillis = silence.look();
-    if (silentMillis >= Silence.SILENT_MILLIS_MAX) {
-      board.enter(
+    if (silentMillis >= StallTimer.SILENT_MILLIS_MAX) {
+      recorder.enter(
           State.DOWN,
           place + " has not answered for " + silentMillis / 1_000 + " s",
           "remove the stick and insert it again; the node keeps working meanwhile");
@@ -213,10 +213,10 @@ public final class InboxLink extends BoardLink {
   private State visit(boolean asked) {
     silence.begin();
     try {
-      List<MediumPlace.Medium> there = own(mounts.look());
-      media.keySet().retainAll(there.stream().map(MediumPlace.Medium::place).toList());
+      List<MediumFinder.Medium> there = own(mounts.look());
+      media.keySet().retainAll(there.stream().map(MediumFinder.Medium::place).toList());
       Optional<CarriedMedium.Standing> worst = Optional.empty();
-      for (MediumPlace.Medium each : there) {
+      for (MediumFinder.Medium each : there) {
         CarriedMedium medium = media.computeIfAbsent(each.place(), opener);
         CarriedMedium.Standing standing = medium.visit(each, asked);
         if (worst.filter(other -> rank(other) >= rank(standing)).isEmpty()) {
@@ -229,7 +229,7 @@ public final class InboxLink extends BoardLink {
     } finally {
       silence.end();
     }
-    return board.state();
+    return recorder.state();
   }
 
   /** Orders states: of several media, the one that needs a person or more time is shown. */
@@ -243,15 +243,15 @@ public final class InboxLink extends BoardLink {
   }
 
   /** Leaves out media that another inbox uses. */
-  private List<MediumPlace.Medium> own(List<MediumPlace.Medium> there) throws IOException {
-    Map<Object, MediumPlace.Medium> found = new LinkedHashMap<>();
-    for (MediumPlace.Medium each : there) {
+  private List<MediumFinder.Medium> own(List<MediumFinder.Medium> there) throws IOException {
+    Map<Object, MediumFinder.Medium> found = new LinkedHashMap<>();
+    for (MediumFinder.Medium each : there) {
       found.put(each.identity(), each);
     }
     inUse.keepOnly(name, found.keySet());
-    List<MediumPlace.Medium> own = new ArrayList<>();
+    List<MediumFinder.Medium> own = new ArrayList<>();
     Optional<LinkName> other = Optional.empty();
-    for (Map.Entry<Object, MediumPlace.Medium> each : found.entrySet()) {
+    for (Map.Entry<Object, MediumFinder.Medium> each : found.entrySet()) {
       Optional<LinkName> user = inUse.take(each.getKey(), name);
       if (user.isEmpty()) {
         own.add(each.getValue());
@@ -280,15 +280,15 @@ public final class InboxLink extends BoardLink {
                         State.AWAY,
                         "nothing is mounted at " + place,
                         "mount a stick there; to use the folder as it is: mkdir "
-                            + ShellWord.of(place.resolve(MediumPlace.FOLDER)))));
+                            + ShellWord.of(place.resolve(MediumFinder.FOLDER)))));
   }
 
   private void enter(CarriedMedium.Standing standing) {
-    LinkStatus before = board.status();
+    LinkStatus before = recorder.status();
     if (before.state() != standing.state() || !before.reason().equals(standing.reason())) {
       String state = standing.state().name().toLowerCase(Locale.ROOT);
       LOG.info("link={} state={} place={} reason=\"{}\"", name, state, place, standing.reason());
     }
-    standing.show(board);
+    standing.show(recorder);
   }
 }

@@ -33,7 +33,7 @@ public final class EventLogger implements AutoCloseable {
   private final AgentApi api;
   private final CausesFile causes;
   private final EventFiles files;
-  private final Repairs repairs;
+  private final RepairEventFinder repairs;
   private final String node;
   private final OverviewDiff difference = new OverviewDiff();
   private final ScheduledExecutorService thread = Daemons.timer("events");
@@ -51,18 +51,18 @@ public final class EventLogger implements AutoCloseable {
     this.causes = causes;
     this.node = node;
     this.files = new EventFiles(folder);
-    this.repairs = new Repairs(driver);
+    this.repairs = new RepairEventFinder(driver);
   }
 
   /** Starts to watch. */
   public static EventLogger start(
       Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
-    EventLogger book = new EventLogger(folder, node, api, driver, causes);
-    book.thread.execute(book::begin);
+    EventLogger logger = new EventLogger(folder, node, api, driver, causes);
+    logger.thread.execute(logger::begin);
     ScheduledFuture<?> unused =
-        book.thread.scheduleWithFixedDelay(
-            book::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    return book;
+        logger.thread.scheduleWithFixedDelay(
+            logger::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return logger;
   }
 
   private void begin() {
@@ -162,7 +162,7 @@ public final class EventLogger implements AutoCloseable {
   public synchronized Map<String, Object> repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
-    long begun = repairs(from, "running") - repairs(from, Repairs.SPARED);
+    long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED);
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
     // Those that somebody approved have no event of their own at their start.
@@ -170,7 +170,7 @@ public final class EventLogger implements AutoCloseable {
         .with("begun", Math.max(begun, helped + failed))
         .with("helped", helped)
         .with("failed", failed)
-        .with("rehearsed", repairs(from, Repairs.REHEARSED));
+        .with("rehearsed", repairs(from, RepairEventFinder.REHEARSED));
   }
 
   private long repairs(long fromMillis, String state) {

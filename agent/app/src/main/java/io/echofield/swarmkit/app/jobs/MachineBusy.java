@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.jobs;
 import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.app.root.RootSetup;
-import io.echofield.swarmkit.app.root.RootUses;
+import io.echofield.swarmkit.app.root.RootUsageCounter;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -86,9 +86,9 @@ public final class MachineBusy implements SafetyGate.Machine {
     }
     long youngMillis = UPTIME_MILLIS_MIN - uptimeMillis.get().orElse(UPTIME_MILLIS_MIN);
     long delayMillis = precautions.restarts() ? Math.max(0, youngMillis) : 0;
-    return new RootUses(root.resolve(RootUses.FOLDER), InstantSource.system())
+    return new RootUsageCounter(root.resolve(RootUsageCounter.FOLDER), InstantSource.system())
         .reachedAfter(delayMillis, action.name(), precautions.limits())
-        .map(limit -> RootUses.refusal(action.name(), limit));
+        .map(limit -> RootUsageCounter.refusal(action.name(), limit));
   }
 
   /** Call when a reboot was asked for: it would interrupt the next order. Any thread. */

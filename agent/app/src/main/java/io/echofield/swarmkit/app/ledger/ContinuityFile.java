@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.ContinuityFound.Place;
 import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.ContinuityKeeper;
+import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +28,9 @@ import java.util.function.LongSupplier;
  * in it, it was copied or restored; a move within the file system changes neither. A new owner or
  * new permissions look the same, which costs a new epoch and a notice. It cannot detect a disk
  * image restored on the same machine, a snapshot of btrfs or zfs, or anything on a file system that
- * {@link FileMark} does not trust. Peers and brokers reveal those. One thread.
+ * {@link FileIdentity} does not trust. Peers and brokers reveal those. One thread.
  */
-public final class ContinuityFile implements ContinuityKeeper {
+public final class ContinuityFile implements ContinuityStore {
   /** A file that was changed later than this after writing was touched by something else. */
   static final long LATE_MILLIS = 2_000;
 
@@ -43,8 +43,8 @@ public final class ContinuityFile implements ContinuityKeeper {
   private static final int ENTERED_BYTES_MAX = 64;
 
   private final Path file;
-  private final MachineMarks machine;
-  private final Function<Path, FileMark> marks;
+  private final MachineIdentity machine;
+  private final Function<Path, FileIdentity> marks;
   private final LongSupplier wallMillis;
   private final boolean live;
 
@@ -65,8 +65,8 @@ public final class ContinuityFile implements ContinuityKeeper {
    */
   public ContinuityFile(
       Path file,
-      MachineMarks machine,
-      Function<Path, FileMark> marks,
+      MachineIdentity machine,
+      Function<Path, FileIdentity> marks,
       LongSupplier wallMillis,
       String host,
       NodeId node,
@@ -84,8 +84,8 @@ public final class ContinuityFile implements ContinuityKeeper {
   public static ContinuityFile of(Path file, NodeId node, boolean live) {
     return new ContinuityFile(
         file,
-        MachineMarks.ofThisMachine(),
-        FileMark::of,
+        MachineIdentity.ofThisMachine(),
+        FileIdentity::of,
         System::currentTimeMillis,
         Surroundings.hostNameOfThisMachine(),
         node,
@@ -144,7 +144,7 @@ public final class ContinuityFile implements ContinuityKeeper {
     PrivateText.write(
         file,
         temporary -> {
-          FileMark mark = marks.apply(temporary);
+          FileIdentity mark = marks.apply(temporary);
           return new ContinuityText(
                   record,
                   mark.inode(),
@@ -173,7 +173,7 @@ public final class ContinuityFile implements ContinuityKeeper {
   }
 
   private Place place(ContinuityText read) {
-    FileMark mark = marks.apply(file);
+    FileIdentity mark = marks.apply(file);
     if (machine.differ(read.machine())) {
       return Place.OTHER_MACHINE;
     } else if (differ(read.file(), mark.inode())

@@ -56,7 +56,7 @@ public record ContinuityText(
     String path,
     Optional<String> host,
     Optional<NodeId> node,
-    MachineMarks machine) {
+    MachineIdentity machine) {
   /** Longer files count as damaged. */
   public static final int BYTES_MAX = 16_384;
 
@@ -135,7 +135,7 @@ public record ContinuityText(
         value(values, "path"),
         Optional.ofNullable(values.get("host")),
         Optional.ofNullable(values.get("node")).map(NodeId::new),
-        new MachineMarks(marks));
+        new MachineIdentity(marks));
   }
 
   private static ContinuityBreak parseBreak(String value) {

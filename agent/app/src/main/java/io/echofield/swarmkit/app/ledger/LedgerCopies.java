@@ -115,7 +115,7 @@ final class LedgerCopies {
         };
     SeqRanges arrivals = wanted.orElseGet(() -> SeqRanges.upTo(restored.arrivals()));
     String name =
-        HostNodes.nameIn(folder.toAbsolutePath().getParent(), MachineMarks.ofThisMachine())
+        HostNodes.nameIn(folder.toAbsolutePath().getParent(), MachineIdentity.ofThisMachine())
             .map(NodeId::text)
             .orElse("");
     BundleAuthor maker = new BundleAuthor(identity.signer(), identity.swarm().swarmId(), name);

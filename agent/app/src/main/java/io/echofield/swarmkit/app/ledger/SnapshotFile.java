@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.ledger;
 
-import io.echofield.swarmkit.app.carry.Holdings;
+import io.echofield.swarmkit.app.carry.HeadsWriter;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -94,7 +94,7 @@ final class SnapshotFile {
     BundleWriter bundle =
         new BundleWriter(
             out, identity.hash(), identity.swarm().swarmId(), identity.signer(), manifest);
-    Holdings.write(bundle, restored.logs());
+    HeadsWriter.write(bundle, restored.logs());
     long written = 0;
     List<StoredEntry> page = view.reader().arrivals(0, PAGE_ENTRIES);
     while (!page.isEmpty()) {

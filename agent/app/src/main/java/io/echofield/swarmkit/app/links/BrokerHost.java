@@ -19,7 +19,7 @@ import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -307,7 +307,7 @@ public final class BrokerHost implements AutoCloseable {
       List<BrokerAccess.Removed> removed,
       boolean withoutSelf) {
     static RosterNow of(SwarmNode node) {
-      RosterBook roster = node.roster();
+      RosterState roster = node.roster();
       List<BrokerAccess.Removed> removed =
           roster.revoked().keySet().stream()
               .map(roster::formerMember)

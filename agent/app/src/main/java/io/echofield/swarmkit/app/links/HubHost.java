@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.HubGuard.Fellows;
+import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -41,7 +41,7 @@ public final class HubHost implements AutoCloseable {
 
   // fixed
   private final NodeDriver driver;
-  private final HubGuard guard;
+  private final HubAccessControl guard;
   private final Optional<BrokerCertificate> certificate;
   private final HttpHub hub;
   private final ScheduledExecutorService watch = Daemons.timer("hub-watch");
@@ -58,7 +58,7 @@ public final class HubHost implements AutoCloseable {
     this.driver = driver;
     this.certificate = certificate;
     this.guard =
-        new HubGuard(
+        new HubAccessControl(
             identity.swarm().swarmId().bytes(),
             identity.keys()::currentSwarmKey,
             () ->

@@ -22,8 +22,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
-import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.drop.DropLink;
 import io.echofield.swarmkit.link.drop.DropLinkSettings;
 import io.echofield.swarmkit.link.http.HttpLink;
@@ -37,7 +37,7 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Naming;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Radio;
-import io.echofield.swarmkit.link.mqtt.VanishedHint;
+import io.echofield.swarmkit.link.mqtt.OfflineHint;
 import io.echofield.swarmkit.link.proxy.DirectHosts;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
@@ -169,8 +169,9 @@ public final class LinkModule extends AbstractModule {
    * {@link #forget} when it ends.
    */
   Link found(LinkSetting setting) {
-    BoardLink link = setting.fold(broker -> through(Proxies.NONE, broker), this::drop, this::http);
-    link.board.markFound();
+    RecordingLink link =
+        setting.fold(broker -> through(Proxies.NONE, broker), this::drop, this::http);
+    link.recorder.markFound();
     return link;
   }
 
@@ -183,7 +184,7 @@ public final class LinkModule extends AbstractModule {
     return through(proxies(settings.proxy()), setting);
   }
 
-  private BoardLink through(Proxies proxies, MqttLinkSetting setting) {
+  private RecordingLink through(Proxies proxies, MqttLinkSetting setting) {
     MqttLinkSettings base = base(setting, settings.topicRoot(), settings.cell(), tag(), proxies);
     return heard(
         link(setting.swarm() ? member(base, pin(setting.security())) : withUser(base, setting)));
@@ -280,11 +281,11 @@ public final class LinkModule extends AbstractModule {
     return base.withAccount(new Account(node.text(), password, true));
   }
 
-  private BoardLink drop(DropLinkSetting setting) {
+  private RecordingLink drop(DropLinkSetting setting) {
     return new DropLink(folder(setting), identity.signer().author(), FrameWire::senderOf);
   }
 
-  private BoardLink http(HttpLinkSetting setting) {
+  private RecordingLink http(HttpLinkSetting setting) {
     HttpLinkSettings http =
         new HttpLinkSettings(
             setting.name(),
@@ -345,7 +346,7 @@ public final class LinkModule extends AbstractModule {
     }
   }
 
-  private static Optional<VanishedHint> hint(Bytes json) {
-    return HealthJson.offlineHint(json).map(hint -> new VanishedHint(hint.node(), hint.session()));
+  private static Optional<OfflineHint> hint(Bytes json) {
+    return HealthJson.offlineHint(json).map(hint -> new OfflineHint(hint.node(), hint.session()));
   }
 }

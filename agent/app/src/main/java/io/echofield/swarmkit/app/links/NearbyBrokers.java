@@ -6,9 +6,9 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.FoundBrokers.Candidate;
+import io.echofield.swarmkit.app.links.BrokerSelection.Candidate;
 import io.echofield.swarmkit.app.membership.Identity;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -72,7 +72,7 @@ public final class NearbyBrokers implements AutoCloseable {
 
   // the watching thread
   private final Mdns mdns;
-  private final FoundBrokers found;
+  private final BrokerSelection found;
   private final Map<LinkName, CompletableFuture<Void>> leaving = new TreeMap<>();
   private int looks;
 
@@ -99,7 +99,7 @@ public final class NearbyBrokers implements AutoCloseable {
     this.own = own;
     this.configured = new ConfiguredLinks(settings.links());
     this.mdns = new Mdns(settings.nodeId(), this::isOurs);
-    this.found = new FoundBrokers(LinkNames.all(settings));
+    this.found = new BrokerSelection(LinkNames.all(settings));
   }
 
   /**
@@ -187,7 +187,7 @@ public final class NearbyBrokers implements AutoCloseable {
             up.add(name);
           }
         });
-    FoundBrokers.Step step = found.look(seen.values(), covered, up, millis());
+    BrokerSelection.Step step = found.look(seen.values(), covered, up, millis());
     step.end().forEach(this::end);
     step.begin().forEach(this::begin);
     step.examine().ifPresent(candidate -> examiner.execute(() -> examine(candidate)));
@@ -299,10 +299,10 @@ public final class NearbyBrokers implements AutoCloseable {
         && frame.value().message() instanceof Message.Beacon;
   }
 
-  private void begin(FoundBrokers.Wanted wanted) {
+  private void begin(BrokerSelection.Wanted wanted) {
     try {
       LinkSetting setting =
-          KeptSettings.draft(wanted.link(), Origin.DEFAULT, settings.dataDir())
+          StoredSettings.draft(wanted.link(), Origin.DEFAULT, settings.dataDir())
               .make()
               .apply(wanted.name());
       Link link = links.found(setting);

@@ -10,6 +10,6 @@
  * </ul>
  *
  * <p>Signatures, certificates and private files are in {@code security}, which knows no members.
- * The core decides which roster is in force, in {@code core.ledger.RosterBook}.
+ * The core decides which roster is in force, in {@code core.ledger.RosterState}.
  */
 package io.echofield.swarmkit.app.membership;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.notices;
 
-import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.problem.ReadingReasons;
 import io.echofield.swarmkit.core.alarm.Alert;
 import io.echofield.swarmkit.core.alarm.AlertedMachine;
@@ -157,7 +157,8 @@ final class AlarmTexts {
     String what =
         faults.isEmpty()
             ? first.name() + " is unwell" + checks(statement)
-            : Words.of(ReadingReasons.of(first.name(), faults.get(0))).replaceFirst("\\.$", "");
+            : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
+                .replaceFirst("\\.$", "");
     return what
         + (faults.size() <= 1
             ? ""
@@ -258,13 +259,12 @@ final class AlarmTexts {
   }
 
   /** Returns one summary of many alerts, with missing machines first. */
-  String summary(List<Alert> statements, Instant now) {
-    long since = statements.stream().mapToLong(Alert::sinceMillis).min().orElseThrow();
-    List<String> missing = names(statements, false);
-    List<String> back = names(statements, true);
+  String summary(List<Alert> alerts, Instant now) {
+    long since = alerts.stream().mapToLong(Alert::sinceMillis).min().orElseThrow();
+    List<String> missing = names(alerts, false);
+    List<String> back = names(alerts, true);
     back.removeAll(missing);
-    String begin =
-        statements.size() + " incidents since " + times.of(Instant.ofEpochMilli(since), now);
+    String begin = alerts.size() + " incidents since " + times.of(Instant.ofEpochMilli(since), now);
     int room = SUMMARY_CHARACTERS_MAX - begin.length();
     String first = missing.isEmpty() ? "" : ". Missing or in trouble: " + fitting(missing, room);
     String second =
@@ -272,8 +272,8 @@ final class AlarmTexts {
     return begin + first + second;
   }
 
-  private static List<String> names(List<Alert> statements, boolean over) {
-    return statements.stream()
+  private static List<String> names(List<Alert> alerts, boolean over) {
+    return alerts.stream()
         .filter(each -> over == (each.untilMillis() > 0))
         .flatMap(each -> each.machines().stream())
         .map(AlertedMachine::name)

@@ -70,7 +70,7 @@ public final class AlertService implements AutoCloseable {
   private final NoticeDispatcher dispatcher;
   private final NoticeTimes times = new NoticeTimes();
   private final AlarmTexts texts = new AlarmTexts(times);
-  private final WaitingFile file;
+  private final PendingIncidentsFile file;
   private final AlarmWatch watch;
   private final RuleAlertService rules;
   private final ScheduledExecutorService thread = Daemons.timer("notices");
@@ -85,12 +85,12 @@ public final class AlertService implements AutoCloseable {
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
   /** The message in flight; no other one starts before its result is known. */
-  private Optional<Telling> telling = Optional.empty();
+  private Optional<Sending> sending = Optional.empty();
 
   private volatile long workedNanos = System.nanoTime();
 
   /** A message, its alerts, and whether a destination accepted it. */
-  private record Telling(List<Alert> statements, Notice notice, Future<Boolean> accepted) {}
+  private record Sending(List<Alert> alerts, Notice notice, Future<Boolean> accepted) {}
 
   private AlertService(
       Settings all,
@@ -103,9 +103,9 @@ public final class AlertService implements AutoCloseable {
     this.node = all.nodeId().text();
     this.driver = driver;
     this.dispatcher = dispatcher;
-    this.file = new WaitingFile(folder);
+    this.file = new PendingIncidentsFile(folder);
     this.watch = new AlarmWatch(settings(settings), file.read());
-    this.rules = new RuleAlertService(settings, node, driver, dispatcher, watch.book());
+    this.rules = new RuleAlertService(settings, node, driver, dispatcher, watch.alarmIndex());
   }
 
   /**
@@ -122,12 +122,12 @@ public final class AlertService implements AutoCloseable {
       NoticeDispatcher dispatcher,
       Map<Author, LinkName> lastLinks,
       BooleanSupplier waitsForBroker) {
-    AlertService duty = new AlertService(settings, folder, driver, dispatcher, waitsForBroker);
-    duty.watch.recall(lastLinks);
+    AlertService service = new AlertService(settings, folder, driver, dispatcher, waitsForBroker);
+    service.watch.recall(lastLinks);
     ScheduledFuture<?> unused =
-        duty.thread.scheduleWithFixedDelay(
-            duty::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    return duty;
+        service.thread.scheduleWithFixedDelay(
+            service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return service;
   }
 
   /** Returns the part of the settings that decides what an incident is. */
@@ -213,8 +213,8 @@ public final class AlertService implements AutoCloseable {
         watch.recorded(record.getKey());
       }
     }
-    if (!plan.statements().isEmpty() && telling.isEmpty() && dispatcher.isReady()) {
-      say(plan.statements(), now);
+    if (!plan.alerts().isEmpty() && sending.isEmpty() && dispatcher.isReady()) {
+      say(plan.alerts(), now);
     } else if (plan.waits()) {
       dispatcher.look();
     }
@@ -244,19 +244,19 @@ public final class AlertService implements AutoCloseable {
         .anyMatch(status -> status.isBroken(nowMillis));
   }
 
-  private void say(List<Alert> statements, Instant now)
+  private void say(List<Alert> alerts, Instant now)
       throws InterruptedException, ExecutionException, TimeoutException {
-    tried.keySet().retainAll(statements.stream().map(Alert::key).toList());
+    tried.keySet().retainAll(alerts.stream().map(Alert::key).toList());
     boolean old =
-        statements.stream()
+        alerts.stream()
             .filter(each -> each.stage() == Alert.Stage.BEGUN)
             .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
-    if (statements.size() > SINGLY_MAX || (old && statements.size() > 1)) {
-      Alert first = statements.get(0);
-      tell(statements, notice(first, texts.summary(statements, now), now));
+    if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
+      Alert first = alerts.get(0);
+      tell(alerts, notice(first, texts.summary(alerts, now), now));
       return;
     }
-    for (Alert each : statements) {
+    for (Alert each : alerts) {
       if (!tell(List.of(each), notice(each, texts.of(each, now), now))) {
         return;
       }
@@ -265,28 +265,28 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<Alert> statements, Notice notice)
+  private boolean tell(List<Alert> alerts, Notice notice)
       throws InterruptedException, ExecutionException, TimeoutException {
-    telling = Optional.of(new Telling(statements, notice, dispatcher.tell(notice)));
+    sending = Optional.of(new Sending(alerts, notice, dispatcher.tell(notice)));
     return settle();
   }
 
   /** Records the message in flight if it was accepted; returns whether it was. */
   @CanIgnoreReturnValue
   private boolean settle() throws InterruptedException, ExecutionException, TimeoutException {
-    if (telling.isEmpty()) {
+    if (sending.isEmpty()) {
       return false;
     }
-    Telling message = telling.get();
+    Sending message = sending.get();
     boolean accepted;
     try {
       accepted = message.accepted().get(TELL_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       return false;
     }
-    telling = Optional.empty();
+    sending = Optional.empty();
     if (accepted) {
-      for (Alert each : message.statements()) {
+      for (Alert each : message.alerts()) {
         told(each, message.notice());
       }
     }
@@ -346,7 +346,7 @@ public final class AlertService implements AutoCloseable {
 
   private void finish() {
     try {
-      if (telling.filter(message -> message.accepted().isDone()).isPresent()) {
+      if (sending.filter(message -> message.accepted().isDone()).isPresent()) {
         settle();
       }
       rules.settle(0);

@@ -26,8 +26,8 @@ final class DestinationWorker {
   private static final Logger LOG = LoggerFactory.getLogger(DestinationWorker.class);
 
   /**
-   * Rate limit: messages per {@link Quota} and hour that may have arrived; further ones wait for a
-   * summary.
+   * Rate limit: messages per {@link NoticeClass} and hour that may have arrived; further ones wait
+   * for a summary.
    */
   static final int HOUR_MAX = 20;
 
@@ -49,14 +49,14 @@ final class DestinationWorker {
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
   // fixed
-  private final NoticeSender way;
+  private final NoticeSender sender;
   private final LongSupplier nanos;
 
   /** Held during a call, which may take many minutes. */
   private final Lock calls = new ReentrantLock();
 
   // guarded by this object's monitor
-  private final Map<Quota, Deque<Long>> sent = new EnumMap<>(Quota.class);
+  private final Map<NoticeClass, Deque<Long>> sent = new EnumMap<>(NoticeClass.class);
   private Optional<String> fault = Optional.empty();
   private boolean lasting;
 
@@ -77,8 +77,8 @@ final class DestinationWorker {
   private long lookedNanos;
   private OptionalLong openNanos = OptionalLong.empty();
 
-  DestinationWorker(NoticeSender way, LongSupplier nanos) {
-    this.way = way;
+  DestinationWorker(NoticeSender sender, LongSupplier nanos) {
+    this.sender = sender;
     this.nanos = nanos;
     this.againNanos = nanos.getAsLong();
     this.quietNanos = againNanos;
@@ -90,7 +90,7 @@ final class DestinationWorker {
   }
 
   String name() {
-    return way.name();
+    return sender.name();
   }
 
   /** Returns why the last message was not accepted; empty if it was. */
@@ -133,7 +133,7 @@ final class DestinationWorker {
   }
 
   /** Whether the backoff and the rate limit allow an attempt. */
-  synchronized boolean isReady(Quota quota) {
+  synchronized boolean isReady(NoticeClass quota) {
     long now = nanos.getAsLong();
     sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
     return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
@@ -141,15 +141,15 @@ final class DestinationWorker {
 
   /** The same for an alert about an incident. */
   boolean isReady() {
-    return isReady(Quota.INCIDENTS);
+    return isReady(NoticeClass.INCIDENTS);
   }
 
-  private synchronized Deque<Long> sent(Quota quota) {
+  private synchronized Deque<Long> sent(NoticeClass quota) {
     return sent.computeIfAbsent(quota, each -> new ArrayDeque<>());
   }
 
   private synchronized void count(Notice notice) {
-    sent(Quota.of(notice)).addLast(nanos.getAsLong());
+    sent(NoticeClass.of(notice)).addLast(nanos.getAsLong());
   }
 
   /** Allows the next attempt now, unless the service asked for a delay. */
@@ -195,7 +195,7 @@ final class DestinationWorker {
 
   private String call(Notice notice, long deadlineNanos) throws DeliveryException {
     try {
-      String answer = way.send(notice, deadlineNanos);
+      String answer = sender.send(notice, deadlineNanos);
       count(notice);
       works(Optional.empty());
       return answer;
@@ -207,9 +207,9 @@ final class DestinationWorker {
       throw e;
     } catch (RuntimeException e) {
       // A bug in one sender must not block the other destinations.
-      LOG.warn("notice=failed to=\"{}\"", way.name(), e);
-      fails(way.name() + " cannot be used: see the log", true, false);
-      throw new DeliveryException(way.name() + " cannot be used: see the log", true, e);
+      LOG.warn("notice=failed to=\"{}\"", sender.name(), e);
+      fails(sender.name() + " cannot be used: see the log", true, false);
+      throw new DeliveryException(sender.name() + " cannot be used: see the log", true, e);
     }
   }
 
@@ -232,7 +232,7 @@ final class DestinationWorker {
       looking = true;
     }
     try {
-      if (way.isOpen(deadlineNanos)) {
+      if (sender.isOpen(deadlineNanos)) {
         looksOpen();
       } else {
         cannotBeReached();
@@ -278,7 +278,7 @@ final class DestinationWorker {
       return; // A message is the better probe, and its call may use the server's only connection.
     }
     boolean only = unreachable || fault.isEmpty();
-    fails(fault.orElseGet(() -> way.name() + " cannot be reached"), refuses(), only);
+    fails(fault.orElseGet(() -> sender.name() + " cannot be reached"), refuses(), only);
   }
 
   private synchronized void fails(String reason, boolean isLasting, boolean isUnreachable) {

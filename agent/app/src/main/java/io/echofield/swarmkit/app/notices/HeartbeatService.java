@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.host.AliveCall;
+import io.echofield.swarmkit.notice.host.HeartbeatCall;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class HeartbeatService implements AutoCloseable {
 
   // fixed
   private final String url;
-  private final AliveCall service;
+  private final HeartbeatCall service;
   private final BooleanSupplier works;
   private final LongSupplier nanos;
   private final ScheduledExecutorService thread = Daemons.timer("notices-alive");
@@ -46,7 +46,7 @@ public final class HeartbeatService implements AutoCloseable {
   private boolean heldBack;
 
   /** {@code works}: whether this node could send an alert. */
-  HeartbeatService(String url, AliveCall service, BooleanSupplier works, LongSupplier nanos) {
+  HeartbeatService(String url, HeartbeatCall service, BooleanSupplier works, LongSupplier nanos) {
     this.url = url;
     this.service = service;
     this.works = works;
@@ -66,7 +66,7 @@ public final class HeartbeatService implements AutoCloseable {
                 url ->
                     new HeartbeatService(
                         url,
-                        new AliveCall(LinkModule.proxies(settings.proxy())),
+                        new HeartbeatCall(LinkModule.proxies(settings.proxy())),
                         works,
                         System::nanoTime));
     duty.ifPresent(each -> each.schedule(FIRST));
@@ -141,9 +141,9 @@ public final class HeartbeatService implements AutoCloseable {
   /** Calls the service now; returns a row like those of {@link NoticeDispatcher#test}. */
   public Map<String, Object> test() {
     try {
-      return NoticeReport.tested(AliveCall.name(url), true, call());
+      return NoticeReport.tested(HeartbeatCall.name(url), true, call());
     } catch (DeliveryException e) {
-      return NoticeReport.tested(AliveCall.name(url), false, e.getMessage());
+      return NoticeReport.tested(HeartbeatCall.name(url), false, e.getMessage());
     }
   }
 
@@ -152,7 +152,7 @@ public final class HeartbeatService implements AutoCloseable {
    * held_back} is whether the node makes no calls because it cannot send alerts.
    */
   public Map<String, Object> row() {
-    Row row = new Row().with("to", AliveCall.name(url));
+    Row row = new Row().with("to", HeartbeatCall.name(url));
     synchronized (this) {
       boolean refuses = fault.filter(DeliveryException::isLasting).isPresent();
       boolean missed = fault.isPresent() && nanos.getAsLong() - failingNanos >= PERIOD.toNanos();

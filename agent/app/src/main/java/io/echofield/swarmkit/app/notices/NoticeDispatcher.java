@@ -59,11 +59,11 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   private record Message(List<Entry> entries, Notice notice) {}
 
   // fixed
-  private final NoticeSenders ways;
+  private final NoticeSenders senders;
   private final List<Destination> everybody;
 
   /** The incidents that no destination has accepted yet. */
-  private final WaitingFile unreported;
+  private final PendingIncidentsFile unreported;
 
   private final InstantSource clock;
   private final LongSupplier nanos;
@@ -88,9 +88,9 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
    * @param folder for the queued notices
    */
   public NoticeDispatcher(
-      NoticeSenders ways, List<Destination> everybody, Path folder, InstantSource clock) {
+      NoticeSenders senders, List<Destination> everybody, Path folder, InstantSource clock) {
     this(
-        ways,
+        senders,
         everybody,
         folder,
         clock,
@@ -99,16 +99,16 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   NoticeDispatcher(
-      NoticeSenders ways,
+      NoticeSenders senders,
       List<Destination> everybody,
       Path folder,
       InstantSource clock,
       LongSupplier nanos,
       ExecutorService threads) {
     this.nanos = nanos;
-    this.ways = ways;
+    this.senders = senders;
     this.everybody = List.copyOf(everybody);
-    this.unreported = new WaitingFile(folder);
+    this.unreported = new PendingIncidentsFile(folder);
     this.clock = clock;
     this.threads = threads;
     this.queue =
@@ -123,17 +123,17 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     return !everybody.isEmpty();
   }
 
-  private synchronized DestinationWorker outlet(Route route) {
-    return outlets.computeIfAbsent(route, each -> new DestinationWorker(way(each), nanos));
+  private synchronized DestinationWorker worker(Route route) {
+    return outlets.computeIfAbsent(route, each -> new DestinationWorker(sender(each), nanos));
   }
 
-  private NoticeSender way(Route route) {
-    NoticeSender way = ways.to(route.to());
-    return route.receiver().isEmpty() ? way : way.only(route.receiver());
+  private NoticeSender sender(Route route) {
+    NoticeSender sender = senders.to(route.to());
+    return route.receiver().isEmpty() ? sender : sender.only(route.receiver());
   }
 
   private List<DestinationWorker> everywhere() {
-    return everybody.stream().map(Route::of).map(this::outlet).toList();
+    return everybody.stream().map(Route::of).map(this::worker).toList();
   }
 
   /**
@@ -150,19 +150,19 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   @Override
   public Optional<String> send(Destination to, Notice notice, String action, long deadlineNanos)
       throws DeliveryException {
-    DestinationWorker outlet = outlet(Route.of(to));
-    outlet.endBackoff();
+    DestinationWorker worker = worker(Route.of(to));
+    worker.endBackoff();
     Offer offer = offer(List.of(new QueuedNotice(to, notice, action)), true);
     Optional<Boolean> accepted =
         result(offer.accepted, Math.min(deadlineNanos - System.nanoTime(), ACTION_NANOS_MAX));
     if (accepted.isEmpty()) {
-      return Optional.of(outlet.name() + " has not answered yet");
+      return Optional.of(worker.name() + " has not answered yet");
     } else if (accepted.get()) {
       return Optional.empty();
     }
     String why =
-        outlet.fault().orElse("more than " + DestinationWorker.HOUR_MAX + " notices in an hour");
-    if (outlet.refuses()) {
+        worker.fault().orElse("more than " + DestinationWorker.HOUR_MAX + " notices in an hour");
+    if (worker.refuses()) {
       synchronized (this) {
         queue.withdraw(offer);
       }
@@ -210,11 +210,11 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     Map<Route, List<Entry>> calls = new LinkedHashMap<>();
     synchronized (this) {
       for (Route route : queue.routes()) {
-        DestinationWorker outlet = outlet(route);
-        for (Quota quota : Quota.values()) {
-          boolean due = !queue.of(route, quota).isEmpty() && outlet.isReady(quota);
+        DestinationWorker worker = worker(route);
+        for (NoticeClass quota : NoticeClass.values()) {
+          boolean due = !queue.of(route, quota).isEmpty() && worker.isReady(quota);
           if (due && !threads.isShutdown() && busy.add(route)) {
-            calls.put(route, next(route, quota, outlet));
+            calls.put(route, next(route, quota, worker));
           }
         }
       }
@@ -223,11 +223,11 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     calls.forEach((route, entries) -> start(() -> call(route, entries)));
   }
 
-  private List<Entry> next(Route route, Quota quota, DestinationWorker outlet) {
+  private List<Entry> next(Route route, NoticeClass quota, DestinationWorker worker) {
     Message again = unanswered.get(route);
     return again != null && queue.of(route, quota).containsAll(again.entries())
         ? again.entries()
-        : queue.next(route, quota, outlet.refuses(), clock.instant());
+        : queue.next(route, quota, worker.refuses(), clock.instant());
   }
 
   private void start(Runnable work) {
@@ -250,18 +250,18 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   private void send(Route route, Message message) {
-    DestinationWorker outlet = outlet(route);
+    DestinationWorker worker = worker(route);
     List<String> deferred = List.of();
     try {
-      outlet.send(message.notice(), DestinationWorker.deadline());
+      worker.send(message.notice(), DestinationWorker.deadline());
     } catch (DeliveryException e) {
-      LOG.info("notice=waits to=\"{}\" reason=\"{}\"", outlet.name(), e.getMessage());
+      LOG.info("notice=waits to=\"{}\" reason=\"{}\"", worker.name(), e.getMessage());
       if (!e.isPartial()) {
         failed(route, message, e);
         return;
       }
       deferred = e.deferred();
-      deferred.forEach(receiver -> outlet(new Route(route.to(), receiver)).defer(e.getMessage()));
+      deferred.forEach(receiver -> worker(new Route(route.to(), receiver)).defer(e.getMessage()));
     }
     synchronized (this) {
       unanswered.remove(route, message);
@@ -303,7 +303,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   public void look() {
     everywhere().stream()
         .filter(DestinationWorker::isDue)
-        .forEach(outlet -> start(() -> outlet.look(DestinationWorker.deadline())));
+        .forEach(worker -> start(() -> worker.look(DestinationWorker.deadline())));
   }
 
   /** Returns since when a default destination is reachable; empty if none is, or if unknown. */
@@ -317,9 +317,9 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
 
   /** Probes whether a default destination would probably accept a notice now. May take a minute. */
   boolean isHeard() {
-    for (DestinationWorker outlet : everywhere()) {
-      outlet.look(DestinationWorker.deadline());
-      if (outlet.isWorking()) {
+    for (DestinationWorker worker : everywhere()) {
+      worker.look(DestinationWorker.deadline());
+      if (worker.isWorking()) {
         return true;
       }
     }
@@ -346,7 +346,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     List<DestinationWorker> all = everywhere();
     List<CompletableFuture<Map<String, Object>>> answers =
         all.stream()
-            .map(outlet -> CompletableFuture.supplyAsync(() -> tested(outlet, notice), threads))
+            .map(worker -> CompletableFuture.supplyAsync(() -> tested(worker, notice), threads))
             .toList();
     List<Map<String, Object>> rows = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
@@ -360,12 +360,12 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
     return rows;
   }
 
-  private static Map<String, Object> tested(DestinationWorker outlet, Notice notice) {
+  private static Map<String, Object> tested(DestinationWorker worker, Notice notice) {
     try {
       return NoticeReport.tested(
-          outlet.name(), true, outlet.send(notice, DestinationWorker.deadline()));
+          worker.name(), true, worker.send(notice, DestinationWorker.deadline()));
     } catch (DeliveryException e) {
-      return NoticeReport.tested(outlet.name(), false, e.getMessage());
+      return NoticeReport.tested(worker.name(), false, e.getMessage());
     }
   }
 
@@ -381,13 +381,13 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   }
 
   private Map<String, Object> row(Destination to, long incidents) {
-    DestinationWorker all = outlet(Route.of(to));
+    DestinationWorker all = worker(Route.of(to));
     List<DestinationWorker> parts = new ArrayList<>(List.of(all));
     long waiting = 0;
     synchronized (this) {
       for (Route route : queue.routes()) {
         if (route.to().equals(to) && !route.receiver().isEmpty()) {
-          parts.add(outlet(route));
+          parts.add(worker(route));
           waiting = Math.max(waiting, queue.waiting(route));
         }
       }

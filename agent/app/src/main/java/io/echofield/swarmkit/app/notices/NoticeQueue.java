@@ -95,8 +95,10 @@ final class NoticeQueue {
     return entries.stream().filter(each -> each.letter.route().equals(route)).toList();
   }
 
-  List<Entry> of(Route route, Quota quota) {
-    return of(route).stream().filter(each -> Quota.of(each.letter.notice()) == quota).toList();
+  List<Entry> of(Route route, NoticeClass quota) {
+    return of(route).stream()
+        .filter(each -> NoticeClass.of(each.letter.notice()) == quota)
+        .toList();
   }
 
   /** Returns how many notices are queued that their authors do not count themselves. */
@@ -110,7 +112,7 @@ final class NoticeQueue {
    * @param refused whether the last message was refused; its text may be the reason, so a new
    *     notice goes first
    */
-  List<Entry> next(Route route, Quota quota, boolean refused, Instant now) {
+  List<Entry> next(Route route, NoticeClass quota, boolean refused, Instant now) {
     List<Entry> all = of(route, quota);
     Optional<Entry> fresh = all.stream().filter(Entry::isFresh).findFirst();
     if (refused && fresh.isPresent()) {
@@ -150,7 +152,7 @@ final class NoticeQueue {
 
   private void save() {
     for (Route route : routes()) {
-      for (Quota quota : Quota.values()) {
+      for (NoticeClass quota : NoticeClass.values()) {
         List<Entry> kept = of(route, quota).stream().filter(each -> each.offer.kept).toList();
         entries.removeAll(kept.subList(0, Math.max(0, kept.size() - LETTERS_MAX)));
       }

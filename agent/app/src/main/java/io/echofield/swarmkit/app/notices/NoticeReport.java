@@ -18,16 +18,16 @@ public final class NoticeReport {
    * Returns where notices go: {@code notices go to ntfy at ntfy.example.org, 2 wait}.
    *
    * @param rows those of {@link NoticeDispatcher#rows}
-   * @param speakers other nodes that send alerts for this node's swarm
+   * @param senders other nodes that send alerts for this node's swarm
    */
-  public static String text(List<Map<String, Object>> rows, List<String> speakers) {
+  public static String text(List<Map<String, Object>> rows, List<String> senders) {
     if (!rows.isEmpty()) {
       long waiting = waiting(rows);
       return "notices go to "
           + joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
           + (waiting == 0 ? "" : ", " + waiting + (waiting == 1 ? " waits" : " wait"));
     }
-    return speakers.isEmpty() ? "notices go to nobody" : "notices are sent by " + joined(speakers);
+    return senders.isEmpty() ? "notices go to nobody" : "notices are sent by " + joined(senders);
   }
 
   /** Returns the length of the longest queue of any destination. */

@@ -63,7 +63,7 @@ final class RuleAlertService {
       String node,
       NodeDriver driver,
       NoticeDispatcher dispatcher,
-      AlarmIndex book) {
+      AlarmIndex alarmIndex) {
     Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
     if (settings.rules()) {
       causes.add(RuleAlert.Cause.NOTIFY);
@@ -74,7 +74,7 @@ final class RuleAlertService {
     this.driver = driver;
     this.dispatcher = dispatcher;
     this.texts = new RuleTexts(node, new NoticeTimes());
-    this.watch = new RuleWatch(causes, book);
+    this.watch = new RuleWatch(causes, alarmIndex);
     this.sends = !causes.isEmpty();
   }
 

@@ -62,7 +62,7 @@ public final class RootProcess {
   /** Less than the agent waits, so that it gets the reason. */
   private static final long SECONDS_MAX = 55;
 
-  private static final Path STATE = Path.of("/", RootUses.FOLDER);
+  private static final Path STATE = Path.of("/", RootUsageCounter.FOLDER);
   private static final Path STATE_IN_MEMORY = Path.of("/run/echofield-root");
 
   private final PrintStream log;
@@ -226,12 +226,12 @@ public final class RootProcess {
       over = uses(STATE_IN_MEMORY).add(action.name(), precautions.limits());
     }
     if (over.isPresent()) {
-      throw RemedyException.untried(RootUses.refusal(action.name(), over.get()));
+      throw RemedyException.untried(RootUsageCounter.refusal(action.name(), over.get()));
     }
   }
 
-  private static RootUses uses(Path folder) {
-    return new RootUses(folder, InstantSource.system());
+  private static RootUsageCounter uses(Path folder) {
+    return new RootUsageCounter(folder, InstantSource.system());
   }
 
   private Settings settings() throws AgentException {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.agents.HostNodes;
-import io.echofield.swarmkit.app.ledger.MachineMarks;
+import io.echofield.swarmkit.app.ledger.MachineIdentity;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.nio.file.Files;
@@ -65,14 +65,14 @@ final class NodeAndFolder {
    */
   private static Optional<SourcedValue<NodeId>> nodeIn(Path folder) {
     Origin record = Origin.file(new NodeFolders(folder).continuity().toString());
-    return HostNodes.nameIn(folder, MachineMarks.ofThisMachine())
+    return HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
         .map(node -> new SourcedValue<>(node, record));
   }
 
   /** A new node with the host's name, or the one that has an earlier name of this host. */
   private SourcedValue<NodeId> hostNode(NodeId host) {
     Path parent = usualFolder(host).getParent();
-    HostNodes nodes = HostNodes.in(parent, MachineMarks.ofThisMachine());
+    HostNodes nodes = HostNodes.in(parent, MachineIdentity.ofThisMachine());
     if (nodes.own().isPresent()) {
       Path own = nodes.own().get();
       NodeId node = new NodeId(own.getFileName().toString());
@@ -93,7 +93,7 @@ final class NodeAndFolder {
 
   private Path usualFolder(NodeId node) {
     Path parent = surroundings.homeFolder().resolve(".local/share/echofield");
-    return KeptSettings.folderOf(node, parent.resolve(node.text()));
+    return StoredSettings.folderOf(node, parent.resolve(node.text()));
   }
 
   private Optional<SourcedValue<Path>> folderOfEnvironment() {

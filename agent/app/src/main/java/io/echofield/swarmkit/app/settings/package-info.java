@@ -13,8 +13,8 @@
  *       default, and checks what depends on several settings.
  * </ol>
  *
- * <p>{@code SettingKey} is the table of all settings. {@code KeptSettings} adds what commands such
- * as {@code swarm join} store in the data folder.
+ * <p>{@code SettingKey} is the table of all settings. {@code StoredSettings} adds what commands
+ * such as {@code swarm join} store in the data folder.
  *
  * <p>To add a setting that is a single value, change these places:
  *

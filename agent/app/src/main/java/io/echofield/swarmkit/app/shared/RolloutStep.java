@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param suspects those of them that are blamed for a failure
  */
 record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
-  /** As {@link Share#LAYERS}. */
+  /** As {@link Rollout#LAYERS}. */
   private static final Comparator<SharedText> LAYERS =
       Comparator.comparing((SharedText text) -> !text.label().isEmpty())
           .thenComparing(text -> text.label().startsWith(Settings.NODE_LABEL + "="))

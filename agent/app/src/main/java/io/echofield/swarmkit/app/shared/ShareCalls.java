@@ -48,9 +48,9 @@ public final class ShareCalls {
   /** Answers {@code config.shared}. */
   public Map<String, Object> shared(Arguments arguments) throws AgentException {
     NodeDriver driver = closed().driver();
-    SharedVersions book = SharedVersions.read(driver);
+    SharedVersions versions = SharedVersions.read(driver);
     SharedReport report =
-        SharedVersions.ask(driver, node -> new SharedReport(node, agent.isLive(), book));
+        SharedVersions.ask(driver, node -> new SharedReport(node, agent.isLive(), versions));
     return report.document();
   }
 
@@ -64,8 +64,8 @@ public final class ShareCalls {
     NodeDriver driver = node.driver();
     requireOperator(driver);
     String label = label(arguments);
-    SharedVersions book = SharedVersions.read(driver);
-    List<Share> earlier = book.byLabel().getOrDefault(label, List.of());
+    SharedVersions versions = SharedVersions.read(driver);
+    List<Rollout> earlier = versions.byLabel().getOrDefault(label, List.of());
     Draft draft = draft(arguments, earlier, driver);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
     draft.again().ifPresent(share -> document.put("again", share.number()));
@@ -79,14 +79,14 @@ public final class ShareCalls {
       }
     }
     document.put("stop", parts.isEmpty());
-    document.put("number", book.nextNumber());
+    document.put("number", versions.nextNumber());
     if (!arguments.flag("check")) {
       List<TaskKey> keys = new ArrayList<>();
       for (SortedMap<String, String> part : parts) {
         keys.add(write(driver, SettingsTasks.PART, part));
       }
       String name = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
-      SortedMap<String, String> head = Share.parameters(book.nextNumber(), label, name, keys);
+      SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, name, keys);
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
     return document.with(
@@ -99,9 +99,9 @@ public final class ShareCalls {
    * @param yaml empty: the sharing ends
    * @param again what had the same text before
    */
-  private record Draft(String file, Optional<String> yaml, Optional<Share> again) {}
+  private record Draft(String file, Optional<String> yaml, Optional<Rollout> again) {}
 
-  private static Draft draft(Arguments arguments, List<Share> earlier, NodeDriver driver)
+  private static Draft draft(Arguments arguments, List<Rollout> earlier, NodeDriver driver)
       throws AgentException {
     // Before the first text, nothing was shared.
     if (arguments.flag("stop") || (arguments.flag("previous") && earlier.size() < 2)) {
@@ -113,7 +113,7 @@ public final class ShareCalls {
       String file = arguments.optionalText("file").orElse("text");
       return new Draft(file, Optional.of(arguments.text("text")), Optional.empty());
     }
-    Share before = earlier.get(1);
+    Rollout before = earlier.get(1);
     Optional<String> yaml =
         SharedVersions.ask(driver, before::text)
             .flatMap(text -> text.fold(Optional::of, reason -> Optional.empty()));
@@ -162,7 +162,7 @@ public final class ShareCalls {
 
   private static String label(Arguments arguments) {
     String label = arguments.optionalText("label").orElse("");
-    if (arguments.optionalText("label").isPresent() && !Share.LABEL.matcher(label).matches()) {
+    if (arguments.optionalText("label").isPresent() && !Rollout.LABEL.matcher(label).matches()) {
       throw new IllegalArgumentException(
           "a label is written like site=north or node=van-1, not " + Wording.shown(label));
     }

@@ -38,13 +38,13 @@ final class SharedReport {
    *
    * @param live whether it runs
    */
-  SharedReport(SwarmNode node, boolean live, SharedVersions book) {
+  SharedReport(SwarmNode node, boolean live, SharedVersions versions) {
     this.node = node;
     this.live = live;
-    book.ignored().forEach(share -> ignored.add(ignored(share, "no-operator")));
-    List<Share> newest = new ArrayList<>();
-    for (List<Share> shares : book.byLabel().values()) {
-      Share first = shares.get(0);
+    versions.ignored().forEach(share -> ignored.add(ignored(share, "no-operator")));
+    List<Rollout> newest = new ArrayList<>();
+    for (List<Rollout> shares : versions.byLabel().values()) {
+      Rollout first = shares.get(0);
       newest.add(first);
       // Their operators did not know of the one that won.
       shares.stream()
@@ -54,7 +54,7 @@ final class SharedReport {
               other -> other.number() == first.number() || other.time().compareTo(first.time()) > 0)
           .forEach(other -> ignored.add(ignored(other, "overtaken")));
     }
-    settings = newest.stream().sorted(Share.LAYERS).map(this::settings).toList();
+    settings = newest.stream().sorted(Rollout.LAYERS).map(this::settings).toList();
   }
 
   /** Parses the texts, so it is not for the node's thread. */
@@ -82,14 +82,14 @@ final class SharedReport {
 
   private static boolean has(SwarmNode node, Member member, String label) {
     Map<String, String> labels = node.card(member.author()).orElse(Card.BLANK).labels();
-    return Share.isFor(label, member.name().text(), labels);
+    return Rollout.isFor(label, member.name().text(), labels);
   }
 
-  private Row ignored(Share share, String why) {
+  private Row ignored(Rollout share, String why) {
     return row(share).with("why", why);
   }
 
-  private Row row(Share share) {
+  private Row row(Rollout share) {
     return new Row()
         .with("id", share.key().toString())
         .with("number", share.number())
@@ -99,14 +99,14 @@ final class SharedReport {
         .with("time", Instant.ofEpochMilli(share.time().wallMillis()).toString());
   }
 
-  private Map<String, Object> settings(Share share) {
+  private Map<String, Object> settings(Rollout share) {
     Map<String, Object> row = row(share);
     row.put("stop", share.isStop());
     row.put("by_removed", node.roster().member(share.author()).isEmpty());
     Optional<Decoded<String>> text = share.text(node);
     row.put("complete", text.isPresent());
     row.put("text", text.map(found -> found.fold(good -> good, reason -> "")).orElse(""));
-    Map<Author, Answer> answers = Answer.to(share, node);
+    Map<Author, RolloutAnswer> answers = RolloutAnswer.to(share, node);
     row.put(
         "nodes",
         members(node)
@@ -120,7 +120,8 @@ final class SharedReport {
     return row;
   }
 
-  private Map<String, Object> machine(Member member, Share share, Optional<Answer> answer) {
+  private Map<String, Object> machine(
+      Member member, Rollout share, Optional<RolloutAnswer> answer) {
 
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
@@ -128,13 +129,13 @@ final class SharedReport {
     return new Row()
         .with("node", member.name().text())
         .with("state", state)
-        .with("detail", answer.map(Answer::detail).orElse(""))
+        .with("detail", answer.map(RolloutAnswer::detail).orElse(""))
         .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 
   /** Returns why a machine has not answered. */
-  private String silence(Optional<PeerView> view, Member member, Share share) {
+  private String silence(Optional<PeerView> view, Member member, Rollout share) {
     if (member.author().equals(node.self())) {
       return live ? "sent" : "away";
     } else if (view.filter(peer -> peer.state().isThere()).isEmpty()) {

@@ -102,12 +102,12 @@ public final class SharedSettingsService implements AutoCloseable {
   }
 
   private boolean follow() throws IOException, InterruptedException {
-    SharedVersions book = SharedVersions.read(driver);
-    book.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
-    SortedMap<Share, SharedText> wanted = new TreeMap<>(Share.LAYERS);
-    Map<Share, Answer> answers = new LinkedHashMap<>();
-    for (List<Share> shares : book.byLabel().values()) {
-      if (Share.isFor(shares.get(0).label(), own.nodeId().text(), own.labels())) {
+    SharedVersions versions = SharedVersions.read(driver);
+    versions.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
+    SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
+    Map<Rollout, RolloutAnswer> answers = new LinkedHashMap<>();
+    for (List<Rollout> shares : versions.byLabel().values()) {
+      if (Rollout.isFor(shares.get(0).label(), own.nodeId().text(), own.labels())) {
         choose(shares, wanted, answers);
       }
     }
@@ -116,7 +116,8 @@ public final class SharedSettingsService implements AutoCloseable {
         wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
     boolean same = texts.equals(stored.texts()) && texts.equals(inForce);
     if (!same && NodeAnswers.await(driver.acts())) {
-      Answer waits = new Answer(Answer.State.WAITING, "an action is still running");
+      RolloutAnswer waits =
+          new RolloutAnswer(RolloutAnswer.State.WAITING, "an action is still running");
       // A stop that is carried out has no text in force either.
       wanted
           .values()
@@ -136,7 +137,8 @@ public final class SharedSettingsService implements AutoCloseable {
       wanted.forEach(
           (share, text) -> {
             List<String> remarks = texts.contains(text) ? layers.remarks(text) : List.of();
-            answers.put(share, new Answer(Answer.State.APPLIED, String.join("; ", remarks)));
+            answers.put(
+                share, new RolloutAnswer(RolloutAnswer.State.APPLIED, String.join("; ", remarks)));
           });
     }
     return answer(answers);
@@ -144,8 +146,8 @@ public final class SharedSettingsService implements AutoCloseable {
 
   /** Finds the newest usable one of the texts for a label; refuses the newest if it is not. */
   private void choose(
-      List<Share> shares, Map<Share, SharedText> wanted, Map<Share, Answer> refused) {
-    for (Share share : shares) {
+      List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, RolloutAnswer> refused) {
+    for (Rollout share : shares) {
       Optional<Decoded<String>> yaml = SharedVersions.ask(driver, share::text);
       if (yaml.isEmpty()) {
         continue;
@@ -163,7 +165,7 @@ public final class SharedSettingsService implements AutoCloseable {
         wanted.put(share, text);
         return;
       } else if (share.equals(shares.get(0))) {
-        refused.put(share, new Answer(Answer.State.REFUSED, fault.get()));
+        refused.put(share, new RolloutAnswer(RolloutAnswer.State.REFUSED, fault.get()));
       }
     }
   }
@@ -230,9 +232,9 @@ public final class SharedSettingsService implements AutoCloseable {
   }
 
   /** Writes the answers that the ledger does not have yet; returns false if it could not. */
-  private boolean answer(Map<Share, Answer> answers) {
-    for (Map.Entry<Share, Answer> each : answers.entrySet()) {
-      Share share = each.getKey();
+  private boolean answer(Map<Rollout, RolloutAnswer> answers) {
+    for (Map.Entry<Rollout, RolloutAnswer> each : answers.entrySet()) {
+      Rollout share = each.getKey();
       String note = each.getValue().note();
       if (!note.equals(notes.get(share.key()))
           && SharedVersions.ask(driver, n -> lacks(n, share, note))) {
@@ -246,19 +248,19 @@ public final class SharedSettingsService implements AutoCloseable {
     return true;
   }
 
-  private static boolean lacks(SwarmNode node, Share share, String note) {
-    Answer last = Answer.to(share, node).get(node.self());
+  private static boolean lacks(SwarmNode node, Rollout share, String note) {
+    RolloutAnswer last = RolloutAnswer.to(share, node).get(node.self());
     return node.ledger().mayWrite(node.self()) && (last == null || !last.note().equals(note));
   }
 
-  private static Reason problem(Map.Entry<Share, Answer> refused) {
+  private static Reason problem(Map.Entry<Rollout, RolloutAnswer> refused) {
     return ProblemCode.SHARED_SETTINGS_REFUSED
         .reason()
         .with("number", refused.getKey().number())
         .with("cause", refused.getValue().detail());
   }
 
-  private void logIgnored(Share share) {
+  private void logIgnored(Rollout share) {
     String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
     LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", by);
   }

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *     removal stays, like its other work
  * @param ignored the newest one of each member that is no operator
  */
-record SharedVersions(List<Share> shares, List<Share> ignored) {
+record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   /** Tasks that are read in one step of the node's thread. */
   private static final int PAGE_TASKS = 100;
 
@@ -37,28 +37,31 @@ record SharedVersions(List<Share> shares, List<Share> ignored) {
     while (!ask(driver, node -> node.ledger().listNext())) {
       // continue until all tasks are computed
     }
-    SortedSet<Share> shares = new TreeSet<>(Share.NEWEST_FIRST);
-    Map<Author, Share> ignored = new TreeMap<>();
-    List<TaskPlace> page = List.of();
+    SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
+    Map<Author, Rollout> ignored = new TreeMap<>();
+    List<TaskSortKey> page = List.of();
     do {
-      Optional<TaskPlace> after = page.stream().reduce((one, next) -> next);
+      Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);
       page = ask(driver, node -> page(node, after, shares, ignored));
     } while (page.size() == PAGE_TASKS);
     return new SharedVersions(List.copyOf(shares), List.copyOf(ignored.values()));
   }
 
-  private static List<TaskPlace> page(
-      SwarmNode node, Optional<TaskPlace> after, Set<Share> shares, Map<Author, Share> ignored) {
-    List<TaskPlace> page = node.ledger().page(HEADS, after, PAGE_TASKS);
-    for (TaskPlace place : page) {
-      Optional<Share> share =
+  private static List<TaskSortKey> page(
+      SwarmNode node,
+      Optional<TaskSortKey> after,
+      Set<Rollout> shares,
+      Map<Author, Rollout> ignored) {
+    List<TaskSortKey> page = node.ledger().page(HEADS, after, PAGE_TASKS);
+    for (TaskSortKey place : page) {
+      Optional<Rollout> share =
           node.ledger()
               .task(place.task())
               .filter(task -> HEADS.fits(task) && task.counts())
-              .flatMap(Share::of)
+              .flatMap(Rollout::of)
               // A stolen key must leave a higher number to the operators that remain.
               .filter(
-                  one -> one.number() < Share.NUMBER_MAX || node.ledger().mayWrite(one.author()));
+                  one -> one.number() < Rollout.NUMBER_MAX || node.ledger().mayWrite(one.author()));
       if (share.isPresent() && node.ledger().operator(share.get().author())) {
         shares.add(share.get());
       } else if (share.isPresent() && node.roster().member(share.get().author()).isPresent()) {
@@ -73,12 +76,12 @@ record SharedVersions(List<Share> shares, List<Share> ignored) {
   }
 
   /** Returns for each label all that was shared for it, the newest first. */
-  SortedMap<String, List<Share>> byLabel() {
+  SortedMap<String, List<Rollout>> byLabel() {
     return shares.stream()
-        .collect(Collectors.groupingBy(Share::label, TreeMap::new, Collectors.toList()));
+        .collect(Collectors.groupingBy(Rollout::label, TreeMap::new, Collectors.toList()));
   }
 
   long nextNumber() {
-    return shares.isEmpty() ? 1 : Math.min(Share.NUMBER_MAX, shares.get(0).number() + 1);
+    return shares.isEmpty() ? 1 : Math.min(Rollout.NUMBER_MAX, shares.get(0).number() + 1);
   }
 }

@@ -37,10 +37,10 @@ final class LinkUsage {
   static final long PACE_MILLIS_MIN = Duration.ofHours(6).toMillis();
 
   /** What was counted lately, with its time by both clocks. */
-  private record Fresh(Now at, LocalDate day, Amount amount) {}
+  private record Fresh(Now at, LocalDate day, TrafficAmount amount) {}
 
   private final ZoneId zone;
-  private final SortedMap<LocalDate, Amount> days = new TreeMap<>();
+  private final SortedMap<LocalDate, TrafficAmount> days = new TreeMap<>();
   private final Deque<Fresh> fresh = new ArrayDeque<>();
 
   /** When counting began. */
@@ -53,7 +53,7 @@ final class LinkUsage {
   }
 
   /** Restores the usage from an earlier process. */
-  LinkUsage(ZoneId zone, long begunWallMillis, Map<LocalDate, Amount> days) {
+  LinkUsage(ZoneId zone, long begunWallMillis, Map<LocalDate, TrafficAmount> days) {
     this(zone, new Now(begunWallMillis, LONG_AGO_MILLIS));
     this.days.putAll(days);
   }
@@ -62,12 +62,12 @@ final class LinkUsage {
     return begun.wallMillis();
   }
 
-  SortedMap<LocalDate, Amount> days() {
+  SortedMap<LocalDate, TrafficAmount> days() {
     return Collections.unmodifiableSortedMap(days);
   }
 
   /** Counts bytes that were transferred just now. */
-  void add(Now now, Amount amount) {
+  void add(Now now, TrafficAmount amount) {
     LocalDate today = day(now.wallMillis());
     fresh.removeIf(each -> now.monoMillis() - each.at.monoMillis() > FRESH_MILLIS);
     Fresh last = fresh.peekLast();
@@ -79,14 +79,14 @@ final class LinkUsage {
     } else {
       fresh.addLast(new Fresh(now, today, amount));
     }
-    book(today, amount);
+    record(today, amount);
     while (days.size() > DAYS_MAX) {
       days.remove(farthest(today));
     }
   }
 
-  private void book(LocalDate day, Amount amount) {
-    days.merge(day, amount, Amount::plus);
+  private void record(LocalDate day, TrafficAmount amount) {
+    days.merge(day, amount, TrafficAmount::plus);
   }
 
   /** Of the oldest and the newest day the one that is farther away: one of them may be wrong. */
@@ -108,8 +108,8 @@ final class LinkUsage {
         long wall = each.at.wallMillis() + stepMillis;
         LocalDate right = day(wall);
         days.computeIfPresent(each.day, (day, amount) -> amount.minus(each.amount));
-        days.remove(each.day, Amount.NONE);
-        book(right, each.amount);
+        days.remove(each.day, TrafficAmount.NONE);
+        record(right, each.amount);
         fresh.addLast(new Fresh(new Now(wall, each.at.monoMillis()), right, each.amount));
       }
     }
@@ -126,21 +126,21 @@ final class LinkUsage {
     if (begun.wallMillis() > now.wallMillis() || !WallTime.isPossible(begun.wallMillis())) {
       begun = new Now(now.wallMillis() - FRESH_MILLIS, LONG_AGO_MILLIS);
     }
-    Amount lost = Amount.NONE;
+    TrafficAmount lost = TrafficAmount.NONE;
     for (LocalDate day : days.keySet().toArray(LocalDate[]::new)) {
       long begin = day.atStartOfDay(zone).toInstant().toEpochMilli();
       if (day.isAfter(today) || !WallTime.isPossible(begin + FRESH_MILLIS)) {
         lost = lost.plus(days.remove(day));
       }
     }
-    if (!lost.equals(Amount.NONE)) {
-      book(today, lost);
+    if (!lost.equals(TrafficAmount.NONE)) {
+      record(today, lost);
     }
     return lost.bytes();
   }
 
   long todayBytes(Now now) {
-    return days.getOrDefault(day(now.wallMillis()), Amount.NONE).bytes();
+    return days.getOrDefault(day(now.wallMillis()), TrafficAmount.NONE).bytes();
   }
 
   long monthBytes(Now now) {
@@ -149,7 +149,7 @@ final class LinkUsage {
   }
 
   /** Returns the traffic of yesterday and today. */
-  Amount lately(Now now) {
+  TrafficAmount lately(Now now) {
     LocalDate today = day(now.wallMillis());
     return since(today.minusDays(1), today);
   }
@@ -161,8 +161,9 @@ final class LinkUsage {
     return Math.max(0, now.wallMillis() - Math.max(begin, begun.wallMillis()));
   }
 
-  private Amount since(LocalDate first, LocalDate last) {
-    return days.subMap(first, last.plusDays(1)).values().stream().reduce(Amount.NONE, Amount::plus);
+  private TrafficAmount since(LocalDate first, LocalDate last) {
+    return days.subMap(first, last.plusDays(1)).values().stream()
+        .reduce(TrafficAmount.NONE, TrafficAmount::plus);
   }
 
   private LocalDate day(long wallMillis) {

@@ -63,7 +63,7 @@ final class TrafficFile {
   private void read(String link, Object document, Map<LinkName, Kept> accounts) {
     try {
       Map<?, ?> account = (Map<?, ?>) document;
-      SortedMap<LocalDate, Amount> days = new TreeMap<>();
+      SortedMap<LocalDate, TrafficAmount> days = new TreeMap<>();
       ((Map<?, ?>) account.get(DAYS))
           .forEach((day, amount) -> days.put(LocalDate.parse((String) day), amount(amount)));
       int slower = Math.toIntExact(number(account.get(SLOWER), 1, BudgetThrottle.SLOWEST));
@@ -77,13 +77,13 @@ final class TrafficFile {
     }
   }
 
-  private static Amount amount(Object pair) {
+  private static TrafficAmount amount(Object pair) {
     List<?> numbers = (List<?>) pair;
     if (numbers.size() != 2) {
       throw new IllegalArgumentException("an amount has two numbers, not " + numbers.size());
     }
     long bytes = number(numbers.get(0), 0, DAY_BYTES_MAX);
-    return new Amount(bytes, number(numbers.get(1), bytes, bytes * BudgetThrottle.SLOWEST));
+    return new TrafficAmount(bytes, number(numbers.get(1), bytes, bytes * BudgetThrottle.SLOWEST));
   }
 
   private static long number(Object value, long min, long max) {

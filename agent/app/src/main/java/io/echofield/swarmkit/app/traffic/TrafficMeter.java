@@ -40,7 +40,7 @@ final class TrafficMeter {
    * @param begunWallMillis when counting began
    * @param slower how many times as long the node's intervals are
    */
-  record Kept(long begunWallMillis, int slower, SortedMap<LocalDate, Amount> days) {
+  record Kept(long begunWallMillis, int slower, SortedMap<LocalDate, TrafficAmount> days) {
     Kept {
       days = Collections.unmodifiableSortedMap(new TreeMap<>(days));
     }
@@ -104,7 +104,7 @@ final class TrafficMeter {
         long moved = link.wireBytes() - (link.wireBytes() < line.seenBytes ? 0 : line.seenBytes);
         line.seenBytes = link.wireBytes();
         if (moved > 0) {
-          line.account.add(now, Amount.of(moved, line.slower));
+          line.account.add(now, TrafficAmount.of(moved, line.slower));
         }
       }
     }

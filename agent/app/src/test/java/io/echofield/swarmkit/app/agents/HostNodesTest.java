@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.SettingsFixture;
 import io.echofield.swarmkit.app.ledger.ContinuityFile;
-import io.echofield.swarmkit.app.ledger.FileMark;
-import io.echofield.swarmkit.app.ledger.MachineMarks;
+import io.echofield.swarmkit.app.ledger.FileIdentity;
+import io.echofield.swarmkit.app.ledger.MachineIdentity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Finds the node of a host that was renamed. */
 class HostNodesTest {
-  private static final MachineMarks HERE = board("b1");
-  private static final MachineMarks CLONE = board("b2");
+  private static final MachineIdentity HERE = board("b1");
+  private static final MachineIdentity CLONE = board("b2");
 
   @TempDir Path nodes;
 
@@ -115,22 +115,28 @@ class HostNodesTest {
     assertThat(HostNodes.nameIn(nodes.resolve("rover"), HERE)).contains(new NodeId("van-2"));
   }
 
-  private void start(String folder, String host, MachineMarks machine) throws IOException {
+  private void start(String folder, String host, MachineIdentity machine) throws IOException {
     keep(folder, host, NodeId.nearest(host).text(), machine, true);
   }
 
-  private void keep(String folder, String host, String node, MachineMarks machine, boolean live)
+  private void keep(String folder, String host, String node, MachineIdentity machine, boolean live)
       throws IOException {
     Path file = Files.createDirectories(nodes.resolve(folder)).resolve("continuity");
     ContinuityFile continuity =
         new ContinuityFile(
-            file, machine, FileMark::of, System::currentTimeMillis, host, new NodeId(node), live);
+            file,
+            machine,
+            FileIdentity::of,
+            System::currentTimeMillis,
+            host,
+            new NodeId(node),
+            live);
     continuity.look();
     continuity.keep(
         new Continuity(new Author(Bytes.ofHex("4e7f00c2d1e4")), 1, 1, 1, 1, Optional.empty()));
   }
 
-  private static MachineMarks board(String hash) {
-    return new MachineMarks(new TreeMap<>(Map.of("board", hash)));
+  private static MachineIdentity board(String hash) {
+    return new MachineIdentity(new TreeMap<>(Map.of("board", hash)));
   }
 }

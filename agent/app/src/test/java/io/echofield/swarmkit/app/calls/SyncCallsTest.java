@@ -6,7 +6,7 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ final class SyncCallsTest {
   void aStoppedNodeListsItsSavedInboxes() throws Exception {
     Settings settings = new SettingsFixture(folder).settings(AgentFlags.none());
     Files.createDirectories(settings.dataDir());
-    KeptSettings.NONE
+    StoredSettings.NONE
         .withInbox(Path.of("/media/new"))
         .withInbox(Path.of("/media/stick"))
         .write(new NodeFolders(settings.dataDir()));

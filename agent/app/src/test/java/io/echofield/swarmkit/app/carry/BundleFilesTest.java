@@ -109,7 +109,7 @@ final class BundleFilesTest {
   private static AgentCalls openSwarm(String maker) {
     return new AgentCalls() {
       @Override
-      public ApiAnswer call(String verb, Map<String, Object> arguments) {
+      public ApiAnswer call(String call, Map<String, Object> arguments) {
         return new ApiAnswer(Exit.OK, Map.of("node", maker, "state", "open"));
       }
 

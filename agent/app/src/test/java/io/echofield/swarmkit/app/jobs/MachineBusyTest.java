@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.root.RootUses;
+import io.echofield.swarmkit.app.root.RootUsageCounter;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
@@ -60,7 +60,7 @@ class MachineBusyTest {
   }
 
   private void rebooted(Duration ago) throws Exception {
-    Path counts = Files.createDirectories(root.resolve(RootUses.FOLDER));
+    Path counts = Files.createDirectories(root.resolve(RootUsageCounter.FOLDER));
     Files.writeString(counts.resolve("reboot"), Instant.now().minus(ago).toEpochMilli() + "\n");
   }
 

@@ -136,7 +136,7 @@ class ContinuityFileTest {
         new ContinuityFile(
             file(copy),
             marks("board", "b1"),
-            path -> new FileMark(Optional.empty(), Optional.empty()),
+            path -> new FileIdentity(Optional.empty(), Optional.empty()),
             System::currentTimeMillis,
             "rover",
             NODE,
@@ -158,16 +158,16 @@ class ContinuityFileTest {
         .hasMessageContaining(file(data).toString());
   }
 
-  private ContinuityFile in(Path data, MachineMarks machine) {
+  private ContinuityFile in(Path data, MachineIdentity machine) {
     return new ContinuityFile(
         file(data), machine, this::mark, System::currentTimeMillis, "rover", NODE, true);
   }
 
   /** Trusted on every file system, since these folders stay mounted. */
-  private FileMark mark(Path path) {
+  private FileIdentity mark(Path path) {
     try {
-      FileMark mark = FileMark.read(path);
-      return new FileMark(
+      FileIdentity mark = FileIdentity.read(path);
+      return new FileIdentity(
           mark.inode().map(inode -> sameInodes ? "1" : inode),
           mark.changedMillis().map(at -> at + changedLaterMillis));
     } catch (IOException e) {
@@ -185,9 +185,9 @@ class ContinuityFileTest {
     return to;
   }
 
-  private static MachineMarks marks(String name, String hash) {
+  private static MachineIdentity marks(String name, String hash) {
     TreeMap<String, String> hashes = new TreeMap<>();
     hashes.put(name, hash);
-    return new MachineMarks(hashes);
+    return new MachineIdentity(hashes);
   }
 }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.machine.network.PortUser;
 import java.util.Optional;
@@ -27,7 +27,7 @@ class BrokerFaultTest {
   }
 
   private static String command(PortUser user) {
-    return Words.of(BrokerFault.taken(8883, user), "command");
+    return MessageCatalog.of(BrokerFault.taken(8883, user), "command");
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.fixtures.WebStandIn;
 import io.echofield.swarmkit.link.proxy.Proxies;
-import io.echofield.swarmkit.notice.host.AliveCall;
+import io.echofield.swarmkit.notice.host.HeartbeatCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class HeartbeatServiceTest {
   void start() throws IOException {
     service = WebStandIn.start();
     String url = "http://" + service.hostPort() + "/ping/K3Y";
-    duty = new HeartbeatService(url, new AliveCall(Proxies.NONE), () -> works, () -> nanos);
+    duty = new HeartbeatService(url, new HeartbeatCall(Proxies.NONE), () -> works, () -> nanos);
   }
 
   @AfterEach

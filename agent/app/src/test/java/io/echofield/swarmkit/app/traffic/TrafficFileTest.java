@@ -24,7 +24,8 @@ class TrafficFileTest {
       new Kept(
           1_790_000_000_000L,
           2,
-          new TreeMap<>(Map.of(LocalDate.of(2026, 12, 22), new Amount(1_200_300, 2_400_600))));
+          new TreeMap<>(
+              Map.of(LocalDate.of(2026, 12, 22), new TrafficAmount(1_200_300, 2_400_600))));
 
   @TempDir private Path folder;
   private Path path;

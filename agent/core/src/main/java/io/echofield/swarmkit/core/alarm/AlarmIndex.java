@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -52,7 +52,7 @@ public final class AlarmIndex {
   private static final int UNFINISHED_MAX = 1_000;
 
   private final SortedMap<TaskKey, Incident> incidents = new TreeMap<>();
-  private final SortedMap<Author, Speaks> speakers = new TreeMap<>();
+  private final SortedMap<Author, Speaks> senders = new TreeMap<>();
   private final SortedMap<Author, SortedMap<Announcement.Subject, Announcement>> announced =
       new TreeMap<>();
 
@@ -69,7 +69,7 @@ public final class AlarmIndex {
   /** The actions whose tasks are still to be listed, and how far the first one is. */
   private final Deque<ActionName> unlisted = new ArrayDeque<>();
 
-  private Optional<TaskPlace> listed = Optional.empty();
+  private Optional<TaskSortKey> listed = Optional.empty();
 
   /** Listed tasks are read if they changed after this arrival number. */
   private long listedAfter;
@@ -107,7 +107,7 @@ public final class AlarmIndex {
 
   private void replaceWith(AlarmIndex other) {
     replace(incidents, other.incidents);
-    replace(speakers, other.speakers);
+    replace(senders, other.senders);
     replace(announced, other.announced);
     replace(known, other.known);
     unfinished.addAll(other.unfinished);
@@ -156,9 +156,9 @@ public final class AlarmIndex {
     while (!unlisted.isEmpty()) {
       TaskFilter filter =
           new TaskFilter(Optional.empty(), Optional.of(unlisted.getFirst()), Optional.empty());
-      List<TaskPlace> page = node.ledger().page(filter, listed, PAGE_TASKS);
+      List<TaskSortKey> page = node.ledger().page(filter, listed, PAGE_TASKS);
       page.stream()
-          .map(TaskPlace::task)
+          .map(TaskSortKey::task)
           .filter(key -> node.ledger().changedAt(key) > listedAfter || incidents.containsKey(key))
           .forEach(unread::add);
       if (page.size() == PAGE_TASKS) {
@@ -192,7 +192,7 @@ public final class AlarmIndex {
       AlarmTasks.notices(task)
           .ifPresent(
               sends ->
-                  speakers.merge(
+                  senders.merge(
                       task.creator(),
                       new Speaks(sends, task.create().hlc()),
                       (one, other) -> one.at().compareTo(other.at()) > 0 ? one : other));
@@ -294,8 +294,8 @@ public final class AlarmIndex {
   }
 
   /** Returns the nodes that can send alerts, in the order of key IDs. */
-  public List<Author> speakers() {
-    return speakers.entrySet().stream()
+  public List<Author> senders() {
+    return senders.entrySet().stream()
         .filter(each -> each.getValue().sends())
         .map(each -> each.getKey())
         .toList();
@@ -303,7 +303,7 @@ public final class AlarmIndex {
 
   /** Returns whether a node has declared that it can or cannot send alerts; empty if neither. */
   Optional<Boolean> speaks(Author author) {
-    return Optional.ofNullable(speakers.get(author)).map(Speaks::sends);
+    return Optional.ofNullable(senders.get(author)).map(Speaks::sends);
   }
 
   /**
@@ -312,7 +312,7 @@ public final class AlarmIndex {
    * each other too.
    */
   Author first(Collection<Author> machines) {
-    List<Author> speaking = speakers();
+    List<Author> speaking = senders();
     return machines.stream()
         .min(
             Comparator.comparing((Author each) -> speaking.contains(each))

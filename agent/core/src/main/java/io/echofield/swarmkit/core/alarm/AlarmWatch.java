@@ -37,7 +37,7 @@ public final class AlarmWatch {
 
   // fixed
   private final LastLinks links = new LastLinks();
-  private final AlarmIndex book = new AlarmIndex();
+  private final AlarmIndex alarmIndex = new AlarmIndex();
   private final WatchedTime watched = new WatchedTime();
   private final CriticalReadings readings;
   private final TroubleFinder finder;
@@ -51,12 +51,12 @@ public final class AlarmWatch {
 
   /** Continues with the incidents that an earlier process could not report. */
   public AlarmWatch(AlarmSettings settings, Collection<PendingIncident> waiting) {
-    SenderOrder order = new SenderOrder(book, links);
+    SenderOrder order = new SenderOrder(alarmIndex, links);
     this.readings = new CriticalReadings(settings.silentAfterMillis());
-    this.finder = new TroubleFinder(book, links, settings, watched, readings);
+    this.finder = new TroubleFinder(alarmIndex, links, settings, watched, readings);
     this.patience = new SendDelay(order);
-    this.unreported = new PendingIncidents(book, links, patience, waiting);
-    this.reported = new OpenIncidents(book, patience, settings.silentAfterMillis());
+    this.unreported = new PendingIncidents(alarmIndex, links, patience, waiting);
+    this.reported = new OpenIncidents(alarmIndex, patience, settings.silentAfterMillis());
   }
 
   /**
@@ -78,8 +78,8 @@ public final class AlarmWatch {
     if (!catchUp(node)) {
       return AlertPlan.NOTHING;
     }
-    book.forget(now.wallMillis());
-    if (book.speaks(node.self()).filter(sends -> sends).isEmpty()) {
+    alarmIndex.forget(now.wallMillis());
+    if (alarmIndex.speaks(node.self()).filter(sends -> sends).isEmpty()) {
       records.put("", AlarmTasks.notices(true));
     }
     List<PeerView> views = new ArrayList<>(node.board().views(now.wallMillis()));
@@ -93,25 +93,25 @@ public final class AlarmWatch {
     returns.follow(views, now.wallMillis());
     FleetSnapshot fleet = FleetSnapshot.of(node, now, views, troubles, paused, returns, readings);
     patience.at(node, now, openSinceMono);
-    List<Alert> statements = new ArrayList<>();
-    unreported.look(fleet, new Absences(links, broken), statements, records);
-    reported.look(fleet, statements, records);
-    statements.removeIf(each -> records.containsKey(each.key()));
+    List<Alert> alerts = new ArrayList<>();
+    unreported.look(fleet, new Absences(links, broken), alerts, records);
+    reported.look(fleet, alerts, records);
+    alerts.removeIf(each -> records.containsKey(each.key()));
     if (watched.isRecovering()) {
       // Meanwhile the others may have come back, and another sender may have sent the alert.
-      statements.removeIf(each -> !isOwnMatter(each, node));
+      alerts.removeIf(each -> !isOwnMatter(each, node));
     }
-    return new AlertPlan(statements, records, patience.asked());
+    return new AlertPlan(alerts, records, patience.asked());
   }
 
   private boolean isOwnMatter(Alert statement, SwarmNode node) {
-    return book.speakers().size() <= 1
+    return alarmIndex.senders().size() <= 1
         && statement.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
 
   /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
   public boolean catchUp(SwarmNode node) {
-    return node.ledger().listNext() && book.follow(node);
+    return node.ledger().listNext() && alarmIndex.follow(node);
   }
 
   /**
@@ -226,7 +226,7 @@ public final class AlarmWatch {
   }
 
   /** Returns the index of the ledger's alert records. */
-  public AlarmIndex book() {
-    return book;
+  public AlarmIndex alarmIndex() {
+    return alarmIndex;
   }
 }

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 /**
  * What this node has to do about alerts.
  *
- * @param statements the alerts to send now; report each success with {@link AlarmWatch#sent}
+ * @param alerts the alerts to send now; report each success with {@link AlarmWatch#sent}
  * @param records to write into the ledger; report each success with {@link AlarmWatch#recorded}
  * @param waits whether an alert may be due soon, so that the caller should probe the destinations
  */
-public record AlertPlan(List<Alert> statements, SortedMap<String, Command> records, boolean waits) {
+public record AlertPlan(List<Alert> alerts, SortedMap<String, Command> records, boolean waits) {
   static final AlertPlan NOTHING = new AlertPlan(List.of(), new TreeMap<>(), false);
 
   public AlertPlan {
-    statements = List.copyOf(statements);
+    alerts = List.copyOf(alerts);
     records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** What a node declares about itself, once, and again when its configuration changes. */
 public final class Declarations {
-  private final AlarmIndex book = new AlarmIndex();
+  private final AlarmIndex alarmIndex = new AlarmIndex();
 
   /**
    * Returns what the ledger lacks; empty while the ledger is not read yet.
@@ -17,14 +17,14 @@ public final class Declarations {
    * @param comesAndGoes whether its silence should raise no alert
    */
   public Optional<List<Command>> missing(SwarmNode node, boolean sends, boolean comesAndGoes) {
-    if (!book.follow(node)) {
+    if (!alarmIndex.follow(node)) {
       return Optional.empty();
     }
     List<Command> missing = new ArrayList<>();
-    if (sends != book.speaks(node.self()).orElse(false)) {
+    if (sends != alarmIndex.speaks(node.self()).orElse(false)) {
       missing.add(AlarmTasks.notices(sends));
     }
-    if (comesAndGoes != book.comesAndGoes(node.self())) {
+    if (comesAndGoes != alarmIndex.comesAndGoes(node.self())) {
       Announcement.State state =
           comesAndGoes ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
       missing.add(AlarmTasks.presence(node.self(), state, 0, 0));

@@ -117,7 +117,8 @@ record FleetSnapshot(
   }
 
   /** Whether an incident continues on these machines, and somebody acknowledged all of it. */
-  boolean areAcknowledged(Collection<Author> machines, Kind kind, String subject, AlarmIndex book) {
+  boolean areAcknowledged(
+      Collection<Author> machines, Kind kind, String subject, AlarmIndex alarmIndex) {
     return !machines.isEmpty()
         && machines.stream()
             .map(machine -> troubles(machine, kind, subject))
@@ -125,7 +126,8 @@ record FleetSnapshot(
                 all ->
                     !all.isEmpty()
                         && all.stream()
-                            .allMatch(each -> each.isAcknowledged(node, book, now.wallMillis())));
+                            .allMatch(
+                                each -> each.isAcknowledged(node, alarmIndex, now.wallMillis())));
   }
 
   AlertedMachine machine(Author id) {

@@ -18,29 +18,26 @@ final class OpenIncidents {
   /** From this number of incidents a day on, a machine is flapping. */
   static final int OFTEN = 4;
 
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
   private final SendDelay patience;
   private final long usualMillis;
 
-  OpenIncidents(AlarmIndex book, SendDelay patience, long usualMillis) {
-    this.book = book;
+  OpenIncidents(AlarmIndex alarmIndex, SendDelay patience, long usualMillis) {
+    this.alarmIndex = alarmIndex;
     this.patience = patience;
     this.usualMillis = usualMillis;
   }
 
-  void look(FleetSnapshot fleet, List<Alert> statements, SortedMap<String, Command> records) {
-    for (Incident each : List.copyOf(book.incidents())) {
+  void look(FleetSnapshot fleet, List<Alert> alerts, SortedMap<String, Command> records) {
+    for (Incident each : List.copyOf(alarmIndex.incidents())) {
       if (!each.isOver()) {
-        look(each, fleet, statements, records);
+        look(each, fleet, alerts, records);
       }
     }
   }
 
   private void look(
-      Incident each,
-      FleetSnapshot fleet,
-      List<Alert> statements,
-      SortedMap<String, Command> records) {
+      Incident each, FleetSnapshot fleet, List<Alert> alerts, SortedMap<String, Command> records) {
     if (each.left().stream().anyMatch(fleet.paused()::contains)) {
       return;
     }
@@ -58,7 +55,7 @@ final class OpenIncidents {
         until = Math.max(until, time.get());
       } else if (fleet.lasts(machine, each.kind(), each.subject())
           || fleet.seemsBack(machine, each.kind(), each.subject())
-          || (fleet.staysDown(machine, each.kind()) && !book.isAnnounced(machine))) {
+          || (fleet.staysDown(machine, each.kind()) && !alarmIndex.isAnnounced(machine))) {
         missing.add(machine);
       }
     }
@@ -67,7 +64,8 @@ final class OpenIncidents {
       boolean often =
           back.stream()
               .anyMatch(
-                  machine -> book.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
+                  machine ->
+                      alarmIndex.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
       due = after(until, often ? STEADY_MILLIS : 0, now, Alert.Stage.BACK);
     } else if (!back.isEmpty()) {
       // That a machine is back shows only after a while, and others may return with it.
@@ -75,12 +73,14 @@ final class OpenIncidents {
     } else if (!missing.isEmpty()) {
       due =
           after(each.toldMillis(), AGAIN_MILLIS, now, Alert.Stage.LASTS)
-              .filter(again -> !fleet.areAcknowledged(missing, each.kind(), each.subject(), book));
+              .filter(
+                  again ->
+                      !fleet.areAcknowledged(missing, each.kind(), each.subject(), alarmIndex));
     } else {
       // Somebody announced that they are away. Or this node forgot them: then they are as good as
       // shut down, since other nodes still miss them.
       List<Author> forgotten =
-          each.left().stream().filter(machine -> !book.isAnnounced(machine)).toList();
+          each.left().stream().filter(machine -> !alarmIndex.isAnnounced(machine)).toList();
       records.put("away " + each.task(), AlarmTasks.back(each.task(), each.left(), forgotten, ""));
     }
     for (Alert.Stage stage : Alert.Stage.values()) {
@@ -109,9 +109,9 @@ final class OpenIncidents {
             "",
             each.sinceMillis(),
             isBack ? until : 0,
-            book.timesLately(each.left().get(0), each.kind(), each.subject(), now));
+            alarmIndex.timesLately(each.left().get(0), each.kind(), each.subject(), now));
     Optional<Incident> own = own(each, fleet.node().self());
-    AlertedMachine first = fleet.machine(book.first(each.left()));
+    AlertedMachine first = fleet.machine(alarmIndex.first(each.left()));
     if ((own.isPresent() && (!isBack || !own.get().isOver()))
         || !patience.may(fleet, statement.key(), first, Optional.of(each.reporter()))) {
       return;
@@ -119,7 +119,7 @@ final class OpenIncidents {
       // This node has reported it already.
       records.put("told " + each.task(), AlarmTasks.back(each.task(), back, List.of(), ""));
     } else {
-      statements.add(statement);
+      alerts.add(statement);
     }
   }
 
@@ -135,7 +135,7 @@ final class OpenIncidents {
   private Optional<Incident> own(Incident each, Author self) {
     return each.reporter().equals(self)
         ? Optional.empty()
-        : book.incidents().stream()
+        : alarmIndex.incidents().stream()
             .filter(own -> own.reporter().equals(self) && own.number().equals(each.number()))
             .findFirst();
   }

@@ -26,7 +26,7 @@ final class PendingIncidents {
   /** Without those that look alike. */
   private static final String DIGITS = "abcdefghjkmnpqrstuvwxyz23456789";
 
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
   private final LastLinks links;
   private final SendDelay patience;
 
@@ -34,8 +34,11 @@ final class PendingIncidents {
   private final SortedMap<String, PendingIncident> waiting = new TreeMap<>();
 
   PendingIncidents(
-      AlarmIndex book, LastLinks links, SendDelay patience, Collection<PendingIncident> restored) {
-    this.book = book;
+      AlarmIndex alarmIndex,
+      LastLinks links,
+      SendDelay patience,
+      Collection<PendingIncident> restored) {
+    this.alarmIndex = alarmIndex;
     this.links = links;
     this.patience = patience;
     restored.forEach(each -> waiting.put(each.number(), each));
@@ -53,7 +56,7 @@ final class PendingIncidents {
   void look(
       FleetSnapshot fleet,
       Absences absences,
-      List<Alert> statements,
+      List<Alert> alerts,
       SortedMap<String, Command> records) {
     for (PendingIncident each : waiting()) {
       // An incident does not change once it is sent.
@@ -68,15 +71,15 @@ final class PendingIncidents {
         // An earlier process sent it, and ended before it could record that.
         records.putIfAbsent(statement.key(), record(each));
       } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
-          && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), book)
+          && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), alarmIndex)
           && each.missing().stream()
               .noneMatch(machine -> fleet.seemsBack(machine, each.kind(), each.subject()))
           && patience.may(
               fleet,
               statement.key(),
-              fleet.machine(book.first(each.machines().keySet())),
+              fleet.machine(alarmIndex.first(each.machines().keySet())),
               Optional.empty())) {
-        statements.add(statement);
+        alerts.add(statement);
       }
     }
   }
@@ -102,7 +105,7 @@ final class PendingIncidents {
 
   /** Whether any node has reported an incident. */
   private boolean isTold(PendingIncident each) {
-    return book.incidents().stream()
+    return alarmIndex.incidents().stream()
         .filter(incident -> incident.kind().isLike(each.kind()))
         .filter(incident -> isAbout(incident, each))
         .anyMatch(
@@ -170,7 +173,7 @@ final class PendingIncidents {
     for (List<Trouble> ofMachine : fleet.troubles().values()) {
       List<Trouble> readings = new ArrayList<>();
       for (Trouble trouble : ofMachine) {
-        if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), book, now)) {
+        if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), alarmIndex, now)) {
           continue;
         }
         if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
@@ -224,7 +227,7 @@ final class PendingIncidents {
   }
 
   private Optional<Incident> reported(Trouble trouble) {
-    return book.incidents().stream()
+    return alarmIndex.incidents().stream()
         .filter(incident -> incident.machines().containsKey(trouble.machine()))
         .filter(incident -> incident.covers(trouble))
         .filter(
@@ -275,7 +278,7 @@ final class PendingIncidents {
     SortedMap<Author, Long> machines = new TreeMap<>();
     troubles.forEach(each -> machines.put(each.machine(), 0L));
     long since = troubles.stream().mapToLong(Trouble::sinceMillis).min().orElseThrow();
-    Author id = book.first(machines.keySet());
+    Author id = alarmIndex.first(machines.keySet());
     AlertedMachine first =
         troubles.stream()
             .filter(each -> each.machine().equals(id))
@@ -309,7 +312,7 @@ final class PendingIncidents {
       }
       String text = number.toString();
       if (!waiting.containsKey(text)
-          && book.incidents().stream().noneMatch(each -> each.number().equals(text))) {
+          && alarmIndex.incidents().stream().noneMatch(each -> each.number().equals(text))) {
         return text;
       }
     }
@@ -339,7 +342,7 @@ final class PendingIncidents {
         each.sinceMillis(),
         each.untilMillis(),
         1
-            + book.timesLately(
+            + alarmIndex.timesLately(
                 each.machines().firstKey(), each.kind(), each.subject(), fleet.now().wallMillis()));
   }
 }

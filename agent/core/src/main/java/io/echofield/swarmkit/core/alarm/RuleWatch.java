@@ -58,11 +58,11 @@ public final class RuleWatch {
    * Creates a watch.
    *
    * @param causes of the alerts that this node sends
-   * @param book names the other senders; the caller keeps it up to date
+   * @param alarmIndex names the other senders; the caller keeps it up to date
    */
-  public RuleWatch(Set<RuleAlert.Cause> causes, AlarmIndex book) {
+  public RuleWatch(Set<RuleAlert.Cause> causes, AlarmIndex alarmIndex) {
     this.unsent = new UnsentAlerts(causes);
-    this.patience = new SendDelay(new SenderOrder(book, links));
+    this.patience = new SendDelay(new SenderOrder(alarmIndex, links));
   }
 
   /** Reads some of what is new in the ledger; returns whether {@link #due} can decide now. */

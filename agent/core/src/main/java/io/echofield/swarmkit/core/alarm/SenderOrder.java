@@ -20,11 +20,11 @@ final class SenderOrder {
   /** The same if the one before is reachable only by radio. */
   static final long TURN_RADIO_MILLIS = 10 * 60_000;
 
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
   private final LastLinks links;
 
-  SenderOrder(AlarmIndex book, LastLinks links) {
-    this.book = book;
+  SenderOrder(AlarmIndex alarmIndex, LastLinks links) {
+    this.alarmIndex = alarmIndex;
     this.links = links;
   }
 
@@ -43,10 +43,10 @@ final class SenderOrder {
                 each -> node.rank(incident, each),
                 (one, other) -> Long.compareUnsigned(other, one));
     long wait = 0;
-    for (Author speaker : book.speakers()) {
-      if (!speaker.equals(node.self()) && byRank.compare(speaker, node.self()) < 0) {
+    for (Author sender : alarmIndex.senders()) {
+      if (!sender.equals(node.self()) && byRank.compare(sender, node.self()) < 0) {
         Optional<PeerView> view =
-            node.board().view(speaker, nowWallMillis).filter(each -> each.state().isThere());
+            node.board().view(sender, nowWallMillis).filter(each -> each.state().isThere());
         wait += view.map(each -> links.byRadio(each) ? TURN_RADIO_MILLIS : TURN_MILLIS).orElse(0L);
       }
     }
@@ -55,13 +55,13 @@ final class SenderOrder {
 
   /** Whether another node that can send alerts is reachable. */
   boolean hasOthers(SwarmNode node, long nowWallMillis) {
-    List<Author> speakers = book.speakers();
-    return speakers.stream()
-        .filter(speaker -> !speaker.equals(node.self()))
+    List<Author> senders = alarmIndex.senders();
+    return senders.stream()
+        .filter(sender -> !sender.equals(node.self()))
         .anyMatch(
-            speaker ->
+            sender ->
                 node.board()
-                    .view(speaker, nowWallMillis)
+                    .view(sender, nowWallMillis)
                     .filter(view -> view.state().isThere())
                     .isPresent());
   }

@@ -47,7 +47,7 @@ record Trouble(
   }
 
   /** Whether it has an {@link Acknowledgement}, so that no alert is sent. */
-  boolean isAcknowledged(SwarmNode node, AlarmIndex book, long nowWallMillis) {
+  boolean isAcknowledged(SwarmNode node, AlarmIndex alarmIndex, long nowWallMillis) {
     String about =
         switch (kind) {
           case SILENT, OFF, SHUTDOWN, LATE -> Acknowledgement.MISSING;
@@ -55,6 +55,6 @@ record Trouble(
           case CRITICAL -> subject();
         };
     HealthState level = kind == Kind.STUCK ? HealthState.DEGRADED : HealthState.CRITICAL;
-    return book.known(node, machine(), about, level, nowWallMillis).isPresent();
+    return alarmIndex.known(node, machine(), about, level, nowWallMillis).isPresent();
   }
 }

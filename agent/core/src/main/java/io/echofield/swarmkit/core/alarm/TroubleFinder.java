@@ -29,7 +29,7 @@ final class TroubleFinder {
   /** The alert that a machine is back may be sent just after it has left again. */
   private static final long CROSSING_MILLIS = 2 * 60_000;
 
-  private final AlarmIndex book;
+  private final AlarmIndex alarmIndex;
   private final LastLinks links;
   private final AlarmSettings settings;
   private final long usualMillis;
@@ -55,12 +55,12 @@ final class TroubleFinder {
   }
 
   TroubleFinder(
-      AlarmIndex book,
+      AlarmIndex alarmIndex,
       LastLinks links,
       AlarmSettings settings,
       WatchedTime watched,
       CriticalReadings readings) {
-    this.book = book;
+    this.alarmIndex = alarmIndex;
     this.links = links;
     this.settings = settings;
     this.usualMillis = settings.silentAfterMillis();
@@ -142,7 +142,7 @@ final class TroubleFinder {
             .allMatch(
                 fault ->
                     task.kind() == StalledTask.For.APPROVAL
-                        && book.isReported(task.machine(), fault.reading().name()));
+                        && alarmIndex.isReported(task.machine(), fault.reading().name()));
     long lasted = watched.within(now.wallMillis() - task.sinceMillis());
     boolean lasts = apart && lasted >= Math.min(STALLED_MILLIS, usualMillis);
     return new Trouble(
@@ -157,7 +157,8 @@ final class TroubleFinder {
   List<Author> paused(List<PeerView> views, boolean all, Now now) {
     boolean ends =
         all
-            && book.pauseOfSwarm()
+            && alarmIndex
+                .pauseOfSwarm()
                 .filter(pause -> pause.getValue().untilMillis() > now.wallMillis())
                 .isPresent();
     return views.stream()
@@ -176,11 +177,12 @@ final class TroubleFinder {
     Author id = AlertedMachine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
     // Another node may have received something later, if its clock can be trusted.
-    long back = book.backMillis(id);
+    long back = alarmIndex.backMillis(id);
     long heard = back > now.wallMillis() ? here : Math.max(here, back);
     // An absence is over when the machine was reachable at its end or later.
     Optional<Announcement> away =
-        book.away(id)
+        alarmIndex
+            .away(id)
             .filter(each -> now.wallMillis() < each.untilMillis() || here < each.untilMillis());
     if (away.isPresent()) {
       long until = away.get().untilMillis();
@@ -189,11 +191,11 @@ final class TroubleFinder {
           : Optional.of(trouble(view, Kind.LATE, Math.max(until, heard), usualMillis, now));
     }
     boolean expectedBack = settings.expectsBack(view);
-    if (book.comesAndGoes(id) || book.isShutDown(id, here, expectedBack)) {
+    if (alarmIndex.comesAndGoes(id) || alarmIndex.isShutDown(id, here, expectedBack)) {
       return Optional.empty();
     }
     Optional<Peer> left = view.peer().filter(Peer::hasLeft);
-    Optional<Announcement> power = left.flatMap(book::power);
+    Optional<Announcement> power = left.flatMap(alarmIndex::power);
     if (power.isPresent()) {
       return Optional.of(
           power.get().state() == Announcement.State.OFF

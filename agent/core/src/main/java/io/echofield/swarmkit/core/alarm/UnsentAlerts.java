@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
@@ -135,7 +135,7 @@ final class UnsentAlerts {
     }
     for (TaskFilter list : lists) {
       node.ledger().page(list, Optional.empty(), TASKS_MAX).stream()
-          .map(TaskPlace::task)
+          .map(TaskSortKey::task)
           .filter(key -> node.ledger().changedAt(key) > arrival)
           .forEach(unread::add);
     }

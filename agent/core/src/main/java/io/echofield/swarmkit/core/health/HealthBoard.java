@@ -43,7 +43,7 @@ public final class HealthBoard {
 
   // from the roster and the configuration
   private SortedSet<Author> removed = new TreeSet<>();
-  private final Unheard unheard = new Unheard();
+  private final ExpectedNodes unheard = new ExpectedNodes();
 
   // since the process started: the peers that were reachable
   private final SortedMap<Author, BeaconInterval> live = new TreeMap<>();
@@ -101,7 +101,7 @@ public final class HealthBoard {
    * @param others all members but this node
    * @param writes whether this node has entries of a member
    */
-  public void members(SortedMap<Author, Enrolled> others, Predicate<Author> writes) {
+  public void members(SortedMap<Author, EnrolledMember> others, Predicate<Author> writes) {
     unheard.members(others, writes);
   }
 

@@ -51,7 +51,7 @@ final class FoldedTasks {
   /** Whether states of an earlier process are in use and not yet compared with the store. */
   private boolean recalled;
 
-  private final Map<FirstPage, List<TaskPlace>> firstPages = new LinkedHashMap<>();
+  private final Map<FirstPage, List<TaskSortKey>> firstPages = new LinkedHashMap<>();
   private long firstPagesArrival;
 
   /**
@@ -163,10 +163,12 @@ final class FoldedTasks {
   }
 
   /** Returns the place of a task in lists; empty if it has no row. */
-  Optional<TaskPlace> place(TaskKey key) {
+  Optional<TaskSortKey> place(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
-    return row < 0 ? Optional.empty() : Optional.of(TaskPlace.of(rows, row, arrivals.getAsLong()));
+    return row < 0
+        ? Optional.empty()
+        : Optional.of(TaskSortKey.of(rows, row, arrivals.getAsLong()));
   }
 
   /** {@link Ledger#changedAt}. */
@@ -177,22 +179,23 @@ final class FoldedTasks {
   }
 
   /** {@link Ledger#page}. */
-  List<TaskPlace> page(TaskFilter filter, Optional<TaskPlace> after, int max) {
+  List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     if (after.isPresent() || max > FIRST_PAGE_TASKS_MAX) {
-      return page(filter, TaskWords.NONE, after, max);
+      return page(filter, SearchTerms.NONE, after, max);
     }
     if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != arrivals.getAsLong()) {
       firstPages.clear();
       firstPagesArrival = arrivals.getAsLong();
     }
     return firstPages.computeIfAbsent(
-        new FirstPage(filter, max), any -> page(filter, TaskWords.NONE, after, max));
+        new FirstPage(filter, max), any -> page(filter, SearchTerms.NONE, after, max));
   }
 
   /** {@link Ledger#search}. */
-  List<TaskPlace> page(TaskFilter filter, TaskWords words, Optional<TaskPlace> after, int max) {
-    PriorityQueue<TaskPlace> first = new PriorityQueue<>(Collections.reverseOrder());
-    TaskPlace start = after.orElseGet(() -> TaskPlace.start(arrivals.getAsLong()));
+  List<TaskSortKey> page(
+      TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
+    PriorityQueue<TaskSortKey> first = new PriorityQueue<>(Collections.reverseOrder());
+    TaskSortKey start = after.orElseGet(() -> TaskSortKey.start(arrivals.getAsLong()));
     for (TaskBucket bucket : buckets) {
       TaskRows rows = bucket.rows();
       for (int row = 0; row < rows.size(); row++) {

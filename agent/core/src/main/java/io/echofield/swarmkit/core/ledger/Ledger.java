@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * themselves stay behind the {@link LedgerReader}. Merging is set union: order, repetition and
  * grouping do not matter. One thread.
  */
-public final class Ledger implements Standing {
+public final class Ledger implements Trust {
   /**
    * Cached results for signatures that could not be verified when their entry arrived. When full,
    * the least recently used one is dropped and verified again on demand.
@@ -50,7 +50,7 @@ public final class Ledger implements Standing {
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
   // fixed
-  private final RosterBook roster;
+  private final RosterState roster;
   private final TaskFold fold;
   private final OverlayReader reader;
   // durable: rebuilt from Restored
@@ -88,7 +88,7 @@ public final class Ledger implements Standing {
 
   public Ledger(
       SwarmHash hash,
-      RosterBook roster,
+      RosterState roster,
       LedgerReader base,
       List<LogState> logs,
       LiveDigest live,
@@ -336,7 +336,7 @@ public final class Ledger implements Standing {
   }
 
   /** Returns the place of a task in lists; empty if it is unknown. */
-  public Optional<TaskPlace> place(TaskKey key) {
+  public Optional<TaskSortKey> place(TaskKey key) {
     return folded.place(key);
   }
 
@@ -344,13 +344,13 @@ public final class Ledger implements Standing {
    * Returns the next tasks of a list in its order, at most {@code max}. Computes none: some may no
    * longer be known or fit the filter.
    */
-  public List<TaskPlace> page(TaskFilter filter, Optional<TaskPlace> after, int max) {
+  public List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     return folded.page(filter, after, max);
   }
 
   /** As {@link #page}, without most of the tasks that lack one of the words. */
-  public List<TaskPlace> search(
-      TaskFilter filter, TaskWords words, Optional<TaskPlace> after, int max) {
+  public List<TaskSortKey> search(
+      TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
     return folded.page(filter, words, after, max);
   }
 

@@ -38,7 +38,7 @@ public final class Proofs {
   // fixed
   private final SwarmHash hash;
   private final Ledger ledger;
-  private final RosterBook roster;
+  private final RosterState roster;
   private final Verifier verifier;
   private final Signer self;
   // came before any entry of their log
@@ -50,7 +50,7 @@ public final class Proofs {
    */
   private final SortedMap<LogId, NavigableMap<Long, Bytes>> checkpoints = new TreeMap<>();
 
-  public Proofs(SwarmHash hash, Ledger ledger, RosterBook roster, Verifier verifier, Signer self) {
+  public Proofs(SwarmHash hash, Ledger ledger, RosterState roster, Verifier verifier, Signer self) {
     this.hash = hash;
     this.ledger = ledger;
     this.roster = roster;

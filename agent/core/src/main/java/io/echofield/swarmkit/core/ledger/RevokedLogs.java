@@ -38,19 +38,19 @@ final class RevokedLogs {
 
   // fixed
   private final SwarmHash hash;
-  private final RosterBook roster;
+  private final RosterState roster;
   private final LedgerReader reader;
   private final Function<LogId, LogState> logs;
-  private final Standing standing;
+  private final Trust standing;
   // caches
   private final SortedMap<LogId, List<Prefix>> prefixes = new TreeMap<>();
 
   RevokedLogs(
       SwarmHash hash,
-      RosterBook roster,
+      RosterState roster,
       LedgerReader reader,
       Function<LogId, LogState> logs,
-      Standing standing) {
+      Trust standing) {
     this.hash = hash;
     this.roster = roster;
     this.reader = reader;

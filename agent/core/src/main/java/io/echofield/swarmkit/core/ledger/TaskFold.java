@@ -25,7 +25,7 @@ public final class TaskFold {
   /**
    * Returns the task state, or empty while the create is unknown. All entries must share one key.
    */
-  public Optional<TaskView> fold(List<StoredEntry> entries, Standing standing) {
+  public Optional<TaskView> fold(List<StoredEntry> entries, Trust standing) {
     List<StoredEntry> creates = new ArrayList<>();
     for (StoredEntry entry : entries) {
       if (entry.entry().body() instanceof Body.Create) {
@@ -79,7 +79,7 @@ public final class TaskFold {
     };
   }
 
-  private TaskView view(List<StoredEntry> creates, List<StoredEntry> all, Standing standing) {
+  private TaskView view(List<StoredEntry> creates, List<StoredEntry> all, Trust standing) {
     Entry create = creates.get(0).entry();
     boolean counts = standing.proven(creates.get(0)) && standing.counts(create);
     TaskParts parts = new TaskParts(hash, create, standing);

@@ -31,7 +31,7 @@ final class TaskParts {
   // fixed
   private final SwarmHash hash;
   private final Entry create;
-  private final Standing standing;
+  private final Trust standing;
   // the parts
   private Entry spec;
   private int specVersion;
@@ -41,7 +41,7 @@ final class TaskParts {
   private Optional<Entry> approval = Optional.empty();
   private final SortedMap<EntryId, Entry> remarks = new TreeMap<>();
 
-  TaskParts(SwarmHash hash, Entry create, Standing standing) {
+  TaskParts(SwarmHash hash, Entry create, Trust standing) {
     this.hash = hash;
     this.create = create;
     this.standing = standing;

@@ -20,7 +20,7 @@ final class TaskRows {
   /**
    * Key; time of creation and flags; change and action; nodes; sum of live entries; mark of words.
    */
-  static final int WORDS = 5 + TaskWords.MARK_WORDS;
+  static final int WORDS = 5 + SearchTerms.MARK_WORDS;
 
   private static final int TIME_SHIFT = 16;
   private static final int STATUS_MASK = 7;
@@ -150,7 +150,7 @@ final class TaskRows {
   }
 
   /** Returns whether a task may have all words; false if it certainly does not. */
-  boolean mayHave(int row, TaskWords wanted) {
+  boolean mayHave(int row, SearchTerms wanted) {
     return wanted.mayBeIn(key(row), words, row * WORDS + 5);
   }
 
@@ -186,7 +186,7 @@ final class TaskRows {
       row[1] = task.create().hlc().bits() << TIME_SHIFT | flags(task);
       row[3] = pair(TaskFilter.place(task).hashCode(), TaskFilter.holder(task).hashCode());
       action = task.body().action().text().hashCode();
-      System.arraycopy(TaskWords.mark(task), 0, row, 5, TaskWords.MARK_WORDS);
+      System.arraycopy(SearchTerms.mark(task), 0, row, 5, SearchTerms.MARK_WORDS);
     }
     int old = before.find(row[0]);
     boolean same =

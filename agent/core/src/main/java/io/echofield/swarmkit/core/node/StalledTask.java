@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskPlace;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public record StalledTask(
     unsettled(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
-    for (TaskPlace place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
+    for (TaskSortKey place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
       node.ledger()
           .task(place.task())
           .filter(task -> task.counts() && task.settled())
@@ -88,7 +88,7 @@ public record StalledTask(
   /** Returns the newest accepted tasks that are not settled. */
   static List<TaskView> unsettled(SwarmNode node) {
     return node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
-        .takeWhile(TaskPlace::unsettled)
+        .takeWhile(TaskSortKey::unsettled)
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(TaskView::counts)
         .toList();

@@ -14,7 +14,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Ledger;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.claim.Labels;
@@ -296,7 +296,7 @@ public final class SwarmNode {
     return node.ledger;
   }
 
-  public RosterBook roster() {
+  public RosterState roster() {
     return node.roster;
   }
 

@@ -266,9 +266,9 @@ class HealthBoardTest {
 
   @Test
   void membersAreListedAsSilentUntilReachable() {
-    SortedMap<Author, Enrolled> members = new TreeMap<>();
-    members.put(author(1), new Enrolled("node-1", T - 50));
-    members.put(author(2), new Enrolled("node-2", T + 50));
+    SortedMap<Author, EnrolledMember> members = new TreeMap<>();
+    members.put(author(1), new EnrolledMember("node-1", T - 50));
+    members.put(author(2), new EnrolledMember("node-2", T + 50));
     board.members(members, author(2)::equals);
     board.expect(List.of(new NodeId("node-1"), new NodeId("node-3")), T);
     assertThat(board.views(T))
@@ -289,8 +289,8 @@ class HealthBoardTest {
 
   @Test
   void aMemberThatWasNeverReachableCanBeForgotten() {
-    SortedMap<Author, Enrolled> members = new TreeMap<>();
-    members.put(author(1), new Enrolled("node-1", T));
+    SortedMap<Author, EnrolledMember> members = new TreeMap<>();
+    members.put(author(1), new EnrolledMember("node-1", T));
     board.members(members, any -> false);
     Optional<Peer> tombstone = board.forget(author(1));
     assertThat(tombstone.orElseThrow().isTombstone()).isTrue();

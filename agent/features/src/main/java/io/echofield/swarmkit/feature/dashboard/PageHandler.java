@@ -90,20 +90,20 @@ final class PageHandler implements HttpHandler, AutoCloseable {
     answer(exchange, 200, found.get().type(), found.get().content().toArray());
   }
 
-  private void document(HttpExchange exchange, String verb) throws IOException {
-    if (!ReadingCalls.isReadable(verb)) {
-      refuse(exchange, 404, "the page has no document " + verb, "");
+  private void document(HttpExchange exchange, String call) throws IOException {
+    if (!ReadOnlyCalls.isReadable(call)) {
+      refuse(exchange, 404, "the page has no document " + call, "");
       return;
     }
     ApiAnswer answer;
     try {
       String query = exchange.getRequestURI().getRawQuery();
-      Map<String, Object> arguments = ReadingCalls.arguments(verb, query);
-      answer = CallThreads.work(() -> calls.call(verb, arguments));
+      Map<String, Object> arguments = ReadOnlyCalls.arguments(call, query);
+      answer = CallThreads.work(() -> calls.call(call, arguments));
     } catch (IllegalArgumentException e) {
       answer = ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
     } catch (RuntimeException e) {
-      LOG.error("page={} state=failed reason=\"{}\"", verb, e.getMessage(), e);
+      LOG.error("page={} state=failed reason=\"{}\"", call, e.getMessage(), e);
       answer = ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
     }
     answer(exchange, answer.isError() ? 400 : 200, answer);

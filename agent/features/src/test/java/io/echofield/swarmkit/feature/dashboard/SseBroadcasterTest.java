@@ -15,7 +15,7 @@ class SseBroadcasterTest {
   private static final AgentCalls NOTHING =
       new AgentCalls() {
         @Override
-        public ApiAnswer call(String verb, Map<String, Object> arguments) {
+        public ApiAnswer call(String call, Map<String, Object> arguments) {
           return ApiAnswer.error(Exit.FAILED, "no agent", "");
         }
 

@@ -60,7 +60,7 @@ final class DiskCheck implements DetailedCheck {
 
   /** Checks the disk with the node's data. */
   static DiskCheck ofData(Path proc, Path folder, Limit freePct) {
-    MountWatch mount = new MountWatch(proc, FurtherDisk.FSTAB, Optional.empty());
+    MountWatch mount = new MountWatch(proc, ExtraDisk.FSTAB, Optional.empty());
     return new DiskCheck("disk", folder, true, freePct, mount);
   }
 
@@ -74,7 +74,7 @@ final class DiskCheck implements DetailedCheck {
           ? judged(answer.readings(), inodes.freePct(inodesLow, deadline))
           : down(answer.fault());
     } catch (TimeoutException e) {
-      return down("no answer in " + Measure.span(deadline - begun));
+      return down("no answer in " + ReadingMath.span(deadline - begun));
     } catch (IOException e) {
       if (e instanceof NoSuchFileException && !isOwn) {
         return down("no such folder");
@@ -148,7 +148,7 @@ final class DiskCheck implements DetailedCheck {
       // A file store without a size, like some network mounts.
       return List.of();
     }
-    long used = Measure.percentMilli(usedBytes, usedBytes + usableBytes);
+    long used = ReadingMath.percentMilli(usedBytes, usedBytes + usableBytes);
     long free = 100_000 - used;
     long megabytes = usableBytes / 1_000_000;
     return List.of(

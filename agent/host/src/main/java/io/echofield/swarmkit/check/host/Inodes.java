@@ -64,6 +64,6 @@ final class Inodes {
       return OptionalLong.empty();
     }
     long free = Long.parseLong(counts.group(2));
-    return OptionalLong.of(Measure.percentMilli(free, Long.parseLong(counts.group(1))));
+    return OptionalLong.of(ReadingMath.percentMilli(free, Long.parseLong(counts.group(1))));
   }
 }

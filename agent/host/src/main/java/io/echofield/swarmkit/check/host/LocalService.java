@@ -30,7 +30,7 @@ public record LocalService(String service, ServiceProbe proof, long startMillis)
 
   @Override
   public long usualTimeoutMillis(long cycleMillis) {
-    return Reach.networkTimeoutMillis(cycleMillis);
+    return ReachTargets.networkTimeoutMillis(cycleMillis);
   }
 
   @Override

@@ -56,7 +56,7 @@ final class MemoryCheck implements DetailedCheck {
   }
 
   static Reading reading(long used, long total, Hysteresis judge) {
-    long percent = Measure.percentMilli(Math.max(0, used), total);
+    long percent = ReadingMath.percentMilli(Math.max(0, used), total);
     return new Reading("mem_pct", percent, judge.judge(percent));
   }
 

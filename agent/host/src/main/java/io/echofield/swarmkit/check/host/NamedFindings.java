@@ -21,7 +21,7 @@ final class NamedFindings {
 
   /** Returns a fault for people, with the waiting time if there was no answer. */
   static String timed(String fault, long waitedNanos) {
-    return fault.endsWith(NO_ANSWER) ? fault + " in " + Measure.span(waitedNanos) : fault;
+    return fault.endsWith(NO_ANSWER) ? fault + " in " + ReadingMath.span(waitedNanos) : fault;
   }
 
   static Findings of(Reading reading, String reason) {

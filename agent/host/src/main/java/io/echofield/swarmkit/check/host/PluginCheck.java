@@ -31,7 +31,7 @@ final class PluginCheck implements DetailedCheck {
     if (ended.late()) {
       throw new CheckException(
           "the plugin did not end in "
-              + Measure.span(deadlineNanos - begun)
+              + ReadingMath.span(deadlineNanos - begun)
               + "; give it a longer timeout, up to 15s: health.checks.plugin."
               + name
               + ".timeout");

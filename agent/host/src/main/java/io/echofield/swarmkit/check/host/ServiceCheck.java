@@ -30,7 +30,7 @@ final class ServiceCheck implements DetailedCheck {
   private final Services services;
   private final ServiceProber proof;
   private final ResourcePressure shortage;
-  private final Starts starts = new Starts();
+  private final ServiceStarts starts = new ServiceStarts();
 
   ServiceCheck(String name, LocalService wanted, Services services) {
     this(name, wanted, services, new ResourcePressure(Path.of("/proc"), Path.of("/sys")));

@@ -41,7 +41,7 @@ record AddressSender(
   public boolean isOpen(long deadlineNanos) {
     try {
       Address to = address(destination.address());
-      return CallDeadline.call(to.name(), deadlineNanos, () -> Reachable.is(to, proxies));
+      return CallDeadline.call(to.name(), deadlineNanos, () -> ServerProbe.is(to, proxies));
     } catch (DeliveryException e) {
       return false;
     }

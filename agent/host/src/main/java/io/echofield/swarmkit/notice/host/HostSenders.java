@@ -15,7 +15,7 @@ import io.echofield.swarmkit.notice.TopicPublisher;
 /** Creates this machine's senders. Any thread. */
 public final class HostSenders implements NoticeSenders {
   private final TopicPublisher publisher;
-  private final Web web;
+  private final WebClient web;
   private final Tls tls;
   private final ClientProxies proxies;
 
@@ -37,7 +37,7 @@ public final class HostSenders implements NoticeSenders {
   public HostSenders(TopicPublisher publisher, Proxies proxies, Tls tls) {
     this.publisher = publisher;
     this.proxies = new ClientProxies(proxies);
-    this.web = new Web(tls, this.proxies);
+    this.web = new WebClient(tls, this.proxies);
     this.tls = tls;
   }
 
@@ -70,15 +70,15 @@ public final class HostSenders implements NoticeSenders {
   }
 
   /** Whatever wrote the notice, services get clean texts. */
-  private record CleanWay(NoticeSender way) implements NoticeSender {
+  private record CleanWay(NoticeSender sender) implements NoticeSender {
     @Override
     public String name() {
-      return way.name();
+      return sender.name();
     }
 
     @Override
     public String send(Notice notice, long deadlineNanos) throws DeliveryException {
-      return way.send(
+      return sender.send(
           new Notice(
               NoticeText.clean(notice.node()),
               NoticeText.clean(notice.text()),
@@ -90,12 +90,12 @@ public final class HostSenders implements NoticeSenders {
 
     @Override
     public NoticeSender only(String receiver) {
-      return new CleanWay(way.only(receiver));
+      return new CleanWay(sender.only(receiver));
     }
 
     @Override
     public boolean isOpen(long deadlineNanos) {
-      return way.isOpen(deadlineNanos);
+      return sender.isOpen(deadlineNanos);
     }
   }
 }

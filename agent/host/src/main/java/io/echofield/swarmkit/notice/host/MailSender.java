@@ -56,7 +56,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     if (receivers.isEmpty()) {
       return "not sent: the receiver was removed";
     }
-    Optional<String> name = OwnName.find();
+    Optional<String> name = HeloName.find();
     Attempt attempt = attempt(to, notice, receivers, name);
     if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
       // A strict server wants a name that it can look up, or else an address.
@@ -81,12 +81,12 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
       // The library checks the certificate against this name, and would otherwise look one up.
       InetAddress host =
           InetAddress.getByAddress(to.host(), InetAddress.getByName(to.host()).getAddress());
-      socket.connect(new InetSocketAddress(host, to.port()), Reachable.CONNECT_MILLIS_MAX);
+      socket.connect(new InetSocketAddress(host, to.port()), ServerProbe.CONNECT_MILLIS_MAX);
       socket.setSoTimeout(SmtpDialogue.COMMAND_MILLIS_MAX);
       Session session =
           session(
               to,
-              name.orElse(OwnName.literal(socket.getLocalAddress())),
+              name.orElse(HeloName.literal(socket.getLocalAddress())),
               to.isLocal() && host.isLoopbackAddress());
       SmtpDialogue dialogue = new SmtpDialogue(session, to, socket);
       try (dialogue) {
@@ -100,7 +100,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
       }
       return new Attempt(dialogue, Optional.empty());
     } catch (IOException e) {
-      throw new DeliveryException(Reachable.reason(e, to), e);
+      throw new DeliveryException(ServerProbe.reason(e, to), e);
     }
   }
 
@@ -222,7 +222,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
       return new DeliveryException(
           to.name() + " offers no login with a password; ask its operator", true, e);
     }
-    return new DeliveryException(Reachable.reason(e, to), e);
+    return new DeliveryException(ServerProbe.reason(e, to), e);
   }
 
   private static String words(String reply, Address to) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Publishes as JSON, which has all characters; headers would need an encoding. Source:
  * docs.ntfy.sh/publish, "Publish as JSON".
  */
-record NtfySender(Web web) implements DeliveryService {
+record NtfySender(WebClient web) implements DeliveryService {
   /** The usual priority is 3; from 4 on phones also show the message over other apps. */
   private static final int URGENT = 4;
 
@@ -24,7 +24,7 @@ record NtfySender(Web web) implements DeliveryService {
     if (to.options().containsKey("token")) {
       headers.put("Authorization", "Bearer " + to.options().get("token"));
     } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.put("Authorization", Web.basic(to.user(), to.password()));
+      headers.put("Authorization", WebClient.basic(to.user(), to.password()));
     }
     int priority = notice.urgent() ? URGENT : USUAL;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.Map;
 
 /** Sends as a bot. Without a {@code parse_mode} Telegram shows the text as it is. */
-record TelegramSender(Web web) implements DeliveryService {
+record TelegramSender(WebClient web) implements DeliveryService {
 
   @Override
   public String send(Address to, Notice notice) throws DeliveryException {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *
  * @param form with the method, the headers and the template
  */
-record WebhookSender(Web web, Destination form) implements DeliveryService {
+record WebhookSender(WebClient web, Destination form) implements DeliveryService {
   private static final String TYPE = "Content-Type";
 
   @Override
@@ -27,7 +27,7 @@ record WebhookSender(Web web, Destination form) implements DeliveryService {
           Template.fill(resolved(header.getValue()), Template.Form.HEADER, notice));
     }
     if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.putIfAbsent("Authorization", Web.basic(to.user(), to.password()));
+      headers.putIfAbsent("Authorization", WebClient.basic(to.user(), to.password()));
     }
     String method = form.method().isEmpty() ? "POST" : form.method();
     String body = "";

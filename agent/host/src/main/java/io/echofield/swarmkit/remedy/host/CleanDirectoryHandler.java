@@ -85,11 +85,12 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   public Optional<String> rehearse(SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {
     return Optional.of(sweep(parameters, true, deadlineNanos))
-        .filter(Sweep::foundFiles)
+        .filter(FolderCleanup::foundFiles)
         .map(sweep -> OneLine.result(sweep.files()));
   }
 
-  private Sweep sweep(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
+  private FolderCleanup sweep(
+      SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
     Parameters.only(
         parameters,
@@ -127,8 +128,9 @@ public final class CleanDirectoryHandler implements RemediationHandler {
           OneLine.result(
               "deleted nothing in " + folder + ": the clock is not set, so no age is known"));
     }
-    Sweep sweep =
-        new Sweep(needed, recursive, filesMax, dryRun, () -> isFree(folder, until), deadlineNanos);
+    FolderCleanup sweep =
+        new FolderCleanup(
+            needed, recursive, filesMax, dryRun, () -> isFree(folder, until), deadlineNanos);
     try {
       long youngest = clock.millis() - olderThan;
       if (until < ALL && !dryRun) {
@@ -174,7 +176,8 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   }
 
   /** Fails with the reason if cleaning did not help. */
-  private static void judge(Sweep sweep, Path folder, long deadlineNanos) throws RemedyException {
+  private static void judge(FolderCleanup sweep, Path folder, long deadlineNanos)
+      throws RemedyException {
     FullDiskDiagnosis filler = new FullDiskDiagnosis(folder, deadlineNanos);
     Optional<FullDiskDiagnosis.Holder> holder = filler.holder();
     if (sweep.nothingOld()) {

@@ -38,7 +38,7 @@ final class FullDiskDiagnosis {
   /** A process that keeps deleted files open. */
   record Holder(long bytes, long pid, String process) {
     String text() {
-      return Sweep.size(bytes)
+      return FolderCleanup.size(bytes)
           + " of deleted files are held open by "
           + pid
           + " "
@@ -123,7 +123,7 @@ final class FullDiskDiagnosis {
     Sized most = Collections.max(files, Comparator.comparingLong(Sized::bytes));
     boolean alone = most.bytes() >= sum(files) / 2;
     String who = alone ? " " + one : " and " + (files.size() - 1) + " files beside it " + several;
-    String amount = Sweep.size(alone ? most.bytes() : sum(files)) + unit;
+    String amount = FolderCleanup.size(alone ? most.bytes() : sum(files)) + unit;
     return name(most.path()) + who + " " + amount + writer(most.path());
   }
 

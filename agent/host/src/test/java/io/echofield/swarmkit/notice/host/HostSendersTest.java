@@ -377,7 +377,7 @@ class HostSendersTest {
 
   @Test
   void theAliveCallIsAPlainGet() throws Exception {
-    AliveCall alive = new AliveCall(Proxies.NONE);
+    HeartbeatCall alive = new HeartbeatCall(Proxies.NONE);
     String url = "http://" + server.hostPort() + "/api/push/K3Y?status=up&msg=OK&ping=";
     alive.call(url, ampleDeadlineNanos());
     assertThat(server.only().line()).isEqualTo("GET /api/push/K3Y?status=up&msg=OK&ping=");

@@ -90,7 +90,7 @@ class MailSenderIT {
     assertThat(mail)
         .contains(
             "X-Hello: "
-                + OwnName.find().orElse("[127.0.0.1]")
+                + HeloName.find().orElse("[127.0.0.1]")
                 + "\nX-Tls: True\nX-To: ['anna@example.org', 'bert@example.org']\n",
             "From: base <ops@example.org>\n",
             "To: anna@example.org, bert@example.org\n",

@@ -158,8 +158,8 @@ class CleanDirectoryHandlerTest {
 
   @Test
   void veryDeepFoldersAreNotEntered() throws Exception {
-    file("d/".repeat(Sweep.DEPTH_MAX) + "reached", 8, 1);
-    file("d/".repeat(Sweep.DEPTH_MAX + 1) + "too-deep", 8, 1);
+    file("d/".repeat(FolderCleanup.DEPTH_MAX) + "reached", 8, 1);
+    file("d/".repeat(FolderCleanup.DEPTH_MAX + 1) + "too-deep", 8, 1);
     assertThat(run(false, "older_than", "7d", "recursive", "true")).startsWith("deleted 1 file,");
   }
 
@@ -286,8 +286,8 @@ class CleanDirectoryHandlerTest {
       // The kernel updates file times in steps of up to 10 ms.
       TimeUnit.MILLISECONDS.sleep(20);
     }
-    Sweep sweep =
-        new Sweep(
+    FolderCleanup sweep =
+        new FolderCleanup(
             new NeededFiles(spool, false, Map.of()),
             false,
             100,

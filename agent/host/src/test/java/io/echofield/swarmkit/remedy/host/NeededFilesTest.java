@@ -180,7 +180,7 @@ class NeededFilesTest extends CleaningFixture {
           }
         };
     NeededFiles needed = new NeededFiles(spool, false, Map.of());
-    Sweep sweep = new Sweep(needed, true, 1_000, false, restore, Long.MAX_VALUE);
+    FolderCleanup sweep = new FolderCleanup(needed, true, 1_000, false, restore, Long.MAX_VALUE);
     sweep.run(Long.MAX_VALUE);
     assertThat(files(spool)).hasSize(3 * Math.min(50, calls[0]));
     assertThat(sweep.result()).startsWith("deleted 50 files,").contains("; left out ");
@@ -213,7 +213,7 @@ class NeededFilesTest extends CleaningFixture {
     }
     NeededFiles needed = new NeededFiles(spool, true, Map.of());
     assertThat(needed.ban(Long.MAX_VALUE)).isEmpty();
-    Sweep sweep = new Sweep(needed, true, 100, false, () -> false, Long.MAX_VALUE);
+    FolderCleanup sweep = new FolderCleanup(needed, true, 100, false, () -> false, Long.MAX_VALUE);
     sweep.run(Long.MAX_VALUE);
     assertThat(files(spool).stream().map(spool::relativize).map(Path::toString))
         .containsExactly("app2/old", "app2/y.db", "x.db", "x.db-wal");
@@ -233,7 +233,7 @@ class NeededFilesTest extends CleaningFixture {
     assertThat(packaged)
         .containsExactly(Map.entry(spool.resolve("chrome"), "chrome of the package chrome-stable"));
     NeededFiles needed = new NeededFiles(spool, false, packaged);
-    Sweep sweep = new Sweep(needed, true, 100, false, () -> false, Long.MAX_VALUE);
+    FolderCleanup sweep = new FolderCleanup(needed, true, 100, false, () -> false, Long.MAX_VALUE);
     sweep.run(Long.MAX_VALUE);
     assertThat(sweep.result())
         .startsWith("deleted 1 file,")

@@ -5,16 +5,16 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.RefusedFiles;
-import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FolderRemoval;
@@ -42,10 +42,10 @@ import org.slf4j.LoggerFactory;
  * until {@link #stop}. A second one watches whether the folder still answers the first. The link
  * accepts retained payloads at any time, and others while it is up.
  */
-public final class DropLink extends BoardLink {
+public final class DropLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(DropLink.class);
 
-  static final int BURST_BYTES = Pending.BYTES_MAX / 4;
+  static final int BURST_BYTES = PendingPayloads.BYTES_MAX / 4;
 
   /** Collects payloads offered in quick succession into one file. */
   static final long GATHER_MILLIS = 20;
@@ -60,9 +60,9 @@ public final class DropLink extends BoardLink {
   private final Path root;
   private final Author key;
   private final Function<Bytes, Optional<Author>> senderOf;
-  private final Pending pending = new Pending();
+  private final PendingPayloads pending = new PendingPayloads();
   private final LinkThread thread;
-  private final Silence silence = new Silence();
+  private final StallTimer silence = new StallTimer();
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /** Held to change between up and down, and never during an access to the folder. */
@@ -100,13 +100,13 @@ public final class DropLink extends BoardLink {
    */
   public DropLink(
       DropLinkSettings settings, Author key, Function<Bytes, Optional<Author>> senderOf) {
-    super(new LinkBoard(settings.name(), "drop", settings.folder().toString()));
+    super(new LinkStatusRecorder(settings.name(), "drop", settings.folder().toString()));
     this.settings = settings;
     this.key = key;
     this.senderOf = senderOf;
     this.root = settings.folder().resolve(settings.root());
     this.volume = new Volume(settings.folder(), root, new FolderDisk(settings.folder()));
-    this.thread = new LinkThread(board);
+    this.thread = new LinkThread(recorder);
   }
 
   /** Deletes the folder of a node that will not use this name again. Its link must be stopped. */
@@ -129,7 +129,7 @@ public final class DropLink extends BoardLink {
     choice = new FolderChoice(root, self.node(), key, senderOf);
     events = listener;
     thread.start(this::run);
-    Daemons.start("watch-" + name(), () -> Silence.watch(stopped, this::look));
+    Daemons.start("watch-" + name(), () -> StallTimer.watch(stopped, this::look));
   }
 
   @Override
@@ -139,7 +139,7 @@ public final class DropLink extends BoardLink {
       return false;
     }
     if (!outgoing.fits(LinkLimits.LAN_FRAME_BYTES)) {
-      board.refused(1);
+      recorder.refused(1);
       return false;
     }
     boolean taken =
@@ -166,7 +166,7 @@ public final class DropLink extends BoardLink {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     up = false;
-    board.stopped();
+    recorder.stopped();
   }
 
   @Override
@@ -212,14 +212,14 @@ public final class DropLink extends BoardLink {
   void look() {
     synchronized (turn) {
       long silentMillis = silence.look();
-      if (silentMillis < Silence.SILENT_MILLIS_MAX || thread.isStopping()) {
+      if (silentMillis < StallTimer.SILENT_MILLIS_MAX || thread.isStopping()) {
         return;
       }
       String reason = settings.folder() + " has not answered for " + silentMillis / 1_000 + " s";
-      if (board.state() != State.DOWN) {
+      if (recorder.state() != State.DOWN) {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
-      board.enter(
+      recorder.enter(
           State.DOWN,
           reason,
           "see whether the server or disk behind it works; the link then recovers automatically");
@@ -319,7 +319,7 @@ public final class DropLink extends BoardLink {
     kept.forEach(
         (place, payload) -> {
           pending.written(place, payload);
-          board.sent(payload.size());
+          recorder.sent(payload.size());
         });
     for (List<FrameFile.Frame> batch = pending.nextBatch();
         !batch.isEmpty();
@@ -327,7 +327,7 @@ public final class DropLink extends BoardLink {
       own.send(batch);
       silence.answered();
       pending.written(batch);
-      batch.forEach(frame -> board.sent(frame.payload().size()));
+      batch.forEach(frame -> recorder.sent(frame.payload().size()));
     }
   }
 
@@ -337,9 +337,9 @@ public final class DropLink extends BoardLink {
     String entries = refused == 1 ? " entry" : " entries";
     synchronized (turn) {
       if (up && refused == 0) {
-        board.enter(State.UP, "", "");
+        recorder.enter(State.UP, "", "");
       } else if (up) {
-        board.enter(
+        recorder.enter(
             State.UP,
             refused + entries + " in the folder refused, last " + lastRefusal,
             "remove what does not belong there; all other files are read");
@@ -369,9 +369,9 @@ public final class DropLink extends BoardLink {
     }
     FolderFault fault = FolderFault.of(e, settings.folder());
     String reason = fault.reason();
-    boolean news = was || !board.status().reason().equals(reason);
+    boolean news = was || !recorder.status().reason().equals(reason);
     int dropped = pending.dropFrames();
-    board.enter(State.DOWN, reason, fault.next());
+    recorder.enter(State.DOWN, reason, fault.next());
     if (news) {
       log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, reason);
     }
@@ -392,7 +392,7 @@ public final class DropLink extends BoardLink {
       boolean taken = up && events.received(incoming);
       boolean ours = incoming.writer().filter(self::equals).isPresent();
       if (taken && (!ours || incoming.retained())) {
-        board.received(incoming.payload().size());
+        recorder.received(incoming.payload().size());
       }
       return taken;
     }
@@ -404,7 +404,7 @@ public final class DropLink extends BoardLink {
 
     @Override
     public void refuse(String file, String why) {
-      board.refused(1);
+      recorder.refused(1);
       lastRefusal = printable(file + " " + why);
       firstRefusal = firstRefusal.isEmpty() ? lastRefusal : firstRefusal;
       log.debug("link={} refused=\"{}\"", name(), lastRefusal);

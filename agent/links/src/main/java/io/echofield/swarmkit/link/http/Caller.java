@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
-import io.echofield.swarmkit.link.http.Outbound.Batch;
+import io.echofield.swarmkit.link.http.OutboundFrames.Batch;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class Caller {
   final Opening opening;
   final Author author;
   final Rank rank;
-  final Outbound outbound = new Outbound();
+  final OutboundFrames outbound = new OutboundFrames();
 
   /**
    * Held while a frame of this caller is delivered, which wakes other callers. Always taken before

@@ -21,7 +21,8 @@ final class Callers {
   static final int GUESTS_MAX = 16;
 
   /**
-   * Size of all frames that wait for callers. A single caller may have {@link Outbound#BYTES_MAX}.
+   * Size of all frames that wait for callers. A single caller may have {@link
+   * OutboundFrames#BYTES_MAX}.
    */
   static final int BYTES_MAX = 16 * 1024 * 1024;
 
@@ -105,7 +106,7 @@ final class Callers {
   boolean tell(HttpFrame frame, Author author, String cell) {
     boolean sync = frame.channel() == Channel.SYNC;
     boolean enrolment = sync && EnrolWire.isEnrolment(frame.payload());
-    int share = Math.min(Outbound.BYTES_MAX, BYTES_MAX / Math.max(1, all.size()));
+    int share = Math.min(OutboundFrames.BYTES_MAX, BYTES_MAX / Math.max(1, all.size()));
     boolean anybody = false;
     boolean taken = false;
     for (Caller each : all.values()) {

@@ -4,14 +4,14 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.web.HttpPort;
 import io.echofield.swarmkit.wire.EnrolWire;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * callers start again after a restart of this process. One thread of its own listens until {@link
  * #stop}, and checks every second for callers that are silent or no longer allowed.
  */
-public final class HttpHub extends BoardLink {
+public final class HttpHub extends RecordingLink {
   /** Path of the hub behind the address of a link. */
   public static final String PATH = "/link";
 
@@ -58,7 +58,7 @@ public final class HttpHub extends BoardLink {
   private final HubSettings settings;
   private final Author self;
   private final Callers callers;
-  private final HubHttpHandler door;
+  private final HubHttpHandler handler;
   private final RetainedFrames kept = new RetainedFrames();
   private final LinkThread thread;
 
@@ -73,15 +73,15 @@ public final class HttpHub extends BoardLink {
 
   /** {@code self}: the key of this node. */
   public HttpHub(HubSettings settings, Author self, HubAuthenticator authenticator) {
-    super(new LinkBoard(settings.name(), "http", address(settings)));
+    super(new LinkStatusRecorder(settings.name(), "http", address(settings)));
     this.settings = settings;
     this.self = self;
     this.port = settings.port();
     this.callers = new Callers(authenticator, this::missed);
-    this.door =
+    this.handler =
         new HubHttpHandler(callers, authenticator, this::welcome, this::offerKept, this::take);
 
-    this.thread = new LinkThread(board);
+    this.thread = new LinkThread(recorder);
   }
 
   private static String address(HubSettings settings) {
@@ -111,7 +111,7 @@ public final class HttpHub extends BoardLink {
       return true; // for people who read a broker or a folder; here are none
     }
     if (!outgoing.fits(LinkLimits.LAN_FRAME_BYTES)) {
-      board.refused(1);
+      recorder.refused(1);
       return false;
     }
     HttpFrame frame =
@@ -121,7 +121,7 @@ public final class HttpHub extends BoardLink {
     }
     boolean taken = callers.tell(frame, self, settings.cell());
     if (taken) {
-      board.sent(outgoing.payload().size());
+      recorder.sent(outgoing.payload().size());
     }
     return taken;
   }
@@ -146,7 +146,7 @@ public final class HttpHub extends BoardLink {
   public void stop(long graceMillis) {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    board.stopped();
+    recorder.stopped();
   }
 
   private void run() throws InterruptedException {
@@ -170,7 +170,7 @@ public final class HttpHub extends BoardLink {
       }
     } finally {
       callers.close();
-      door.end();
+      handler.end();
     }
   }
 
@@ -181,19 +181,19 @@ public final class HttpHub extends BoardLink {
       callers.look(LinkThread.monoMillis());
       LockSupport.parkNanos(LAST_LOOK_NANOS);
     }
-    door.close(server);
+    handler.close(server);
   }
 
   private Optional<HttpPort> listen() {
     try {
-      HttpPort server = door.open(settings.host(), port, settings.tls());
+      HttpPort server = handler.open(settings.host(), port, settings.tls());
       port = server.port();
-      board.enter(State.UP, "", "");
+      recorder.enter(State.UP, "", "");
       log.info("link={} state=up address={} port={}", name(), settings.host(), port);
       return Optional.of(server);
     } catch (IOException | RuntimeException e) {
       String reason = "cannot listen on " + settings.host() + ":" + port + ": " + e.getMessage();
-      if (board.down(reason, "end what uses the port, or change http.links")) {
+      if (recorder.down(reason, "end what uses the port, or change http.links")) {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
       return Optional.empty();
@@ -226,7 +226,7 @@ public final class HttpHub extends BoardLink {
         caller.rank == Rank.MEMBER
             || (received.channel() == Channel.SYNC && EnrolWire.isEnrolment(received.payload()));
     if (!allowed || received.channel() == Channel.HEALTH || received.channel() == Channel.FEED) {
-      board.refused(1);
+      recorder.refused(1);
       return true;
     }
     NodeId writer = caller.opening.node();
@@ -258,7 +258,7 @@ public final class HttpHub extends BoardLink {
             frame.payload());
     if (events.received(incoming)) {
       refusedSinceMillis = 0;
-      board.received(frame.payload().size());
+      recorder.received(frame.payload().size());
       return true;
     }
     long now = LinkThread.monoMillis();
@@ -267,7 +267,7 @@ public final class HttpHub extends BoardLink {
     }
     boolean hangs = now - refusedSinceMillis > NODE_PATIENCE_MILLIS;
     if (hangs) {
-      board.refused(1);
+      recorder.refused(1);
     }
     return hangs;
   }

@@ -4,14 +4,14 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.time.Backoff;
-import io.echofield.swarmkit.link.BoardLink;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.http.HttpFault.CallException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
  * while it is up and drops them when it goes down. Frames of an interrupted call are sent again;
  * their numbers let the other side recognise duplicates.
  */
-public final class HttpLink extends BoardLink {
+public final class HttpLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(HttpLink.class);
 
-  static final int BURST_BYTES = Outbound.BYTES_MAX / 8;
+  static final int BURST_BYTES = OutboundFrames.BYTES_MAX / 8;
 
   /** Smaller ones would cost more in headers than they carry. */
   private static final int FRAME_BYTES_MIN = 1_000;
@@ -62,7 +62,7 @@ public final class HttpLink extends BoardLink {
   // fixed, and shared with the sessions
   final HubCredentials credentials;
   final HttpClientCalls calls;
-  final Outbound outbound = new Outbound();
+  final OutboundFrames outbound = new OutboundFrames();
   final LinkThread thread;
 
   /** In bytes a call; lasts from session to session, as the network does. */
@@ -85,12 +85,12 @@ public final class HttpLink extends BoardLink {
 
   /** {@code random}: for the jitter between attempts; used by the link's thread only. */
   public HttpLink(HttpLinkSettings settings, HubCredentials credentials, RandomGenerator random) {
-    super(new LinkBoard(settings.name(), "http", settings.address().toString()));
+    super(new LinkStatusRecorder(settings.name(), "http", settings.address().toString()));
     this.settings = settings;
     this.credentials = credentials;
     this.random = random;
-    this.calls = new HttpClientCalls(settings, board.traffic());
-    this.thread = new LinkThread(board);
+    this.calls = new HttpClientCalls(settings, recorder.traffic());
+    this.thread = new LinkThread(recorder);
   }
 
   @Override
@@ -116,7 +116,7 @@ public final class HttpLink extends BoardLink {
       return true; // for people who read a broker or a folder; here are none
     }
     if (channel == Channel.FEED || !outgoing.fits(frameBytesMax)) { // a feed comes from the hub
-      board.refused(1);
+      recorder.refused(1);
       return false;
     }
     boolean taken =
@@ -136,7 +136,7 @@ public final class HttpLink extends BoardLink {
   public void stop(long graceMillis) {
     thread.requestStop(graceMillis);
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    board.stopped();
+    recorder.stopped();
   }
 
   private void run() throws InterruptedException {
@@ -151,7 +151,7 @@ public final class HttpLink extends BoardLink {
       boolean steady = !metered() || LinkThread.monoMillis() - startMillis > STEADY_MILLIS;
       failures = session.wasUp() && steady ? 1 : failures + 1;
       int dropped = outbound.connectionLost(frameBytesMax);
-      if (board.down(fault.reason(), fault.next(), fault.denial())) {
+      if (recorder.down(fault.reason(), fault.next(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       long first = fault.slow() ? SLOW_MILLIS : BACKOFF_MILLIS_MIN;
@@ -183,7 +183,7 @@ public final class HttpLink extends BoardLink {
       return new HttpFault(e.getMessage(), "make the file readable", true);
     }
     up = true;
-    board.enter(State.UP, "", "");
+    recorder.enter(State.UP, "", "");
     log.info("link={} state=up address={}", name(), settings.address());
     events.up();
     HttpFault fault = session.run();
@@ -219,7 +219,7 @@ public final class HttpLink extends BoardLink {
   }
 
   void sent(HttpFrame frame) {
-    board.sent(frame.payload().size());
+    recorder.sent(frame.payload().size());
   }
 
   /** Passes a frame to the node; false: it has no room now. */
@@ -228,7 +228,7 @@ public final class HttpLink extends BoardLink {
         events.received(
             new Incoming(frame.channel(), frame.writer(), frame.kept(), frame.payload()));
     if (taken) {
-      board.received(frame.payload().size());
+      recorder.received(frame.payload().size());
     }
     return taken;
   }

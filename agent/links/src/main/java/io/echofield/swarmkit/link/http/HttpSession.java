@@ -9,7 +9,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Kind;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
-import io.echofield.swarmkit.link.http.Outbound.Batch;
+import io.echofield.swarmkit.link.http.OutboundFrames.Batch;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class HttpSession {
 
   // fixed
   private final HttpLink link;
-  private final Outbound outbound;
+  private final OutboundFrames outbound;
   private final LongPollTimeout waits;
 
   // while it is open

@@ -14,7 +14,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
-import io.echofield.swarmkit.link.http.Outbound.Batch;
+import io.echofield.swarmkit.link.http.OutboundFrames.Batch;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.link.meshtastic;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
-import io.echofield.swarmkit.link.BoardLink;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RadioState;
+import io.echofield.swarmkit.link.RecordingLink;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * A link over a Meshtastic radio: each frame is one broadcast on the swarm's channel. While the
  * link is down it leaves the port free, so that people can change the radio's settings.
  */
-public final class MeshtasticLink extends BoardLink {
+public final class MeshtasticLink extends RecordingLink {
   private static final Logger LOG = LoggerFactory.getLogger(MeshtasticLink.class);
 
   private static final long RETRY_MILLIS_MIN = 2_000;
@@ -27,7 +27,7 @@ public final class MeshtasticLink extends BoardLink {
 
   // fixed
   private final MeshtasticSettings settings;
-  private final LinkThread thread = new LinkThread(board);
+  private final LinkThread thread = new LinkThread(recorder);
   private final Framing framing = new Framing();
 
   /** Present while the link is up. */
@@ -39,7 +39,7 @@ public final class MeshtasticLink extends BoardLink {
   private long retryMillis = RETRY_MILLIS_MIN;
 
   public MeshtasticLink(MeshtasticSettings settings) {
-    super(new LinkBoard(settings.name(), "meshtastic", settings.address().text()));
+    super(new LinkStatusRecorder(settings.name(), "meshtastic", settings.address().text()));
     this.settings = settings;
   }
 
@@ -102,7 +102,7 @@ public final class MeshtasticLink extends BoardLink {
         session.isPresent()
             && System.currentTimeMillis() - status().sinceWallMillis() > RETRY_MILLIS_MAX;
     leave(fault.getMessage());
-    if (board.down(fault.getMessage(), fault.next)) {
+    if (recorder.down(fault.getMessage(), fault.next)) {
       LOG.warn(
           "link={} state=down reason=\"{}\" next=\"{}\"", name(), fault.getMessage(), fault.next);
     }
@@ -121,7 +121,7 @@ public final class MeshtasticLink extends BoardLink {
 
   /** Reads the settings whenever they are in doubt; the link stays up if they are the same. */
   private void serve(RadioClient client) throws RadioFault, InterruptedException {
-    board.at(client.port.name());
+    recorder.at(client.port.name());
     for (var radio = client.settings(); radio.isPresent(); radio = client.settings()) {
       Bytes key = settings.key().get();
       Optional<RadioSetup> setup = RadioSetup.of(client, radio.get(), settings, key);
@@ -131,7 +131,7 @@ public final class MeshtasticLink extends BoardLink {
         leave("the radio has other settings");
         RadioWatch watch =
             new RadioWatch(setup.get(), settings, radio.get().load(), LinkThread.monoMillis());
-        session = Optional.of(new RadioSession(client, watch, board, events));
+        session = Optional.of(new RadioSession(client, watch, recorder, events));
         LOG.info("link={} state=up air=\"{}\"", name(), radio().orElseThrow().air());
         events.up();
       }

@@ -5,9 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.Incoming;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.wire.meshtastic.Packet;
@@ -57,7 +57,7 @@ final class RadioSession {
   // fixed
   final RadioWatch watch;
   private final RadioClient client;
-  private final LinkBoard board;
+  private final LinkStatusRecorder recorder;
   private final LinkEvents events;
   private final BlockingDeque<Outgoing> frames = new LinkedBlockingDeque<>(FRAMES_MAX);
 
@@ -71,10 +71,11 @@ final class RadioSession {
   private int unanswered;
 
   /** Shows the link as up. */
-  RadioSession(RadioClient client, RadioWatch watch, LinkBoard board, LinkEvents events) {
+  RadioSession(
+      RadioClient client, RadioWatch watch, LinkStatusRecorder recorder, LinkEvents events) {
     this.client = client;
     this.watch = watch;
-    this.board = board;
+    this.recorder = recorder;
     this.events = events;
     show(LinkThread.monoMillis());
   }
@@ -160,12 +161,12 @@ final class RadioSession {
     watch.refused(refusal == DUTY_CYCLE);
     if (TAKEN.contains(refusal)) {
       int bytes = frames.remove().payload().size();
-      board.sent(bytes);
+      recorder.sent(bytes);
       // A queue that is half full needs time to empty.
       sendMono += queue.getFree() < queue.getSize() / 2 ? 4 * watch.share().pauseMillis(bytes) : 0;
       return;
     }
-    board.refused(1);
+    recorder.refused(1);
     if (refusal == DUTY_CYCLE || refusal == QUEUE_FULL) {
       sendMono = Math.max(sendMono, now + MINUTE_MILLIS);
     } else {
@@ -182,8 +183,8 @@ final class RadioSession {
       watch.heard(packet.getFrom(), ofSwarm, now);
       if (ofSwarm) {
         Bytes frame = Bytes.copyOf(content.getPayload().toByteArray());
-        board.received(frame.size());
-        board.refused(
+        recorder.received(frame.size());
+        recorder.refused(
             events.received(new Incoming(Channel.DELTA, Optional.empty(), false, frame)) ? 0 : 1);
       } else if (content.getPort() == PORT && now - readMono > FRESH_MILLIS) {
         doubtMono = now;
@@ -202,7 +203,7 @@ final class RadioSession {
 
   private void show(long now) {
     Map<String, String> notes = watch.notes(now);
-    board.enter(
+    recorder.enter(
         LinkStatus.State.UP, String.join("; ", notes.keySet()), String.join("; ", notes.values()));
   }
 }

@@ -121,16 +121,17 @@ final class RadioSettings {
     return notes;
   }
 
-  Air air() {
+  RadioChannel air() {
     boolean router = ROUTERS.contains(settings.getRelaying().getRole());
-    return Air.of(lora(), places.get(0).getChannel().getName(), router, version() >= VERSION_2_8);
+    return RadioChannel.of(
+        lora(), places.get(0).getChannel().getName(), router, version() >= VERSION_2_8);
   }
 
   String device() {
-    return board(device.orElseThrow().getBoard()) + ", firmware " + firmware();
+    return recorder(device.orElseThrow().getBoard()) + ", firmware " + firmware();
   }
 
-  private static String board(int number) {
+  private static String recorder(int number) {
     return switch (number) {
       case 4 -> "T-Beam";
       case 7 -> "T-Echo";

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 record RadioSetup(
     int number,
     String device,
-    Air air,
+    RadioChannel air,
     SwarmChannel channel,
     int hops,
     Map<String, String> notes,

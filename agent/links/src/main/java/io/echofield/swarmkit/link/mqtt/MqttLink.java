@@ -8,13 +8,13 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.Airtime;
-import io.echofield.swarmkit.link.BoardLink;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.SetAside;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * accepts others only while it is up and drops them when it goes down, since the node resends what
  * no peer has confirmed.
  */
-public final class MqttLink extends BoardLink {
+public final class MqttLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(MqttLink.class);
 
   /** An eighth of the send queue, five times a second. */
@@ -71,7 +71,7 @@ public final class MqttLink extends BoardLink {
 
   // fixed, and shared with the sessions
   final Topics topics;
-  final Function<Bytes, Optional<VanishedHint>> healthReader;
+  final Function<Bytes, Optional<OfflineHint>> healthReader;
   final SendQueue queue = new SendQueue();
   final DeniedTopics denials = new DeniedTopics();
   final PeerHealthRight peerHealth = new PeerHealthRight();
@@ -97,7 +97,7 @@ public final class MqttLink extends BoardLink {
    */
   public MqttLink(
       MqttLinkSettings settings,
-      Function<Bytes, Optional<VanishedHint>> healthReader,
+      Function<Bytes, Optional<OfflineHint>> healthReader,
       RandomGenerator random) {
     this(settings, healthReader, random, IdleLimit.defaults());
   }
@@ -105,10 +105,10 @@ public final class MqttLink extends BoardLink {
   /** {@code idleLimit}: what a metered link knows about its line. */
   MqttLink(
       MqttLinkSettings settings,
-      Function<Bytes, Optional<VanishedHint>> healthReader,
+      Function<Bytes, Optional<OfflineHint>> healthReader,
       RandomGenerator random,
       IdleLimit idleLimit) {
-    super(new LinkBoard(settings.name(), "mqtt", address(settings.broker())));
+    super(new LinkStatusRecorder(settings.name(), "mqtt", address(settings.broker())));
     this.settings = settings;
     this.idleLimit = idleLimit;
     this.healthReader = healthReader;
@@ -121,8 +121,8 @@ public final class MqttLink extends BoardLink {
             settings.name().text(),
             settings.broker(),
             new MqttIdentity(settings, topics, () -> hello, idleLimit),
-            board.traffic());
-    this.thread = new LinkThread(board);
+            recorder.traffic());
+    this.thread = new LinkThread(recorder);
   }
 
   private static String address(MqttLinkSettings.Broker broker) {
@@ -164,7 +164,7 @@ public final class MqttLink extends BoardLink {
       return false;
     }
     if (!outgoing.fits(limits().frameBytesMax())) {
-      board.refused(1);
+      recorder.refused(1);
       return false;
     }
     String topic =
@@ -172,7 +172,7 @@ public final class MqttLink extends BoardLink {
             ? topics.radio(hello.node())
             : topics.topic(outgoing.channel(), outgoing.slot(), hello.node());
     if (denials.isDead(topic, LinkThread.monoMillis())) {
-      board.refused(1);
+      recorder.refused(1);
       denials.setAside(topic, outgoing.payload().size());
       return true; // offering it again would not help
     }
@@ -195,7 +195,7 @@ public final class MqttLink extends BoardLink {
     if (ofSwarm() && !NoticeTopics.contains(topic)) {
       sender.accept(Optional.of(MqttFault.ofForeignNotice(topic)));
     } else if (!up || thread.isStopping()) {
-      LinkStatus now = board.status();
+      LinkStatus now = recorder.status();
       sender.accept(Optional.of(new MqttFault(now.reason(), now.next(), false)));
     } else if (denials.isDead(topic, LinkThread.monoMillis())) {
       sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, negotiator.parties())));
@@ -216,7 +216,7 @@ public final class MqttLink extends BoardLink {
       String topic = topics.tasks(hello.node());
       if (!denials.isDead(topic, LinkThread.monoMillis())
           && !queue.offer(topic, false, true, json)) {
-        board.refused(1);
+        recorder.refused(1);
       }
       thread.wake();
     }
@@ -279,7 +279,7 @@ public final class MqttLink extends BoardLink {
       negotiator.abort(); // ends an attempt; Paho must not be called while it connects (rule 4)
     }
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
-    board.stopped();
+    recorder.stopped();
   }
 
   /**
@@ -322,7 +322,7 @@ public final class MqttLink extends BoardLink {
   public Optional<Airtime> airtime() {
     return settings
         .radio()
-        .map(radio -> board.airtime(radio.bitsPerSecond(), radio.bytesPerSecond()));
+        .map(radio -> recorder.airtime(radio.bitsPerSecond(), radio.bytesPerSecond()));
   }
 
   private void run() throws InterruptedException {
@@ -341,7 +341,7 @@ public final class MqttLink extends BoardLink {
           thrownOut
               ? ending.fault().orSharedClientId(settings.naming().clientId())
               : ending.fault();
-      if (board.down(fault.reason(), fault.next(), fault.denial())) {
+      if (recorder.down(fault.reason(), fault.next(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
       if (!ending.again()) {
@@ -403,7 +403,7 @@ public final class MqttLink extends BoardLink {
       return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
     }
     connectionLimits = found;
-    board.refused(queue.forgetLarger(found.frameBytesMax()));
+    recorder.refused(queue.forgetLarger(found.frameBytesMax()));
     return Optional.empty();
   }
 
@@ -447,7 +447,7 @@ public final class MqttLink extends BoardLink {
   void worked() {
     negotiator.worked();
     if (settings.broker().addresses().size() > 1) {
-      board.at(negotiator.parties().address() + " of " + settings.broker().text());
+      recorder.at(negotiator.parties().address() + " of " + settings.broker().text());
     }
   }
 

@@ -188,7 +188,7 @@ final class MqttSession implements BrokerConnection.Listener {
     for (int i = 0; i < filters.size(); i++) {
       int code = i < codes.size() ? codes.get(i) : 0;
       if (code >= BrokerConnection.REASON_REFUSED_MIN) {
-        link.board.refused(1);
+        link.recorder.refused(1);
         MqttFault fault =
             MqttFault.ofDeniedSubscription(filters.get(i).topic(), code, link.parties());
         log.warn("link={} {}", link.name(), fault.reason());
@@ -215,9 +215,9 @@ final class MqttSession implements BrokerConnection.Listener {
     Optional<MqttFault> fault =
         delivery.isSilent(now) ? Optional.of(MqttFault.ofSilence(link.parties())) : denial;
     State state = delivery.state(denial.isPresent(), now);
-    boolean news = link.board.state() != state && state != State.CONNECTING;
+    boolean news = link.recorder.state() != state && state != State.CONNECTING;
     String reason = state == State.CONNECTING ? "waiting for the broker to accept a message" : "";
-    link.board.enter(
+    link.recorder.enter(
         state, fault.map(MqttFault::reason).orElse(reason), fault.map(MqttFault::next).orElse(""));
     if (news && state == State.UP) {
       link.worked();
@@ -358,7 +358,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   private void settle(SendQueue.Item item, int reasonCode) {
     if (reasonCode < BrokerConnection.REASON_REFUSED_MIN) {
-      link.board.sent(item.payload().size());
+      link.recorder.sent(item.payload().size());
       link.denials.taken(item.topic());
       link.negotiator.concessions().taken(item.payload().size());
       delivery.taken(isOwnBeacon(item.topic()), LinkThread.monoMillis());
@@ -368,7 +368,7 @@ final class MqttSession implements BrokerConnection.Listener {
       }
     } else if (reasonCode == DisabledFeatures.PACKET_TOO_LARGE) {
       link.negotiator.concessions().tooLarge(item.payload().size());
-      link.board.refused(1);
+      link.recorder.refused(1);
       item.sender().accept(Optional.of(MqttFault.TOO_LARGE));
       tooLarge = true;
     } else {
@@ -381,13 +381,13 @@ final class MqttSession implements BrokerConnection.Listener {
         link.peerHealth.denied();
         return;
       }
-      link.board.refused(1);
+      link.recorder.refused(1);
       link.denials.setAside(item.topic(), item.payload().size());
       if (link.denials.denied(item.topic(), LinkThread.monoMillis())) {
         bury(item.topic());
       }
     }
-    if (link.board.state() != State.UP || link.denials.shown().isPresent()) {
+    if (link.recorder.state() != State.UP || link.denials.shown().isPresent()) {
       show();
     }
   }
@@ -401,7 +401,7 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   private void bury(String topic) {
-    link.board.refused(link.queue.forget(topic));
+    link.recorder.refused(link.queue.forget(topic));
     log.warn("link={} topic={} state=dead reason=denied", link.name(), topic);
   }
 

@@ -28,7 +28,7 @@ final class Receiver {
   void arrived(String topic, byte[] payload, boolean retained) {
     Optional<Topics.Place> place = link.topics.parse(topic);
     if (place.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
-      link.board.refused(1);
+      link.recorder.refused(1);
       return;
     }
     if (payload.length == 0) { // a retained topic was cleared
@@ -55,17 +55,17 @@ final class Receiver {
             ? () -> health(place.get(), retained, bytes)
             : () -> deliver(place.get(), retained, bytes, echo);
     if (!gate.pass(delivery, payload.length)) {
-      link.board.refused(1);
+      link.recorder.refused(1);
     }
   }
 
   private void deliver(Topics.Place place, boolean retained, Bytes payload, boolean echo) {
     if (link.events().received(new Incoming(place.channel(), place.writer(), retained, payload))) {
       if (!echo) {
-        link.board.received(payload.size());
+        link.recorder.received(payload.size());
       }
     } else {
-      link.board.refused(1);
+      link.recorder.refused(1);
     }
   }
 

@@ -14,7 +14,7 @@ import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
-import io.echofield.swarmkit.link.Silence;
+import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -196,7 +196,9 @@ class DropLinkIT {
     awaitHanging(hangs);
     assertThat(link.status().state()).isEqualTo(State.UP);
 
-    for (long silent = 0; silent <= Silence.SILENT_MILLIS_MAX; silent += Silence.LOOK_MILLIS) {
+    for (long silent = 0;
+        silent <= StallTimer.SILENT_MILLIS_MAX;
+        silent += StallTimer.LOOK_MILLIS) {
       link.look();
     }
     assertThat(link.status().state()).isEqualTo(State.DOWN);

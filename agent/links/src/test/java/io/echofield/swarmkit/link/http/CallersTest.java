@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CallersTest {
   private static final long START = 1_000_000;
 
-  private final TestKeys.Door door = new TestKeys.Door();
+  private final HubTestKeys.Door door = new HubTestKeys.Door();
   private final List<Caller> missed = new ArrayList<>();
   private final Callers callers = new Callers(door, missed::add);
 

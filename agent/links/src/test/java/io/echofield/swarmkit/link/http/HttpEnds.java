@@ -63,7 +63,7 @@ abstract class HttpEnds {
           new HttpHub(
               new HubSettings(new LinkName("callers"), "127.0.0.1", port, "all", tls),
               new Author(Bytes.copyOf(new byte[Author.BYTES])),
-              new TestKeys.Door());
+              new HubTestKeys.Door());
       link.start(hello("hub"), events);
       closing.add(() -> link.stop(0));
       await(SOON).until(() -> events.ups() == 1);
@@ -84,7 +84,8 @@ abstract class HttpEnds {
 
     End(String node, String address, String secret, Optional<Tls> tls, Optional<Tariff> tariff) {
       link =
-          new HttpLink(settings(address, tls, tariff), new TestKeys(node, secret), new Random(1));
+          new HttpLink(
+              settings(address, tls, tariff), new HubTestKeys(node, secret), new Random(1));
       link.start(hello(node), events);
       closing.add(() -> link.stop(0));
     }
@@ -149,7 +150,7 @@ abstract class HttpEnds {
 
   /** Connects by hand; returns the ID of the session. */
   static Bytes session(Hub hub, String node, Optional<Listening> wish) throws Exception {
-    TestKeys keys = new TestKeys(node, TestKeys.SWARM);
+    HubTestKeys keys = new HubTestKeys(node, HubTestKeys.SWARM);
     Bytes challenge = Bytes.copyOf(answer(hub, HttpWire.call(Kind.ASK, out -> {})));
     Opening opening = new Opening(challenge, 1, new NodeId(node), "x", "all", keys.publicKey());
     HubCredentials.Proof proof = keys.prove(opening.statement());

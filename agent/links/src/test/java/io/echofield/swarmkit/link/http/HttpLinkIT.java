@@ -45,8 +45,8 @@ class HttpLinkIT extends HttpEnds {
   @Shows({"L-4", "L-5"})
   void aFrameReachesTheHubAndAllOtherCallersButNotItsSender() {
     Hub hub = new Hub(0);
-    End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
-    End b = new End("b", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
+    End b = new End("b", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     assertThat(a.link.offer(out(Channel.BEACON, 0, "beacon"))).isTrue();
     assertThat(a.link.offer(out(Channel.TAIL, 15, "tail"))).isTrue();
     assertThat(a.link.offer(out(Channel.DELTA, 0, "delta"))).isTrue();
@@ -59,7 +59,7 @@ class HttpLinkIT extends HttpEnds {
             new Incoming(Channel.BEACON, Optional.of(new NodeId("a")), false, bytes("beacon")));
     assertThat(texts(b.events, Channel.SYNC)).containsExactly("ranges");
 
-    End late = new End("late", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End late = new End("late", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     await(SOON).until(() -> late.events.received().size() == 2);
     assertThat(late.events.received()).allMatch(Incoming::retained);
     assertThat(texts(late.events, Channel.TAIL)).containsExactly("tail");
@@ -68,7 +68,7 @@ class HttpLinkIT extends HttpEnds {
   @Test
   void manyFramesArriveOnceAndInOrderInBothDirectionsTogether() {
     Hub hub = new Hub(0);
-    End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     int count = 5_000;
     List<String> all = IntStream.range(0, count).mapToObj(i -> i + "x".repeat(200)).toList();
     Thread other = new Thread(() -> all.forEach(text -> say(hub.link, text)));
@@ -87,7 +87,7 @@ class HttpLinkIT extends HttpEnds {
         new Hub(0, Optional.of(() -> Tls.server(certificate.keyStore(), certificate.password())));
     String address = "https://127.0.0.1:" + hub.link.port();
     Bytes pin = certificate.pin();
-    End a = new End("a", address, TestKeys.SWARM, Optional.of(Tls.pinned(pin))).awaitUp();
+    End a = new End("a", address, HubTestKeys.SWARM, Optional.of(Tls.pinned(pin))).awaitUp();
     say(a.link, "secret");
     await(SOON).until(() -> hub.events.received().size() == 1);
     hub.link.renewTls();
@@ -96,11 +96,11 @@ class HttpLinkIT extends HttpEnds {
     assertThat(a.events.states()).containsExactly("up");
 
     Bytes other = Bytes.ofHex("00".repeat(32));
-    End b = new End("b", address, TestKeys.SWARM, Optional.of(Tls.pinned(other)));
+    End b = new End("b", address, HubTestKeys.SWARM, Optional.of(Tls.pinned(other)));
     // Perhaps nothing listens yet: the hub may still be taking its new certificate.
     String reason = "has another key than this link expects";
     await(SOON).until(() -> b.link.status().reason().contains(reason));
-    End c = new End("c", "http" + address.substring(5), TestKeys.SWARM, Optional.empty());
+    End c = new End("c", "http" + address.substring(5), HubTestKeys.SWARM, Optional.empty());
     await(SOON).until(() -> c.link.status().state() == State.DOWN);
     assertThat(c.link.status().next()).contains("https://");
   }
@@ -121,7 +121,7 @@ class HttpLinkIT extends HttpEnds {
   @Test
   void aRestartedHubIsFoundAndGetsItsRetainedFramesAgain() {
     Hub first = new Hub(0);
-    End a = new End("a", first.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", first.link.port(), HubTestKeys.SWARM).awaitUp();
     say(a.link, "before");
     await(SOON).until(() -> texts(first.events, Channel.DELTA).contains("before"));
     first.link.stop(0);
@@ -136,7 +136,7 @@ class HttpLinkIT extends HttpEnds {
   @Test
   void aNodeWithoutRoomDelaysFramesAndLosesNone() {
     Hub hub = new Hub(0);
-    End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     hub.events.refuse(3);
     IntStream.range(0, 5).forEach(i -> say(a.link, "" + i));
     await(SOON).until(() -> hub.events.received().size() >= 5);
@@ -159,7 +159,7 @@ class HttpLinkIT extends HttpEnds {
       String part = i % 2 == 0 ? head : head.substring(0, 20);
       socket.getOutputStream().write(part.getBytes(StandardCharsets.US_ASCII));
     }
-    End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     say(a.link, "through");
     await(SOON).until(() -> hub.events.received().size() == 1);
     assertThat(slow).noneMatch(Socket::isClosed);
@@ -168,7 +168,7 @@ class HttpLinkIT extends HttpEnds {
   @Test
   void aMemberThatNeverReadsItsAnswerBlocksNoOther() throws Exception {
     Hub hub = new Hub(0);
-    End a = new End("a", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     Bytes id = session(hub, "deaf", Optional.empty());
     Call call = new Call(id, false, Optional.empty(), 25, 0, CallSizer.BYTES_MAX, 0, 1);
     byte[] body = HttpWire.call(Kind.CALL, call::write);
@@ -199,7 +199,7 @@ class HttpLinkIT extends HttpEnds {
     proxy.start();
     closing.add(() -> proxy.stop(0));
     closing.add(threads::shutdownNow);
-    End a = new End("a", proxy.getAddress().getPort(), TestKeys.SWARM).awaitUp();
+    End a = new End("a", proxy.getAddress().getPort(), HubTestKeys.SWARM).awaitUp();
     IntStream.range(0, 20).forEach(i -> say(a.link, i + "x".repeat(2_000)));
     await(SOON).until(() -> hub.events.received().size() == 20);
     say(a.link, "x".repeat(30_000));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
-import io.echofield.swarmkit.fixtures.Relay;
+import io.echofield.swarmkit.fixtures.TcpRelay;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.Traffic;
@@ -36,7 +36,7 @@ class MeteredHttpIT extends HttpEnds {
   private static final int SILENT_MILLIS_MAX = 5_000;
 
   private End van(String address) {
-    return new End("van", address, TestKeys.SWARM, Optional.empty(), Optional.of(Tariff.OPEN))
+    return new End("van", address, HubTestKeys.SWARM, Optional.empty(), Optional.of(Tariff.OPEN))
         .awaitUp();
   }
 
@@ -48,7 +48,7 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-6")
   void aMeteredCallerReceivesTheFeedAndTheChannelsThatItRequests() {
     Hub hub = new Hub(0);
-    End base = new End("base", hub.link.port(), TestKeys.SWARM).awaitUp();
+    End base = new End("base", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     for (Channel channel : new Channel[] {Channel.BEACON, Channel.HEAD, Channel.TAIL}) {
       base.link.offer(out(channel, 0, "kept"));
     }
@@ -161,7 +161,7 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-7")
   void aWaitingCallOutlivesAProxyThatEndsSilentOnes() throws Exception {
     Hub hub = new Hub(0);
-    Relay relay = Relay.closingSilent(hub.link.port(), SILENT_MILLIS_MAX);
+    TcpRelay relay = TcpRelay.closingSilent(hub.link.port(), SILENT_MILLIS_MAX);
     closing.add(relay::close);
     Optional<Listening> feed = Optional.of(Listening.FEED);
     Call call = new Call(session(hub, "van", feed), false, feed, 240, 1, 65_536, 0, 1);
@@ -185,7 +185,7 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-4")
   void aLineThatSilentlyLostTheWaitingCallIsReplacedByTheNextOne() throws Exception {
     Hub hub = new Hub(0);
-    Relay relay = Relay.to(hub.link.port());
+    TcpRelay relay = TcpRelay.to(hub.link.port());
     closing.add(relay::close);
     End van = van(address(relay.port()));
     hub.link.offer(out(Channel.FEED, 0, "before"));

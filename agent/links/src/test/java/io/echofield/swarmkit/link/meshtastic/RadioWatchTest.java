@@ -18,7 +18,7 @@ class RadioWatchTest {
           new RadioSetup(
               1,
               "",
-              new Air("", "", new Modem(250_000, 11, 5, false), 10),
+              new RadioChannel("", "", new Modem(250_000, 11, 5, false), 10),
               new SwarmChannel(1, "echofield", "", false, false, true),
               3,
               Map.of(),

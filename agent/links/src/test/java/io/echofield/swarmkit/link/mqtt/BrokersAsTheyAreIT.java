@@ -9,8 +9,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.fixtures.BrokerDoor;
-import io.echofield.swarmkit.fixtures.BrokerDoor.Version5;
+import io.echofield.swarmkit.fixtures.BrokerProxy;
+import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
 import io.echofield.swarmkit.link.LinkHello;
@@ -113,7 +113,7 @@ class BrokersAsTheyAreIT {
   @Test
   void anOldBrokerThatClosesAtLargePacketsGetsSmallerOnes() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "max_packet_size 20000");
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
       End a = new End("node-a", settings(door.port())).awaitUp();
       assertThat(a.link.limits().frameBytesMax()).isEqualTo(49_152);
       await(SOON)

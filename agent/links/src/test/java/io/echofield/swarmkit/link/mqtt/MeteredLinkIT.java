@@ -9,11 +9,11 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
-import io.echofield.swarmkit.fixtures.BrokerDoor;
-import io.echofield.swarmkit.fixtures.BrokerDoor.Version5;
+import io.echofield.swarmkit.fixtures.BrokerProxy;
+import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
-import io.echofield.swarmkit.fixtures.Relay;
+import io.echofield.swarmkit.fixtures.TcpRelay;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
@@ -121,7 +121,7 @@ class MeteredLinkIT {
   @Test
   void aMeteredLinkReceivesTheWantedChannelsOverMqtt311() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
       receivesWhatTheNodeWants(broker, door.port());
     }
   }
@@ -224,7 +224,7 @@ class MeteredLinkIT {
   void aLineThatForgetsIdleConnectionsGetsMorePings() throws IOException {
     IdleLimit idleLimit = new IdleLimit(List.of(1_500L, 4_000L), 1, 1_500);
     try (Mosquitto broker = Mosquitto.start(folder);
-        Relay line = Relay.forgettingIdle(broker.port(), 3_500)) {
+        TcpRelay line = TcpRelay.forgettingIdle(broker.port(), 3_500)) {
       End van = new End("van", metered(line.port()), idleLimit);
       await(SOON).until(() -> van.events.ups() == 2);
       assertThat(line.forgotten()).isEqualTo(1);
@@ -239,7 +239,7 @@ class MeteredLinkIT {
   void aDeadConnectionIsFoundWhenSomethingIsSent() throws IOException {
     IdleLimit idleLimit = new IdleLimit(List.of(60_000L), 0, 1_500);
     try (Mosquitto broker = Mosquitto.start(folder);
-        Relay line = Relay.to(broker.port())) {
+        TcpRelay line = TcpRelay.to(broker.port())) {
       End van = new End("van", metered(line.port()), idleLimit);
       van.send(Channel.BEACON, "1");
       van.awaitTexts("1");

@@ -8,8 +8,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.fixtures.BrokerDoor;
-import io.echofield.swarmkit.fixtures.BrokerDoor.Version5;
+import io.echofield.swarmkit.fixtures.BrokerProxy;
+import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
 import io.echofield.swarmkit.link.Incoming;
@@ -99,7 +99,7 @@ class MqttLinkIT {
   @Shows("T-3")
   void twoLinksExchangeAllChannelsOverMqtt311() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
       exchangeAll(door.port());
       assertThat(door.refused()).as("each link tries version 5 once").isEqualTo(2);
     }
@@ -108,7 +108,7 @@ class MqttLinkIT {
   @Test
   void aBrokerThatSilentlyClosesOnVersion5StillWorks() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.CLOSED)) {
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.CLOSED)) {
       exchangeAll(door.port());
       assertThat(door.refused()).as("each link checks its guess once").isEqualTo(6);
     }
@@ -259,7 +259,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       Process watcher = broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
-      try (BrokerDoor door = new BrokerDoor(broker.port(), Version5.PASSED)) {
+      try (BrokerProxy door = new BrokerProxy(broker.port(), Version5.PASSED)) {
         new End(NODE_A, settings(door.port())).awaitUp();
       } // closed without a DISCONNECT, as if the node's machine had vanished
 
@@ -393,7 +393,7 @@ class MqttLinkIT {
   void aNoticeIsAnsweredByTheBrokerInBothVersions() throws Exception {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic swarm/#", "topic alarms/#"));
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + acl);
-        BrokerDoor door = new BrokerDoor(broker.port(), Version5.REFUSED)) {
+        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
       End now = new End(NODE_A, settings(broker.port())).awaitUp();
       End old = new End(NODE_B, settings(door.port())).awaitUp();
       Process listener =
@@ -577,10 +577,10 @@ class MqttLinkIT {
     return bytes("offline " + node + " " + session);
   }
 
-  private static Optional<VanishedHint> readHealth(Bytes payload) {
+  private static Optional<OfflineHint> readHealth(Bytes payload) {
     String[] words = text(payload).split(" ", -1);
     return words[0].equals("offline") && words.length == 3
-        ? Optional.of(new VanishedHint(new NodeId(words[1]), Long.parseLong(words[2])))
+        ? Optional.of(new OfflineHint(new NodeId(words[1]), Long.parseLong(words[2])))
         : Optional.empty();
   }
 

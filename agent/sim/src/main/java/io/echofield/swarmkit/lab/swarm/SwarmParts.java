@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -65,8 +65,8 @@ public final class SwarmParts {
   }
 
   /** Returns a roster book that knows only {@code self}. */
-  public RosterBook book(Signer self) {
-    return new RosterBook(hash, keys.verifier(), Optional.of(authority.publicKey()), self);
+  public RosterState roster(Signer self) {
+    return new RosterState(hash, keys.verifier(), Optional.of(authority.publicKey()), self);
   }
 
   /**

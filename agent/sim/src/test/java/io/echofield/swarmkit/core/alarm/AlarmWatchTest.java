@@ -52,7 +52,7 @@ class AlarmWatchTest {
   private AlarmWatch watch;
   private final List<String> told = new ArrayList<>();
 
-  private final List<Alert> statements = new ArrayList<>();
+  private final List<Alert> alerts = new ArrayList<>();
 
   /** When the incident of the last message began. */
   private long sinceMillis;
@@ -94,9 +94,9 @@ class AlarmWatchTest {
               OptionalLong.of(0),
               base.clock.now());
       plan.records().forEach(this::record);
-      for (Alert each : open ? plan.statements() : List.<Alert>of()) {
+      for (Alert each : open ? plan.alerts() : List.<Alert>of()) {
         sinceMillis = each.sinceMillis();
-        statements.add(each);
+        alerts.add(each);
         told.add(
             String.join(
                 " ",
@@ -191,7 +191,7 @@ class AlarmWatchTest {
     run(15);
     VirtualNode hut = distant.get(0);
     List<Author> left = List.of(hut.author());
-    TaskKey incident = watch.book().incidents().iterator().next().task();
+    TaskKey incident = watch.alarmIndex().incidents().iterator().next().task();
     record("", AlarmTasks.back(incident, left, left, ""));
     hut.crash();
     run(15);
@@ -291,7 +291,7 @@ class AlarmWatchTest {
   }
 
   private List<String> subjects() {
-    return statements.stream().map(each -> each.stage() + " " + each.subject()).toList();
+    return alerts.stream().map(each -> each.stage() + " " + each.subject()).toList();
   }
 
   @Test
@@ -307,7 +307,7 @@ class AlarmWatchTest {
 
     assertThat(subjects())
         .containsExactly("BEGUN camera_up", "BEGUN pump_up", "BACK camera_up", "BACK pump_up");
-    assertThat(statements.subList(2, 4))
+    assertThat(alerts.subList(2, 4))
         .allSatisfy(
             each ->
                 assertThat(each.untilMillis() - each.sinceMillis())
@@ -359,7 +359,7 @@ class AlarmWatchTest {
       run(2);
     }
     assertThat(subjects()).containsExactly("BEGUN pump_up");
-    assertThat(statements.get(0).machines().get(0).flaps()).isTrue();
+    assertThat(alerts.get(0).machines().get(0).flaps()).isTrue();
 
     run(10);
     assertThat(subjects()).containsExactly("BEGUN pump_up", "BACK pump_up");
@@ -426,7 +426,7 @@ class AlarmWatchTest {
     run(20);
 
     assertThat(subjects()).containsExactly("BEGUN camera_up", "BEGUN pump_up");
-    assertThat(statements)
+    assertThat(alerts)
         .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
         .containsExactly(Optional.of("noop"), Optional.empty());
   }
@@ -441,7 +441,7 @@ class AlarmWatchTest {
     assertThat(told)
         .containsExactly(
             "BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []", "BEGUN CRITICAL  [mast] []");
-    assertThat(statements.get(2).machines().get(0).stalled()).isEmpty();
+    assertThat(alerts.get(2).machines().get(0).stalled()).isEmpty();
   }
 
   @ParameterizedTest
@@ -488,12 +488,12 @@ class AlarmWatchTest {
       record("", AlarmTasks.presence(base.author(), Announcement.State.STAYS, 0, 1));
     }
 
-    AlarmIndex book = new AlarmIndex();
-    while (!book.follow(base.core())) {
-      assertThat(book.speakers()).as("a part of the book").isEmpty();
+    AlarmIndex alarmIndex = new AlarmIndex();
+    while (!alarmIndex.follow(base.core())) {
+      assertThat(alarmIndex.senders()).as("a part of the book").isEmpty();
     }
 
-    assertThat(book.comesAndGoes(mast.author())).isTrue();
+    assertThat(alarmIndex.comesAndGoes(mast.author())).isTrue();
   }
 
   @Test
@@ -642,7 +642,7 @@ class AlarmWatchTest {
     base.command(new Command.ForgetPeer(mast.author()));
     run(60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
-    assertThat(watch.book().isShutDown(mast.author(), 0, false)).isTrue();
+    assertThat(watch.alarmIndex().isShutDown(mast.author(), 0, false)).isTrue();
   }
 
   @Test
@@ -784,10 +784,10 @@ class AlarmWatchTest {
     hut.command(AlarmTasks.notices(true));
     run(1);
     LastLinks links = new LastLinks();
-    AlarmIndex book = new AlarmIndex();
-    assertThat(book.follow(base.core())).isTrue();
-    assertThat(book.speakers()).containsExactlyInAnyOrder(base.author(), hut.author());
-    SenderOrder order = new SenderOrder(book, links);
+    AlarmIndex alarmIndex = new AlarmIndex();
+    assertThat(alarmIndex.follow(base.core())).isTrue();
+    assertThat(alarmIndex.senders()).containsExactlyInAnyOrder(base.author(), hut.author());
+    SenderOrder order = new SenderOrder(alarmIndex, links);
     AlertedMachine silent = new AlertedMachine(mast.author(), 1, "mast", Optional.empty());
     long now = base.clock.now().wallMillis();
     List<Long> waits =

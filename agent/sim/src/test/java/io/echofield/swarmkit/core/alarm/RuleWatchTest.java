@@ -54,7 +54,7 @@ class RuleWatchTest {
   private final class Sender {
     final VirtualNode node;
     final Set<Cause> causes;
-    AlarmIndex book;
+    AlarmIndex alarmIndex;
     RuleWatch watch;
     OptionalLong openSince;
     int count;
@@ -68,8 +68,8 @@ class RuleWatchTest {
     }
 
     void begin() {
-      book = new AlarmIndex();
-      watch = new RuleWatch(causes, book);
+      alarmIndex = new AlarmIndex();
+      watch = new RuleWatch(causes, alarmIndex);
       open();
     }
 
@@ -78,7 +78,7 @@ class RuleWatchTest {
     }
 
     void look() {
-      book.follow(node.core());
+      alarmIndex.follow(node.core());
       List<RuleAlert> due = watch.due(node.core(), openSince, node.clock.now());
       for (List<RuleAlert> message : RuleWatch.messages(due, node.wallMillis())) {
         if (openSince.isPresent()) {
@@ -198,7 +198,7 @@ class RuleWatchTest {
     Sender sender = new Sender(base, Cause.NOTIFY);
     fault();
     assertThat(messages).containsExactly(List.of(TEXT));
-    assertThat(sender.book.incidents()).isEmpty();
+    assertThat(sender.alarmIndex.incidents()).isEmpty();
   }
 
   @Test

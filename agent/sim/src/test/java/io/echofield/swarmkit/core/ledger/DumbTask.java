@@ -12,13 +12,13 @@ import java.util.TreeSet;
 /** The rules of a task state once more, by a plain search through all entries: slow but simple. */
 final class DumbTask {
   private final SwarmHash hash;
-  private final Standing standing;
+  private final Trust standing;
   private final List<StoredEntry> counted = new ArrayList<>();
   private final Entry create;
   private final List<Entry> governing;
   private final List<Entry> cells;
 
-  DumbTask(SwarmHash hash, Standing standing, List<StoredEntry> entries) {
+  DumbTask(SwarmHash hash, Trust standing, List<StoredEntry> entries) {
     this.hash = hash;
     this.standing = standing;
     TreeMap<EntryId, StoredEntry> distinct = new TreeMap<>();

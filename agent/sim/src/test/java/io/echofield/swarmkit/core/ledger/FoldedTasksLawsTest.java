@@ -39,8 +39,8 @@ class FoldedTasksLawsTest {
     return entries;
   }
 
-  private static List<TaskPlace> page(
-      Ledger ledger, TaskFilter filter, Optional<TaskPlace> after, int max) {
+  private static List<TaskSortKey> page(
+      Ledger ledger, TaskFilter filter, Optional<TaskSortKey> after, int max) {
     while (!ledger.listNext()) {
       // goes on
     }
@@ -50,11 +50,11 @@ class FoldedTasksLawsTest {
   /** Returns the keys of all pages, each with at most this many tasks. */
   private static List<TaskKey> pages(Ledger ledger, TaskFilter filter, int max) {
     List<TaskKey> all = new ArrayList<>();
-    List<TaskPlace> page = page(ledger, filter, Optional.empty(), max);
+    List<TaskSortKey> page = page(ledger, filter, Optional.empty(), max);
     while (!page.isEmpty()) {
       page.forEach(place -> all.add(place.task()));
       String next = page.get(page.size() - 1).toString();
-      page = page(ledger, filter, TaskPlace.parse(next), max);
+      page = page(ledger, filter, TaskSortKey.parse(next), max);
     }
     return all;
   }
@@ -108,7 +108,7 @@ class FoldedTasksLawsTest {
     Set<TaskKey> known = new HashSet<>();
     under.views().forEach((key, view) -> view.ifPresent(task -> known.add(key)));
     Set<TaskKey> listed = new HashSet<>();
-    List<TaskPlace> page = page(under.ledger, TaskFilter.ALL, Optional.empty(), 1);
+    List<TaskSortKey> page = page(under.ledger, TaskFilter.ALL, Optional.empty(), 1);
     while (!page.isEmpty()) {
       listed.add(page.get(0).task());
       for (int i = 0; i < 5 && !later.isEmpty(); i++) {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** A ledger on a store in heap that commits from time to time, as a driver would. */
 final class LedgerOnHeap {
-  final RosterBook roster;
+  final RosterState roster;
   final Ledger ledger;
 
   private final TaskHistories histories;
@@ -31,7 +31,7 @@ final class LedgerOnHeap {
     Restored restored = store.open();
     this.histories = histories;
     this.store = store;
-    this.roster = histories.swarm.book(histories.member);
+    this.roster = histories.swarm.roster(histories.member);
     this.ledger =
         new Ledger(
             histories.swarm.hash(),

@@ -37,7 +37,7 @@ class LiveSelectionLawsTest {
     List<StoredEntry> all = history(histories, seed);
     List<StoredEntry> live = LiveSelection.select(all);
     TaskFold fold = new TaskFold(histories.swarm.hash());
-    for (Standing standing : ToyStanding.several(histories)) {
+    for (Trust standing : ToyStanding.several(histories)) {
       assertThat(fold.fold(live, standing)).isEqualTo(fold.fold(all, standing));
     }
   }

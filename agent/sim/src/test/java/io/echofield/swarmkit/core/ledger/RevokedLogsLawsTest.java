@@ -46,7 +46,7 @@ class RevokedLogsLawsTest {
       SortedMap<Long, List<Entry>> log = new TreeMap<>();
       for (Entry entry : entries) {
         boolean genuine =
-            !entry.body().isSkind() || histories.swarm.book(histories.member).valid(entry);
+            !entry.body().isSkind() || histories.swarm.roster(histories.member).valid(entry);
         if (entry.author().equals(gone) && genuine) {
           log.computeIfAbsent(entry.seq(), seq -> new ArrayList<>()).add(entry);
         }
@@ -74,8 +74,8 @@ class RevokedLogsLawsTest {
     }
 
     /** Returns the same judgement, by a list of the earlier entries. */
-    Standing plain(Ledger ledger) {
-      return new Standing() {
+    Trust plain(Ledger ledger) {
+      return new Trust() {
         @Override
         public boolean counts(Entry entry) {
           return entry.author().equals(histories.member.author())

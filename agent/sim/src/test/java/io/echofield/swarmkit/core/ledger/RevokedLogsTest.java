@@ -26,7 +26,7 @@ class RevokedLogsTest {
   private final ToyKeys self = ToyKeys.of("self");
   private final ToyKeys gone = ToyKeys.of("gone");
   private final LogId log = new LogId(gone.author(), 3);
-  private final RosterBook roster = swarm.book(self);
+  private final RosterState roster = swarm.roster(self);
   private final Ledger ledger =
       new Ledger(swarm.hash(), roster, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
   private final Proofs proofs = new Proofs(swarm.hash(), ledger, roster, ToyKeys.VERIFIER, self);

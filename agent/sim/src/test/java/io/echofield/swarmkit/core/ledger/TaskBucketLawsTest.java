@@ -105,18 +105,18 @@ class TaskBucketLawsTest {
     Set<Author> named = Set.of(histories.target.author());
 
     for (String text : List.of("NOOP", "oo", "noo van", id, id.substring(0, 5))) {
-      TaskWords words = TaskWords.of(text, word -> word.equals("van") ? named : Set.of());
+      SearchTerms words = SearchTerms.of(text, word -> word.equals("van") ? named : Set.of());
       List<TaskKey> having =
           tasks.stream().filter(words::areIn).map(task -> task.id().key()).toList();
       assertThat(having).as(text).isNotEmpty();
       assertThat(found(under, words)).as(text).containsAll(having);
     }
-    assertThat(found(under, TaskWords.of("generator", word -> Set.of()))).hasSizeLessThan(5);
+    assertThat(found(under, SearchTerms.of("generator", word -> Set.of()))).hasSizeLessThan(5);
   }
 
-  private static List<TaskKey> found(LedgerOnHeap under, TaskWords words) {
+  private static List<TaskKey> found(LedgerOnHeap under, SearchTerms words) {
     return under.ledger.search(TaskFilter.ALL, words, Optional.empty(), TASKS).stream()
-        .map(TaskPlace::task)
+        .map(TaskSortKey::task)
         .toList();
   }
 

@@ -33,7 +33,7 @@ class TaskFoldLawsTest {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries = stored(histories.ofOneTask(ENTRIES));
     TaskFold fold = new TaskFold(histories.swarm.hash());
-    for (Standing standing : ToyStanding.several(histories)) {
+    for (Trust standing : ToyStanding.several(histories)) {
       TaskView view = fold.fold(entries, standing).orElseThrow();
       DumbTask dumb = new DumbTask(histories.swarm.hash(), standing, entries);
       assertThat(view.counts()).isEqualTo(dumb.counts());
@@ -57,7 +57,7 @@ class TaskFoldLawsTest {
     List<StoredEntry> entries =
         stored(seed % 2 == 0 ? histories.ofOneTask(ENTRIES) : histories.withCollision(ENTRIES));
     TaskFold fold = new TaskFold(histories.swarm.hash());
-    for (Standing standing : ToyStanding.several(histories)) {
+    for (Trust standing : ToyStanding.several(histories)) {
       Optional<TaskView> view = fold.fold(entries, standing);
       Optional<TaskView> other = fold.fold(histories.shuffled(entries), standing);
       assertThat(other).isEqualTo(view);
@@ -101,7 +101,7 @@ class TaskFoldLawsTest {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries = stored(histories.ofOneTask(ENTRIES / 4));
     TaskFold fold = new TaskFold(histories.swarm.hash());
-    Standing standing = ToyStanding.several(histories).get(0);
+    Trust standing = ToyStanding.several(histories).get(0);
     for (int i = 0; i < ENTRIES; i++) {
       TaskView before = fold.fold(entries, standing).orElseThrow();
       for (ToyKeys key : histories.keys()) {
@@ -136,7 +136,7 @@ class TaskFoldLawsTest {
       elsewhen.add(at(entry, histories.random().nextBoolean()));
     }
     TaskFold fold = new TaskFold(histories.swarm.hash());
-    for (Standing standing : ToyStanding.several(histories)) {
+    for (Trust standing : ToyStanding.several(histories)) {
       assertThat(fold.canonical(fold.fold(stored(elsewhen), standing).orElseThrow()))
           .isEqualTo(fold.canonical(fold.fold(stored(entries), standing).orElseThrow()));
     }
@@ -190,7 +190,7 @@ class TaskFoldLawsTest {
       List<Entry> all = histories.ofOneTask(ENTRIES);
       TaskFold fold = new TaskFold(histories.swarm.hash());
       List<StoredEntry> shuffled = stored(histories.shuffled(all.subList(1, all.size())));
-      for (Standing standing : ToyStanding.several(histories)) {
+      for (Trust standing : ToyStanding.several(histories)) {
         List<StoredEntry> known = stored(all.subList(0, 1));
         TaskView before = fold.fold(known, standing).orElseThrow();
         for (StoredEntry next : shuffled) {

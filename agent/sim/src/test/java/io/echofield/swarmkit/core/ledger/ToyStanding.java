@@ -12,10 +12,10 @@ import java.util.TreeMap;
 /** A judgement of authors and keys, as any roster might give it. */
 record ToyStanding(
     SwarmHash hash, List<Author> writers, List<Author> operators, List<ToyKeys> known)
-    implements Standing {
+    implements Trust {
   /** Returns several rosters; in some of them authors are not accepted or keys unknown. */
-  static List<Standing> several(TaskHistories histories) {
-    List<Standing> standings = new ArrayList<>();
+  static List<Trust> several(TaskHistories histories) {
+    List<Trust> standings = new ArrayList<>();
     SwarmHash hash = histories.swarm.hash();
     List<Author> all = histories.authors();
     List<Author> operator = List.of(histories.operator.author());

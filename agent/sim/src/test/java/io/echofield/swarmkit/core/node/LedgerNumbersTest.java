@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
@@ -30,7 +30,7 @@ class LedgerNumbersTest {
   private final Ledger ledger =
       new Ledger(
           parts.hash(),
-          new RosterBook(parts.hash(), ToyKeys.VERIFIER, Optional.empty(), self),
+          new RosterState(parts.hash(), ToyKeys.VERIFIER, Optional.empty(), self),
           new MemoryStore().reader(),
           List.of(),
           LiveDigest.EMPTY,

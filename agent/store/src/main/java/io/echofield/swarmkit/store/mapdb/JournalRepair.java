@@ -11,7 +11,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
 import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
-import io.echofield.swarmkit.store.mapdb.recovery.OtherDigits;
+import io.echofield.swarmkit.store.mapdb.recovery.LocalisedFileNames;
 import io.echofield.swarmkit.store.mapdb.recovery.Replay;
 import io.echofield.swarmkit.store.mapdb.recovery.RunChain;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
@@ -76,7 +76,7 @@ public final class JournalRepair {
           notices.accept("%s was rewritten".formatted(folder.format()));
         }
         int unused = FormatMark.check(folder, repair.scrubber);
-        OtherDigits.correct(folder, entries);
+        LocalisedFileNames.correct(folder, entries);
         repair.run();
       } finally {
         lock.close();

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Words;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -16,7 +16,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.agents.HostNodes;
-import io.echofield.swarmkit.app.ledger.MachineMarks;
+import io.echofield.swarmkit.app.ledger.MachineIdentity;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class AgentChoice {
     if (globals.nodeId().isEmpty() || globals.config().or(globals::dataDir).isPresent()) {
       return Optional.empty();
     } else if (!hasDefaultFolder(loaded)) {
-      return HostNodes.nameIn(folder, MachineMarks.ofThisMachine())
+      return HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
           .filter(owner -> isAnother(globals, owner))
           .map(owner -> noSuchNode(globals, List.of(owner.text())));
     } else if (!Files.notExists(folder)) {
@@ -111,7 +111,7 @@ public final class AgentChoice {
   private static Failure noSuchNode(Globals globals, List<String> here) {
     String typed = globals.nodeId().orElseThrow();
     return notFound(
-        "this machine has no node " + typed + ", only " + Words.names(here),
+        "this machine has no node " + typed + ", only " + MessageCatalog.names(here),
         "if it is on another machine, type the command there, or ask about it: echofield why node "
             + typed
             + (here.size() == 1 ? "" : " -n " + ShellWord.of(here.get(0))));
@@ -124,7 +124,7 @@ public final class AgentChoice {
 
   /** Returns the settings that apply without any option; empty if they are faulty. */
   static Optional<SettingsResult.Loaded> unchosen() {
-    return Configured.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
+    return RequiredSettings.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
   }
 
   /** Whether the user means the service, because they chose no node and have none of their own. */
@@ -304,7 +304,7 @@ public final class AgentChoice {
   private static Optional<RunningAgent> inUsualFolder(Globals globals, RunningAgents known) {
     Optional<NodeId> node = globals.nodeId().map(AgentChoice::nodeId);
     Stream<Settings> own =
-        Configured.read(AgentOptions.globalFlags(globals))
+        RequiredSettings.read(AgentOptions.globalFlags(globals))
             .fold(
                 loaded -> Stream.of(loaded.settings()),
                 // A command that needs the settings reports their faults.
@@ -322,7 +322,7 @@ public final class AgentChoice {
   }
 
   private static List<RunningAgent> configured(Globals globals, RunningAgents known) {
-    Settings settings = Configured.load(AgentOptions.globalFlags(globals)).settings();
+    Settings settings = RequiredSettings.load(AgentOptions.globalFlags(globals)).settings();
     return known.find(Optional.empty(), Optional.of(settings.dataDir()));
   }
 
@@ -386,13 +386,14 @@ public final class AgentChoice {
    * @param flags those of {@code globals}, and perhaps more
    */
   static SettingsResult.Loaded chosen(Globals globals, AgentFlags flags) {
-    SettingsResult.Loaded loaded = Configured.load(flags);
+    SettingsResult.Loaded loaded = RequiredSettings.load(flags);
     if (!hasDefaultFolder(loaded) || !Files.notExists(loaded.settings().dataDir())) {
       return loaded;
     }
     List<Path> others = others(globals, loaded);
     if (others.size() == 1) {
-      return Configured.load(flags.with(Flag.NODE_ID, others.get(0).getFileName().toString()));
+      return RequiredSettings.load(
+          flags.with(Flag.NODE_ID, others.get(0).getFileName().toString()));
     }
     Optional<String> fault = meansService(globals) ? ServiceNode.fault() : Optional.empty();
     if (fault.isPresent()) {
@@ -513,8 +514,8 @@ public final class AgentChoice {
    */
   private record OfflineCalls(AgentCalls calls, Agent stored, String start) implements AgentCalls {
     @Override
-    public ApiAnswer call(String verb, Map<String, Object> arguments) {
-      ApiAnswer answer = calls.call(verb, arguments);
+    public ApiAnswer call(String command, Map<String, Object> arguments) {
+      ApiAnswer answer = calls.call(command, arguments);
       return new ApiAnswer(answer.exit(), StartAdvice.in(answer.document(), start));
     }
 

@@ -13,7 +13,7 @@ public final class AgentRequest {
   private final String name;
   private final Map<String, Object> arguments = new LinkedHashMap<>();
 
-  private Effort effort = Effort.USUAL;
+  private AgentRequirement effort = AgentRequirement.USUAL;
   private String doing = "waiting";
   private String intent = "";
   private UnaryOperator<ApiAnswer> judge = UnaryOperator.identity();
@@ -37,7 +37,7 @@ public final class AgentRequest {
   }
 
   /** Sets what the call needs, if it is more than a quick answer. */
-  public AgentRequest effort(Effort needed) {
+  public AgentRequest effort(AgentRequirement needed) {
     effort = needed;
     return this;
   }
@@ -65,8 +65,8 @@ public final class AgentRequest {
     return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
   }
 
-  /** Like {@link #print(String, Page)}, for an answer that has no list. */
-  public int print(Page page) {
+  /** Like {@link #print(String, AnswerFormatter)}, for an answer that has no list. */
+  public int print(AnswerFormatter page) {
     return print("", page);
   }
 
@@ -75,12 +75,12 @@ public final class AgentRequest {
    *
    * @param listField field whose elements {@code -o jsonl} prints one by one
    */
-  public int print(String listField, Page page) {
+  public int print(String listField, AnswerFormatter page) {
     if (globals.isDryRun() && !intent.isEmpty()) {
       return DryRun.say(globals, intent);
     }
     try (AgentCalls agent = globals.agent(effort)) {
-      return Answers.print(globals, send(agent), listField, page);
+      return AnswerPrinter.print(globals, send(agent), listField, page);
     }
   }
 }

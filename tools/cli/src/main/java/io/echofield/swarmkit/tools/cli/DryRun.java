@@ -13,7 +13,7 @@ public final class DryRun {
     if (globals.format() == Format.TABLE) {
       out.println("would " + deed + "; nothing was changed");
     } else {
-      out.println(JsonText.of(Answers.document("dry-run").with("would", deed)));
+      out.println(JsonText.of(AnswerPrinter.document("dry-run").with("would", deed)));
     }
     return Exit.OK;
   }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class Globals implements Runnable {
       description = "show this help")
   private boolean help;
 
-  private Effort effort = Effort.USUAL;
+  private AgentRequirement effort = AgentRequirement.USUAL;
 
   public Globals(Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agents) {
     this.terminal = terminal;
@@ -152,13 +152,13 @@ public final class Globals implements Runnable {
   }
 
   /** Like {@link #agent()}, for a call that needs more. */
-  public AgentCalls agent(Effort needed) {
+  public AgentCalls agent(AgentRequirement needed) {
     effort = needed;
     return agent();
   }
 
   /** Returns what the current command needs of its agent. */
-  Effort effort() {
+  AgentRequirement effort() {
     return effort;
   }
 
@@ -202,7 +202,7 @@ public final class Globals implements Runnable {
     return timeoutMillis(effort);
   }
 
-  public int timeoutMillis(Effort effort) {
+  public int timeoutMillis(AgentRequirement effort) {
     Duration longest = timeout == null ? effort.timeout() : timeout;
     return (int) Math.min(Integer.MAX_VALUE, Math.max(1, longest.toMillis()));
   }
@@ -211,11 +211,11 @@ public final class Globals implements Runnable {
     return terminal;
   }
 
-  public Paint paint() {
+  public Colours colours() {
     return terminal.outPaint(colourWanted && !noColor);
   }
 
-  public Paint errorPaint() {
+  public Colours errorPaint() {
     return terminal.errPaint(colourWanted && !noColor);
   }
 }

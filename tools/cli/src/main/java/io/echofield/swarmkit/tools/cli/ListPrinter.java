@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.JsonText;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -14,10 +14,10 @@ final class ListPrinter {
 
   private final Globals globals;
   private final String listField;
-  private final Page page;
+  private final AnswerFormatter page;
   private boolean isStarted;
 
-  ListPrinter(Globals globals, String listField, Page page) {
+  ListPrinter(Globals globals, String listField, AnswerFormatter page) {
     this.globals = globals;
     this.listField = listField;
     this.page = page;
@@ -52,7 +52,7 @@ final class ListPrinter {
     if (more) {
       shown.remove(NEXT);
     }
-    List<String> lines = page.lines(new Doc(shown), globals.paint(), Instant.now());
+    List<String> lines = page.lines(new AnswerFields(shown), globals.colours(), Instant.now());
     return isStarted ? lines.subList(1, lines.size()) : lines;
   }
 

@@ -31,8 +31,12 @@ public final class ProgressDisplay {
    * @param doing progress text: {@code joining}
    */
   public static ApiAnswer call(
-      Globals globals, AgentCalls agent, String verb, Map<String, Object> arguments, String doing) {
-    return call(globals, agent, verb, arguments, () -> doing);
+      Globals globals,
+      AgentCalls agent,
+      String command,
+      Map<String, Object> arguments,
+      String doing) {
+    return call(globals, agent, command, arguments, () -> doing);
   }
 
   /**
@@ -43,14 +47,14 @@ public final class ProgressDisplay {
   public static ApiAnswer call(
       Globals globals,
       AgentCalls agent,
-      String verb,
+      String command,
       Map<String, Object> arguments,
       Supplier<String> doing) {
     if (!isShown(globals)) {
-      return agent.call(verb, arguments);
+      return agent.call(command, arguments);
     }
     CompletableFuture<ApiAnswer> answer =
-        CompletableFuture.supplyAsync(() -> agent.call(verb, arguments));
+        CompletableFuture.supplyAsync(() -> agent.call(command, arguments));
     long start = System.nanoTime();
     try (ProgressLine line = line(globals)) {
       while (true) {

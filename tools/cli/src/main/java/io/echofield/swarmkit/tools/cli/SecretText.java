@@ -60,7 +60,7 @@ public final class SecretText {
   public static String code(Globals globals, Optional<String> given) {
     String text;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
-      text = Question.line(globals, "Paste the code of the invitation: ");
+      text = Prompt.line(globals, "Paste the code of the invitation: ");
     } else {
       String word = given.orElse(STANDARD_INPUT);
       text =

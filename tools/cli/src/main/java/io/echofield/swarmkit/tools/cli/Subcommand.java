@@ -21,12 +21,12 @@ public abstract class Subcommand implements Callable<Integer> {
   }
 
   /** Prints an answer that has no list, and returns the exit code. */
-  public final int print(ApiAnswer answer, Page page) {
+  public final int print(ApiAnswer answer, AnswerFormatter page) {
     return print(answer, "", page);
   }
 
-  /** See {@link Answers#print(Globals, ApiAnswer, String, Page)}. */
-  public final int print(ApiAnswer answer, String listField, Page page) {
-    return Answers.print(globals, answer, listField, page);
+  /** See {@link AnswerPrinter#print(Globals, ApiAnswer, String, AnswerFormatter)}. */
+  public final int print(ApiAnswer answer, String listField, AnswerFormatter page) {
+    return AnswerPrinter.print(globals, answer, listField, page);
   }
 }

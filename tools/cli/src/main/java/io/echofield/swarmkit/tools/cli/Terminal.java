@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.Colours;
 import java.io.InputStream;
 import java.io.PrintStream;
 
@@ -47,13 +47,13 @@ public record Terminal(
     return outIsTerminal && !"dumb".equals(System.getenv("TERM"));
   }
 
-  Paint outPaint(boolean colourAllowed) {
+  Colours outPaint(boolean colourAllowed) {
     return outIsTerminal
-        ? new Paint(colourAllowed, Integer.getInteger("echofield.columns", COLUMNS))
-        : new Paint(false);
+        ? new Colours(colourAllowed, Integer.getInteger("echofield.columns", COLUMNS))
+        : new Colours(false);
   }
 
-  Paint errPaint(boolean colourAllowed) {
-    return new Paint(colourAllowed && errIsTerminal);
+  Colours errPaint(boolean colourAllowed) {
+    return new Colours(colourAllowed && errIsTerminal);
   }
 }

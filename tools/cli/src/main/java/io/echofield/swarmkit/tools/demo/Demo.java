@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.Colours;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,11 +27,14 @@ public final class Demo implements AutoCloseable {
    * @param finder returns calls to the agent that runs on a data folder, if there is one
    */
   public Demo(
-      DemoOptions options, Screen screen, Paint paint, Function<Path, Optional<AgentCalls>> finder)
+      DemoOptions options,
+      Screen screen,
+      Colours colours,
+      Function<Path, Optional<AgentCalls>> finder)
       throws DemoException {
     this.options = options;
     this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode(), finder);
-    this.story = new DemoStory(swarm, options, screen, paint);
+    this.story = new DemoStory(swarm, options, screen, colours);
   }
 
   /**

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.TaskPages;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.TaskFormatter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,14 +91,14 @@ final class DemoNode {
       throw new DemoException(
           name + " ended with code " + process.exitValue() + ": " + lastWords(), false);
     }
-    Doc status = ask("status", Map.of());
+    AnswerFields status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
       // Each further call to a node that hangs would wait for its timeout too.
       return new DemoSnapshot(name, status, "", List.of());
     }
     hasAnswered = true;
-    Doc hash = ask("ledger.hash", Map.of());
-    Doc tasks = ask("task.list", Map.of());
+    AnswerFields hash = ask("ledger.hash", Map.of());
+    AnswerFields tasks = ask("task.list", Map.of());
     return new DemoSnapshot(name, status, hash.text("ledger"), tasks.docs("tasks"));
   }
 
@@ -153,9 +153,9 @@ final class DemoNode {
     }
     if (answer.isError()) {
       throw new DemoException(
-          name + " refused a task: " + new Doc(answer.document()).text("error"), false);
+          name + " refused a task: " + new AnswerFields(answer.document()).text("error"), false);
     }
-    return Optional.of(new Doc(answer.document()).text("id"));
+    return Optional.of(new AnswerFields(answer.document()).text("id"));
   }
 
   /** Signals the process to stop, and does not wait. */
@@ -197,14 +197,14 @@ final class DemoNode {
   /** Returns the texts of a task's history on this node, oldest first. */
   List<String> history(String id) {
     return ask("task.history", Map.of("id", id)).docs("entries").stream()
-        .map(TaskPages::text)
+        .map(TaskFormatter::text)
         .toList();
   }
 
-  private Doc ask(String verb, Map<String, Object> arguments) {
+  private AnswerFields ask(String verb, Map<String, Object> arguments) {
     Optional<ApiAnswer> answer =
         door().map(agent -> agent.call(verb, arguments)).filter(a -> !a.isError());
-    return new Doc(answer.map(ApiAnswer::document).orElse(Map.of()));
+    return new AnswerFields(answer.map(ApiAnswer::document).orElse(Map.of()));
   }
 
   private Optional<AgentCalls> door() {

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,14 +12,14 @@ import java.util.Set;
  *
  * @param ledger the complete hash; empty if the node did not answer
  */
-record DemoSnapshot(String node, Doc status, String ledger, List<Doc> tasks) {
+record DemoSnapshot(String node, AnswerFields status, String ledger, List<AnswerFields> tasks) {
 
   /** Returns the tasks that any node has, oldest first. */
-  static List<Doc> tasksOf(List<DemoSnapshot> photos) {
+  static List<AnswerFields> tasksOf(List<DemoSnapshot> photos) {
     Set<String> seen = new HashSet<>();
     return photos.stream()
         .flatMap(photo -> photo.tasks().stream())
-        .sorted(Comparator.comparing((Doc task) -> task.text("created")))
+        .sorted(Comparator.comparing((AnswerFields task) -> task.text("created")))
         .filter(task -> seen.add(task.text("id")))
         .toList();
   }
@@ -35,10 +35,10 @@ record DemoSnapshot(String node, Doc status, String ledger, List<Doc> tasks) {
       facts.add(node + " has " + ledger);
       facts.add(node + " runs a broker: " + status.text("broker").endsWith(" running"));
     }
-    for (Doc link : status.docs("links")) {
+    for (AnswerFields link : status.docs("links")) {
       facts.add(node + " has link " + link.text("name") + " " + link.text("state"));
     }
-    for (Doc peer : status.docs("peers")) {
+    for (AnswerFields peer : status.docs("peers")) {
       String sees = node + " sees " + peer.text("node") + " ";
       facts.add(sees + peer.text("state"));
       facts.add(sees + peer.text("ledger"));
@@ -99,7 +99,7 @@ record DemoSnapshot(String node, Doc status, String ledger, List<Doc> tasks) {
    * while a peer is reachable there.
    */
   boolean linkUp() {
-    List<Doc> links = status.docs("links");
+    List<AnswerFields> links = status.docs("links");
     return links.stream()
         .filter(link -> link.text("state").equals("up"))
         .anyMatch(

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class DemoStory {
   private final DemoSwarm swarm;
   private final DemoOptions options;
   private final Screen screen;
-  private final Paint paint;
+  private final Colours colours;
   private final DemoReport report = new DemoReport();
   private final long startNanos = System.nanoTime();
 
@@ -37,11 +37,11 @@ final class DemoStory {
 
   private boolean explained;
 
-  DemoStory(DemoSwarm swarm, DemoOptions options, Screen screen, Paint paint) {
+  DemoStory(DemoSwarm swarm, DemoOptions options, Screen screen, Colours colours) {
     this.swarm = swarm;
     this.options = options;
     this.screen = screen;
-    this.paint = paint;
+    this.colours = colours;
   }
 
   void onChange(Runnable action) {
@@ -73,7 +73,7 @@ final class DemoStory {
       List<DemoSnapshot> photos = swarm.photos();
       report.end(photos, converged(photos), millis());
       changed.run();
-      screen.refresh(DemoTable.of(photos, paint));
+      screen.refresh(DemoTable.of(photos, colours));
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }
   }
@@ -146,7 +146,7 @@ final class DemoStory {
   }
 
   /** Returns the task that restarted the service, once it is done. */
-  private static Optional<Doc> rescue(DemoSnapshot photo) {
+  private static Optional<AnswerFields> rescue(DemoSnapshot photo) {
     return photo.tasks().stream()
         .filter(task -> task.text("action").equals(START_SHOP))
         .filter(task -> task.text("status").equals("done"))
@@ -263,7 +263,7 @@ final class DemoStory {
     List<DemoSnapshot> photos = swarm.photos();
     report.end(photos, false, millis());
     changed.run();
-    screen.refresh(DemoTable.of(photos, paint));
+    screen.refresh(DemoTable.of(photos, colours));
     return photos;
   }
 
@@ -296,7 +296,7 @@ final class DemoStory {
   /** Adds a detail to the latest sentence. */
   private void sayBelow(String text) {
     report.story.get(report.story.size() - 1).below().add(text);
-    screen.say(columns -> Paragraph.fit(List.of("    " + text), new Paint(false, columns)));
+    screen.say(columns -> Paragraph.fit(List.of("    " + text), new Colours(false, columns)));
   }
 
   /**
@@ -304,7 +304,7 @@ final class DemoStory {
    * machine.
    */
   private void keep(List<DemoSnapshot> photos) {
-    screen.keep(DemoTable.of(photos, paint));
+    screen.keep(DemoTable.of(photos, colours));
     List<String> why = photos.stream().flatMap(photo -> photo.weaknesses().stream()).toList();
     if (!why.isEmpty() && !explained) {
       explained = true;

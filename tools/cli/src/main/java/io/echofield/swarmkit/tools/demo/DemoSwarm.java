@@ -65,7 +65,7 @@ final class DemoSwarm implements AutoCloseable {
   private final List<Integer> ports = new ArrayList<>();
 
   // while the swarm runs
-  private final List<Cable> cables = new CopyOnWriteArrayList<>();
+  private final List<TcpProxy> cables = new CopyOnWriteArrayList<>();
   private volatile DemoShop shop;
 
   /**
@@ -151,9 +151,9 @@ final class DemoSwarm implements AutoCloseable {
     start(first(), flags);
   }
 
-  private Cable layCable(int port) throws DemoException {
+  private TcpProxy layCable(int port) throws DemoException {
     try {
-      Cable cable = Cable.to(port);
+      TcpProxy cable = TcpProxy.to(port);
       cables.add(cable);
       return cable;
     } catch (IOException e) {
@@ -206,12 +206,12 @@ final class DemoSwarm implements AutoCloseable {
   }
 
   void cut() {
-    cables.forEach(Cable::cut);
+    cables.forEach(TcpProxy::cut);
   }
 
   void heal() throws DemoException {
     try {
-      for (Cable cable : cables) {
+      for (TcpProxy cable : cables) {
         cable.heal();
       }
     } catch (IOException e) {
@@ -247,7 +247,7 @@ final class DemoSwarm implements AutoCloseable {
       }
     }
     first().awaitStopped(STOP_MILLIS_MAX);
-    cables.forEach(Cable::close);
+    cables.forEach(TcpProxy::close);
     if (shop != null) {
       shop.close();
     }

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.demo;
 
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Fitted;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.FittedText;
 import io.echofield.swarmkit.tools.show.FrameTable;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.util.List;
 
 /** Formats the swarm as a table with one row per node, from the nodes' own answers. */
@@ -15,7 +15,7 @@ final class DemoTable {
 
   private DemoTable() {}
 
-  static Fitted of(List<DemoSnapshot> photos, Paint paint) {
+  static FittedText of(List<DemoSnapshot> photos, Colours colours) {
     FrameTable table =
         new FrameTable()
             .column("NODE")
@@ -28,7 +28,7 @@ final class DemoTable {
             .column("LEDGER", false, 1);
     List<String> all = DemoSnapshot.tasksOf(photos).stream().map(task -> task.text("id")).toList();
     for (DemoSnapshot photo : photos) {
-      Doc status = photo.status();
+      AnswerFields status = photo.status();
       long reached = photos.stream().filter(other -> reaches(photo, other)).count();
       table.row(
           photo.node(),
@@ -40,7 +40,7 @@ final class DemoTable {
           reached + " of " + (photos.size() - 1),
           photo.answered() ? photo.ledger().substring(0, HASH_DIGITS) : "-");
     }
-    return columns -> table.lines(paint, columns);
+    return columns -> table.lines(colours, columns);
   }
 
   private static boolean reaches(DemoSnapshot photo, DemoSnapshot other) {

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
-import io.echofield.swarmkit.tools.show.Fitted;
+import io.echofield.swarmkit.tools.show.FittedText;
 import java.io.PrintStream;
 
 /**
@@ -12,18 +12,18 @@ public record PlainScreen(PrintStream out, int columns) implements Screen {
   private static final String INDENT = "  ";
 
   @Override
-  public void say(Fitted sentence) {
+  public void say(FittedText sentence) {
     sentence.lines(columns).forEach(out::println);
     out.flush();
   }
 
   @Override
-  public void refresh(Fitted table) {
+  public void refresh(FittedText table) {
     // Shows only the tables of important moments; otherwise they would fill a file.
   }
 
   @Override
-  public void keep(Fitted table) {
+  public void keep(FittedText table) {
     table.lines(columns - INDENT.length()).forEach(line -> out.println(INDENT + line));
     out.flush();
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.util.List;
@@ -74,7 +74,7 @@ final class StoryPage {
     page.append("</small></p></header>\n<main><section><div><h1>").append(text(headline));
     page.append("</h1>\n<p>Real nodes on this machine, each a process of its own.</p></div>\n");
     page.append("<div><ul class=\"swarm\">\n");
-    List<Doc> tasks = DemoSnapshot.tasksOf(photos);
+    List<AnswerFields> tasks = DemoSnapshot.tasksOf(photos);
     photos.forEach(photo -> node(page, photo, photos, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
     page.append("Open: only some have it yet.</p></div>\n<div><h2>What happened</h2>\n");
@@ -101,7 +101,7 @@ final class StoryPage {
   }
 
   private void node(
-      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<Doc> tasks) {
+      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<AnswerFields> tasks) {
     String name = text(photo.node());
     String state = photo.answered() ? photo.status().text("state") : "starting";
     String shown = photo.answered() && !photo.linkUp() ? "offline" : state;

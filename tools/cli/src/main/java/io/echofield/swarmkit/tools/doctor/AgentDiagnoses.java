@@ -2,10 +2,10 @@ package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
-import io.echofield.swarmkit.tools.show.Counted;
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.HealthPage;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.HealthFormatter;
 import io.echofield.swarmkit.tools.show.Lists;
+import io.echofield.swarmkit.tools.show.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +26,10 @@ public final class AgentDiagnoses {
    *
    * @param answers documents by the name of their call
    */
-  public static List<Diagnosis> of(Map<String, Doc> answers, long nowMillis) {
-    Doc none = new Doc(Map.of());
+  public static List<Diagnosis> of(Map<String, AnswerFields> answers, long nowMillis) {
+    AnswerFields none = new AnswerFields(Map.of());
     List<Diagnosis> exams = new ArrayList<>();
-    Doc status = answers.getOrDefault("status", none);
+    AnswerFields status = answers.getOrDefault("status", none);
     if (status.has(BROKER)) {
       exams.add(broker(status));
     }
@@ -41,7 +41,7 @@ public final class AgentDiagnoses {
     return exams;
   }
 
-  private static Diagnosis broker(Doc status) {
+  private static Diagnosis broker(AnswerFields status) {
     String state = status.text(BROKER);
     if (state.endsWith(" running")) {
       return Diagnosis.ok(BROKER, state);
@@ -64,7 +64,7 @@ public final class AgentDiagnoses {
    * @param health answer of {@code health.show}; without an agent it is empty, and nothing compares
    *     the clock with the peers
    */
-  public static Diagnosis clock(Doc health, long nowMillis) {
+  public static Diagnosis clock(AnswerFields health, long nowMillis) {
     if (!WallTime.isPossible(nowMillis)) {
       return Diagnosis.fix(
           CLOCK, "is not set", "tasks cannot expire until it is", "sudo timedatectl set-ntp true");
@@ -85,15 +85,14 @@ public final class AgentDiagnoses {
         .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));
   }
 
-  private static List<Diagnosis> links(Doc answer) {
+  private static List<Diagnosis> links(AnswerFields answer) {
     List<Diagnosis> exams = new ArrayList<>();
-    for (Doc link : answer.docs("links")) {
+    for (AnswerFields link : answer.docs("links")) {
       String what = "link " + link.text("name");
       String state = link.text("state");
       if (state.equals("up") && link.text("reason").isEmpty()) {
         exams.add(
-            Diagnosis.ok(
-                what, "up, reaches " + Counted.of(link.texts("listeners").size(), "node")));
+            Diagnosis.ok(what, "up, reaches " + Plural.of(link.texts("listeners").size(), "node")));
       } else {
         String next = link.text("next");
         boolean typed = next.matches("(echofield|meshtastic) [^;]*");
@@ -117,7 +116,7 @@ public final class AgentDiagnoses {
   }
 
   /** Returns the first machine that should be back by now. */
-  private static Optional<Diagnosis> overdue(Doc status) {
+  private static Optional<Diagnosis> overdue(AnswerFields status) {
     return status.docs("problems").stream()
         .filter(problem -> List.of("shut-down", "late").contains(problem.text("code")))
         .filter(problem -> !problem.flag("by_itself"))
@@ -131,15 +130,16 @@ public final class AgentDiagnoses {
                     problem.text("command")));
   }
 
-  private static Diagnosis peers(Doc answer) {
-    List<Doc> peers = answer.docs("nodes").stream().filter(node -> !node.flag("self")).toList();
+  private static Diagnosis peers(AnswerFields answer) {
+    List<AnswerFields> peers =
+        answer.docs("nodes").stream().filter(node -> !node.flag("self")).toList();
     List<String> gone =
         peers.stream().filter(Lists::isGone).map(node -> node.text("node")).toList();
     if (peers.isEmpty()) {
       return Diagnosis.note(
           "peers", "no other node has been reachable yet", "", "echofield link list");
     } else if (gone.isEmpty()) {
-      return Diagnosis.ok("peers", Counted.of(peers.size(), "node") + ", all reachable");
+      return Diagnosis.ok("peers", Plural.of(peers.size(), "node") + ", all reachable");
     }
     String names =
         gone.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
@@ -147,12 +147,12 @@ public final class AgentDiagnoses {
     return Diagnosis.note(
         "peers",
         Texts.format(
-            "%d of %s not reachable: %s", gone.size(), Counted.of(peers.size(), "node"), names),
+            "%d of %s not reachable: %s", gone.size(), Plural.of(peers.size(), "node"), names),
         "",
         "echofield why node " + gone.get(0));
   }
 
-  private static Diagnosis health(Doc answer) {
+  private static Diagnosis health(AnswerFields answer) {
     String state = answer.text("state");
     if (state.equals("ok") || state.equals("starting")) {
       return Diagnosis.ok(
@@ -161,7 +161,7 @@ public final class AgentDiagnoses {
     String bad =
         answer.docs("readings").stream()
             .filter(reading -> !reading.text("state").equals("ok"))
-            .map(HealthPage::clause)
+            .map(HealthFormatter::clause)
             .collect(Collectors.joining(", "));
     return new Diagnosis(
         "health",

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,7 +17,8 @@ public final class ProxyDiagnosis {
    * @param links its answer to {@code link.list}
    * @param environment of this command
    */
-  public static Optional<Diagnosis> of(Doc settings, Doc links, Map<String, String> environment) {
+  public static Optional<Diagnosis> of(
+      AnswerFields settings, AnswerFields links, Map<String, String> environment) {
     boolean agentHasNone =
         settings.docs("settings").stream()
             .anyMatch(

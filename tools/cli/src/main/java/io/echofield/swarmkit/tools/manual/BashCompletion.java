@@ -55,23 +55,24 @@ final class BashCompletion {
 
   private BashCompletion() {}
 
-  static String script(VerbText program) {
+  static String script(CommandText program) {
     StringBuilder script = new StringBuilder(Completion.HEAD).append("bash\n\n");
     script.append("_echofield_options='");
     script.append(Completion.names(program)).append("'\n\n");
     script.append(ABOUT);
-    program.all().forEach(verb -> verb(script, verb));
+    program.all().forEach(command -> command(script, command));
     script.append(Completion.values(program));
     return script.append(COMPLETE).toString();
   }
 
-  private static void verb(StringBuilder script, VerbText verb) {
-    String verbs = verb.below().stream().map(VerbText::name).collect(Collectors.joining(" "));
-    String options = verb.path().isEmpty() ? "" : Completion.names(verb);
-    script.append("    '").append(verb.path()).append("')");
-    set(script, "verbs", verbs);
+  private static void command(StringBuilder script, CommandText command) {
+    String commands =
+        command.below().stream().map(CommandText::name).collect(Collectors.joining(" "));
+    String options = command.path().isEmpty() ? "" : Completion.names(command);
+    script.append("    '").append(command.path()).append("')");
+    set(script, "verbs", commands);
     set(script, "options", options);
-    set(script, "operand", Completion.operand(verb));
+    set(script, "operand", Completion.operand(command));
     script.append(" ;;\n");
   }
 

@@ -22,7 +22,7 @@ public enum Completion {
       "# Completes the words of echofield. Written by: echofield completion ";
 
   /** Returns the script. It depends only on the commands. */
-  public String script(VerbText program) {
+  public String script(CommandText program) {
     return switch (this) {
       case BASH -> BashCompletion.script(program);
       case ZSH -> ZshCompletion.script(program);
@@ -30,8 +30,8 @@ public enum Completion {
     };
   }
 
-  static String names(VerbText verb) {
-    return verb.options().stream()
+  static String names(CommandText command) {
+    return command.options().stream()
         .flatMap(option -> option.names().stream())
         .collect(Collectors.joining(" "));
   }
@@ -41,11 +41,11 @@ public enum Completion {
    * value: one {@code case} branch for each option with a value. The branches match command and
    * option, because an option may have different meanings in two commands.
    */
-  static String values(VerbText program) {
+  static String values(CommandText program) {
     StringBuilder branches = new StringBuilder(VALUES);
-    for (VerbText verb : program.all().toList()) {
-      String before = verb.path().isEmpty() ? "*' " : "'" + verb.path() + " ";
-      for (ArgumentText option : verb.options()) {
+    for (CommandText command : program.all().toList()) {
+      String before = command.path().isEmpty() ? "*' " : "'" + command.path() + " ";
+      for (ArgumentText option : command.options()) {
         if (option.takesWord()) {
           branches.append("    ");
           branches.append(
@@ -60,8 +60,8 @@ public enum Completion {
   }
 
   /** Returns what bash and zsh complete for the first parameter of a command. */
-  static String operand(VerbText verb) {
-    return verb.operands().stream().findFirst().map(one -> offer(one.value())).orElse("");
+  static String operand(CommandText command) {
+    return command.operands().stream().findFirst().map(one -> offer(one.value())).orElse("");
   }
 
   private static String offer(ValueText value) {

@@ -37,29 +37,30 @@ final class FishCompletion {
 
   private FishCompletion() {}
 
-  static String script(VerbText program) {
+  static String script(CommandText program) {
     StringBuilder script = new StringBuilder(Completion.HEAD).append("fish\n\n").append(AT);
     branch(
         script,
         program
             .all()
             .flatMap(
-                verb ->
-                    verb.options().stream()
+                command ->
+                    command.options().stream()
                         .filter(ArgumentText::takesWord)
                         .flatMap(option -> option.names().stream())
-                        .map(name -> (verb.path().isEmpty() ? "*" : verb.path()) + " " + name))
+                        .map(
+                            name -> (command.path().isEmpty() ? "*" : command.path()) + " " + name))
             .toList());
     script.append(VERBS);
     branch(
         script,
         program
             .all()
-            .filter(verb -> !verb.path().isEmpty())
-            .map(verb -> verb.path().contains(" ") ? verb.path() : " " + verb.path())
+            .filter(command -> !command.path().isEmpty())
+            .map(command -> command.path().contains(" ") ? command.path() : " " + command.path())
             .toList());
     script.append(COMPLETE);
-    program.all().forEach(verb -> verb(script, verb));
+    program.all().forEach(command -> command(script, command));
     return script.toString();
   }
 
@@ -69,20 +70,20 @@ final class FishCompletion {
     script.append('\n');
   }
 
-  private static void verb(StringBuilder script, VerbText verb) {
-    String at = " -n \"__echofield_at '" + verb.path() + "'\"";
-    for (VerbText below : verb.below()) {
+  private static void command(StringBuilder script, CommandText command) {
+    String at = " -n \"__echofield_at '" + command.path() + "'\"";
+    for (CommandText below : command.below()) {
       add(script, at + " -a " + below.name(), below.summary());
     }
-    for (ArgumentText option : verb.options()) {
+    for (ArgumentText option : command.options()) {
       String names =
           option.names().stream().map(FishCompletion::name).collect(Collectors.joining());
       add(
           script,
-          (verb.path().isEmpty() ? "" : at) + names + value(option.value()),
+          (command.path().isEmpty() ? "" : at) + names + value(option.value()),
           option.description());
     }
-    verb.operands().stream()
+    command.operands().stream()
         .findFirst()
         .map(operand -> value(operand.value()))
         .filter(value -> !value.equals(FREE))

@@ -24,14 +24,14 @@ public final class ManPage {
   private ManPage() {}
 
   /** Returns the page. It depends only on the version and the commands. */
-  public static String text(VerbText program, String version) {
+  public static String text(CommandText program, String version) {
     return ResourceText.of(ManPage.class, TEMPLATE)
         .replace("@VERSION@", escaped(version))
         .replace("@OPTIONS@\n", arguments(program.options()))
         .replace("@COMMANDS@\n", commands(program));
   }
 
-  private static String commands(VerbText program) {
+  private static String commands(CommandText program) {
     return program
         .all()
         .filter(verb -> verb.below().isEmpty())
@@ -39,7 +39,7 @@ public final class ManPage {
         .collect(Collectors.joining());
   }
 
-  private static String command(VerbText verb) {
+  private static String command(CommandText verb) {
     StringBuilder text = new StringBuilder();
     text.append(".SS ").append(escaped(verb.path())).append('\n');
     text.append(bold(verb.synopsis(), ManPage::unbroken)).append("\n.PP\n");

@@ -66,23 +66,23 @@ final class ZshCompletion {
 
   private ZshCompletion() {}
 
-  static String script(VerbText program) {
+  static String script(CommandText program) {
     StringBuilder script = new StringBuilder("#compdef echofield\n");
     script.append(Completion.HEAD).append("zsh\n\n");
     script.append("typeset -ga _echofield_options=(").append(options(program)).append(")\n\n");
     script.append(ABOUT);
-    program.all().forEach(verb -> verb(script, verb));
+    program.all().forEach(command -> command(script, command));
     script.append(Completion.values(program));
     return script.append(COMPLETE).toString();
   }
 
-  private static void verb(StringBuilder script, VerbText verb) {
-    script.append("    '").append(verb.path()).append("')\n");
-    list(script, "verbs", described(verb.below(), VerbText::name, VerbText::summary));
-    if (!verb.path().isEmpty()) {
-      list(script, "options", options(verb));
+  private static void command(StringBuilder script, CommandText command) {
+    script.append("    '").append(command.path()).append("')\n");
+    list(script, "verbs", described(command.below(), CommandText::name, CommandText::summary));
+    if (!command.path().isEmpty()) {
+      list(script, "options", options(command));
     }
-    script.append("      operand='").append(Completion.operand(verb)).append("' ;;\n");
+    script.append("      operand='").append(Completion.operand(command)).append("' ;;\n");
   }
 
   private static void list(StringBuilder script, String name, String entries) {
@@ -91,9 +91,9 @@ final class ZshCompletion {
     }
   }
 
-  private static String options(VerbText verb) {
+  private static String options(CommandText command) {
     StringBuilder all = new StringBuilder();
-    for (ArgumentText option : verb.options()) {
+    for (ArgumentText option : command.options()) {
       all.append(described(option.names(), name -> name, name -> option.description()));
     }
     return all.toString();

@@ -14,11 +14,11 @@ final class DataUseLines {
   private DataUseLines() {}
 
   /** Returns the lines for the page of one link; none if nothing is counted there. */
-  static List<String> of(Doc link) {
+  static List<String> of(AnswerFields link) {
     if (!link.has(TRAFFIC)) {
       return List.of();
     }
-    Doc use = link.doc(TRAFFIC);
+    AnswerFields use = link.doc(TRAFFIC);
     String pace =
         use.has(PACE)
             ? "at this pace " + orDash(use, PACE) + " a month"
@@ -32,11 +32,11 @@ final class DataUseLines {
   }
 
   /** Returns a table of all links that count; nothing if none does. */
-  static List<String> table(List<Doc> links, Paint paint) {
-    List<Doc> counted = links.stream().filter(link -> link.has(TRAFFIC)).toList();
+  static List<String> table(List<AnswerFields> links, Colours colours) {
+    List<AnswerFields> counted = links.stream().filter(link -> link.has(TRAFFIC)).toList();
     Table table =
         new Table(
-            paint,
+            colours,
             "ON WIRE",
             ">TODAY",
             ">THIS MONTH",
@@ -44,8 +44,8 @@ final class DataUseLines {
             ">BUDGET",
             ">LEFT",
             "PAUSES");
-    for (Doc link : counted) {
-      Doc use = link.doc(TRAFFIC);
+    for (AnswerFields link : counted) {
+      AnswerFields use = link.doc(TRAFFIC);
       table.row(
           link.text("name"),
           amount(use.number("today")),
@@ -59,7 +59,7 @@ final class DataUseLines {
     return table.isEmpty() ? List.of() : table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").lines();
   }
 
-  private static String orDash(Doc use, String field) {
+  private static String orDash(AnswerFields use, String field) {
     return use.has(field) ? amount(use.number(field)) : "-";
   }
 
@@ -75,7 +75,7 @@ final class DataUseLines {
   }
 
   /** Returns how the node saves bytes; empty if it does not. */
-  private static String slower(Doc use) {
+  private static String slower(AnswerFields use) {
     return use.number("slower") > 1
         ? ": to save bytes the node waits "
             + times(use)
@@ -83,7 +83,7 @@ final class DataUseLines {
         : "";
   }
 
-  private static String times(Doc use) {
+  private static String times(AnswerFields use) {
     long slower = use.number("slower");
     return slower == 2 ? "twice as long" : slower + " times as long";
   }

@@ -67,7 +67,7 @@ public final class FrameTable {
   }
 
   /** Returns the heading and the rows, none wider than {@code width} columns. */
-  public List<String> lines(Paint paint, int width) {
+  public List<String> lines(Colours colours, int width) {
     List<Integer> shown = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       shown.add(i);
@@ -86,9 +86,9 @@ public final class FrameTable {
     shorten(shown, widths, width);
     List<String> lines = new ArrayList<>(rows.size() + 1);
     List<String> headings = columns.stream().map(Column::heading).toList();
-    lines.add(line(headings, shown, widths, width, new Paint(false)));
+    lines.add(line(headings, shown, widths, width, new Colours(false)));
     for (List<String> row : rows) {
-      lines.add(line(row, shown, widths, width, paint));
+      lines.add(line(row, shown, widths, width, colours));
     }
     return lines;
   }
@@ -133,7 +133,7 @@ public final class FrameTable {
   }
 
   private String line(
-      List<String> cells, List<Integer> shown, int[] widths, int width, Paint paint) {
+      List<String> cells, List<Integer> shown, int[] widths, int width, Colours colours) {
     StringBuilder line = new StringBuilder();
     int used = 0;
     int blanks = 0;
@@ -144,7 +144,7 @@ public final class FrameTable {
       // The screen may be narrower than the smallest possible table.
       String fitting = Columns.cutAtEnd(text, Math.max(0, width - used - before));
       if (!fitting.isEmpty()) {
-        line.append(" ".repeat(before)).append(paint.state(fitting));
+        line.append(" ".repeat(before)).append(colours.state(fitting));
         used += before + Columns.of(fitting);
         blanks = 0;
       } else {

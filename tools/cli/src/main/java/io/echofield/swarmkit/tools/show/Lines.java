@@ -44,7 +44,7 @@ final class Lines {
   }
 
   /** Returns the lines, wrapped for a terminal. */
-  List<String> fit(Paint paint) {
-    return Paragraph.fit(lines, paint);
+  List<String> fit(Colours colours) {
+    return Paragraph.fit(lines, colours);
   }
 }

@@ -14,19 +14,19 @@ public final class Lists {
   private Lists() {}
 
   /** Lists the nodes, and below them any names that several nodes share. */
-  public static List<String> nodes(Doc answer, Paint paint, Instant now) {
+  public static List<String> nodes(AnswerFields answer, Colours colours, Instant now) {
     return new Lines()
-        .all(nodes(answer.docs("nodes"), paint, now))
-        .section(StatusPage.problems(answer, paint, now))
-        .fit(paint);
+        .all(nodes(answer.docs("nodes"), colours, now))
+        .section(StatusFormatter.problems(answer, colours, now))
+        .fit(colours);
   }
 
-  static List<String> nodes(List<Doc> nodes, Paint paint, Instant now) {
+  static List<String> nodes(List<AnswerFields> nodes, Colours colours, Instant now) {
     Table table =
         new Table(
-            paint, "NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "VERSION",
+            colours, "NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "VERSION",
             "REASON");
-    for (Doc node : nodes) {
+    for (AnswerFields node : nodes) {
       // Another node's report on its tasks may be a minute old.
       boolean far = isGone(node) || node.has("via");
       table.row(
@@ -45,26 +45,26 @@ public final class Lists {
   }
 
   /** Returns the age of a peer's last report. */
-  static String heard(Doc node) {
+  static String heard(AnswerFields node) {
     return node.flag("self") || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s"));
   }
 
   /** Returns whether the node is silent or offline, so that its values are outdated. */
-  public static boolean isGone(Doc node) {
+  public static boolean isGone(AnswerFields node) {
     return GONE.contains(node.text("state"));
   }
 
-  private static String seen(Doc node, Instant now) {
+  private static String seen(AnswerFields node, Instant now) {
     String reason = reason(node, now);
     String reporter = node.has("via") ? "reported by " + node.text("via") : "";
     return reason + (reason.isEmpty() || reporter.isEmpty() ? reporter : " (" + reporter + ")");
   }
 
   /** Returns the reason for a state, and whether the machine is expected to be away. */
-  static String reason(Doc node, Instant now) {
+  static String reason(AnswerFields node, Instant now) {
     String reason =
         node.text("state").equals("ok") && !node.flag("self") ? "" : node.text("reason");
-    String presence = NoticePages.presence(node, now);
+    String presence = NoticeFormatter.presence(node, now);
     return reason + (reason.isEmpty() || presence.isEmpty() ? "" : "; ") + presence;
   }
 
@@ -72,22 +72,22 @@ public final class Lists {
    * Lists the links, and below them the reason and next step of each faulty one, and what they
    * moved on the wire.
    */
-  public static List<String> links(Doc answer, Paint paint, Instant now) {
-    List<Doc> links = answer.docs("links");
+  public static List<String> links(AnswerFields answer, Colours colours, Instant now) {
+    List<AnswerFields> links = answer.docs("links");
     return new Lines()
-        .all(links(links, paint, now))
-        .section(DataUseLines.table(links, paint))
-        .fit(paint);
+        .all(links(links, colours, now))
+        .section(DataUseLines.table(links, colours))
+        .fit(colours);
   }
 
-  static List<String> links(List<Doc> links, Paint paint, Instant now) {
+  static List<String> links(List<AnswerFields> links, Colours colours, Instant now) {
     if (links.isEmpty()) {
       return List.of(
           "no links: name them in the configuration, or start with --sync-path DIR or --link URI");
     }
     Table table =
         new Table(
-            paint,
+            colours,
             "LINK",
             "KIND",
             "STATE",
@@ -99,7 +99,7 @@ public final class Lists {
             "PEERS",
             "ADDRESS");
     Lines reasons = new Lines();
-    for (Doc link : links) {
+    for (AnswerFields link : links) {
       table.row(
           link.text("name"),
           orDash(link, "kind") + (link.flag("found") ? ", found" : ""),
@@ -118,12 +118,12 @@ public final class Lists {
     return new Lines().all(table.lines()).section(reasons.list()).list();
   }
 
-  public static List<String> outbox(Doc answer, Paint paint) {
+  public static List<String> outbox(AnswerFields answer, Colours colours) {
     if (answer.docs("links").isEmpty()) {
       return List.of("no links, so nothing is pending");
     }
-    Table table = new Table(paint, "LINK", "STATE", ">PENDING", ">OLDEST");
-    for (Doc link : answer.docs("links")) {
+    Table table = new Table(colours, "LINK", "STATE", ">PENDING", ">OLDEST");
+    for (AnswerFields link : answer.docs("links")) {
       table.row(
           link.text("name"),
           link.flag("up") ? "up" : "down",
@@ -134,7 +134,7 @@ public final class Lists {
   }
 
   /** Returns a hint on how to see the rest, if the list is incomplete. */
-  static List<String> more(Doc answer) {
+  static List<String> more(AnswerFields answer) {
     return answer.has("next")
         ? List.of(
             "more: repeat the command with --after " + answer.text("next") + "; all: -o jsonl")
@@ -145,7 +145,7 @@ public final class Lists {
     return id.substring(0, Math.min(ID_DIGITS, id.length()));
   }
 
-  static String orDash(Doc doc, String field) {
+  static String orDash(AnswerFields doc, String field) {
     return doc.text(field).isEmpty() ? "-" : doc.text(field);
   }
 

@@ -25,15 +25,15 @@ public final class Paragraph {
    *
    * @param lines printable text, which may have colours
    */
-  public static List<String> fit(List<String> lines, Paint paint) {
+  public static List<String> fit(List<String> lines, Colours colours) {
     List<String> fitting = new ArrayList<>();
     for (String line : lines) {
-      if (Paint.width(line) <= paint.columns()) {
+      if (Colours.width(line) <= colours.columns()) {
         fitting.add(line);
       } else {
         String text = line.stripLeading();
         String indent = line.substring(0, line.length() - text.length());
-        fitting.addAll(broken(indent, indent + INDENT, text, paint.columns()));
+        fitting.addAll(broken(indent, indent + INDENT, text, colours.columns()));
       }
     }
     return fitting;
@@ -48,20 +48,20 @@ public final class Paragraph {
   public static List<String> broken(String start, String indent, String text, int columns) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder(start);
-    int width = Paint.width(start);
+    int width = Colours.width(start);
     boolean mayBreak = !start.isBlank();
     String gap = "";
     for (String word : text.split(" ", -1)) {
       // An empty word comes from several spaces in a row. These may exceed the width at the end of
       // a line.
-      if (mayBreak && !word.isEmpty() && width + gap.length() + Paint.width(word) > columns) {
+      if (mayBreak && !word.isEmpty() && width + gap.length() + Colours.width(word) > columns) {
         lines.add(line.toString().stripTrailing());
         line.setLength(0);
         line.append(indent).append(word);
-        width = indent.length() + Paint.width(word);
+        width = indent.length() + Colours.width(word);
       } else {
         line.append(gap).append(word);
-        width += gap.length() + Paint.width(word);
+        width += gap.length() + Colours.width(word);
       }
       gap = " ";
       mayBreak = true;

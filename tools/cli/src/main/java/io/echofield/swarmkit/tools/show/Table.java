@@ -28,7 +28,7 @@ public final class Table {
   private final List<Boolean> right = new ArrayList<>();
   private final List<Boolean> mayBeCut = new ArrayList<>();
   private final List<List<Cell>> rows = new ArrayList<>();
-  private final Paint paint;
+  private final Colours colours;
 
   private record Cell(String plain, String painted) {
     Cell cut(int width) {
@@ -40,8 +40,8 @@ public final class Table {
     }
   }
 
-  public Table(Paint paint, String... headings) {
-    this.paint = paint;
+  public Table(Colours colours, String... headings) {
+    this.colours = colours;
     for (String heading : headings) {
       right.add(heading.startsWith(">"));
       mayBeCut.add(heading.startsWith("~"));
@@ -54,7 +54,7 @@ public final class Table {
     List<Cell> row = new ArrayList<>(cells.length);
     for (Object cell : cells) {
       String plain = printable(String.valueOf(cell));
-      row.add(new Cell(plain, paint.state(plain)));
+      row.add(new Cell(plain, colours.state(plain)));
     }
     rows.add(row);
     return this;
@@ -83,7 +83,7 @@ public final class Table {
   public List<String> lines() {
     int[] widths = widths();
     List<String> lines = new ArrayList<>(rows.size() + 1);
-    List<Cell> top = headings.stream().map(text -> new Cell(text, paint.bold(text))).toList();
+    List<Cell> top = headings.stream().map(text -> new Cell(text, colours.bold(text))).toList();
     lines.add(fit(top, widths).get(0));
     for (List<Cell> row : rows) {
       lines.addAll(fit(row, widths));
@@ -99,7 +99,7 @@ public final class Table {
         widths[i] = Math.max(widths[i], Columns.of(row.get(i).plain()));
       }
     }
-    while (lastColumn(widths) - GAP > paint.columns()) {
+    while (lastColumn(widths) - GAP > colours.columns()) {
       OptionalInt widest =
           IntStream.range(0, widths.length)
               .filter(i -> mayBeCut.get(i) && widths[i] > CUT_MIN)
@@ -119,16 +119,16 @@ public final class Table {
 
   private List<String> fit(List<Cell> row, int[] widths) {
     String line = line(row, widths);
-    if (Paint.width(line) <= paint.columns()) {
+    if (Colours.width(line) <= colours.columns()) {
       return List.of(line);
     }
     int last = row.size() - 1;
     String others = line(row.subList(0, last), widths);
-    String gap = " ".repeat(Math.max(0, lastColumn(widths) - Paint.width(others)));
+    String gap = " ".repeat(Math.max(0, lastColumn(widths) - Colours.width(others)));
     int longest = Stream.of(row.get(last).plain().split(" ")).mapToInt(Columns::of).max().orElse(0);
-    int indent = Math.min(lastColumn(widths), paint.columns() - Math.max(longest, WRAPPED_MIN));
+    int indent = Math.min(lastColumn(widths), colours.columns() - Math.max(longest, WRAPPED_MIN));
     String below = " ".repeat(Math.max(Paragraph.INDENT.length(), indent));
-    return Paragraph.broken(others + gap, below, row.get(last).painted(), paint.columns());
+    return Paragraph.broken(others + gap, below, row.get(last).painted(), colours.columns());
   }
 
   private String line(List<Cell> cells, int[] widths) {

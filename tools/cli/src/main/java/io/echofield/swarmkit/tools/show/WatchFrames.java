@@ -51,10 +51,10 @@ public final class WatchFrames {
     }
   }
 
-  private final Paint paint;
+  private final Colours colours;
 
-  public WatchFrames(Paint paint) {
-    this.paint = paint;
+  public WatchFrames(Colours colours) {
+    this.colours = colours;
   }
 
   /**
@@ -64,12 +64,17 @@ public final class WatchFrames {
    * @param trouble why the agent does not answer; empty if it does
    */
   public List<String> lines(
-      View view, Doc overview, Doc tasks, String trouble, ScreenSize size, Instant now) {
+      View view,
+      AnswerFields overview,
+      AnswerFields tasks,
+      String trouble,
+      ScreenSize size,
+      Instant now) {
     int columns = size.textColumns();
     List<String> lines = new ArrayList<>();
     lines.add(trouble.isEmpty() ? verdict(overview, columns, now) : lost(trouble, columns));
     if (view == View.FLEET && size.lines() > LOW_LINES) {
-      lines.addAll(Signs.roll(overview.docs("nodes"), paint, columns, ROLL_LINES_MAX));
+      lines.addAll(StateSymbols.roll(overview.docs("nodes"), colours, columns, ROLL_LINES_MAX));
     }
     if (size.lines() > LOW_LINES) {
       lines.add("");
@@ -89,13 +94,13 @@ public final class WatchFrames {
   }
 
   private String lost(String trouble, int columns) {
-    return paint.red(Columns.cutAtEnd(Table.printable(trouble), columns));
+    return colours.red(Columns.cutAtEnd(Table.printable(trouble), columns));
   }
 
   /** Returns the headline, followed by swarm, node and time if they fit. */
-  private String verdict(Doc overview, int columns, Instant now) {
+  private String verdict(AnswerFields overview, int columns, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
-    Doc headline = overview.doc("headline");
+    AnswerFields headline = overview.doc("headline");
     String form = narrow && headline.has("short_text") ? "short_" : "";
     String needs = Table.printable(headline.text(form + "needs"));
     String text = Table.printable(headline.text(form + "text"));
@@ -107,14 +112,14 @@ public final class WatchFrames {
     String end =
         narrow ? clock : Table.printable(title + " by " + overview.text("node")) + " " + clock;
     int gap = columns - Columns.of(start + rest + end);
-    return FleetLines.urgent(overview, Columns.cutAtEnd(start, columns), paint)
+    return FleetLines.urgent(overview, Columns.cutAtEnd(start, columns), colours)
         + rest
         + (gap < 1 ? "" : " ".repeat(gap) + end);
   }
 
-  private List<String> problems(List<Doc> problems, int columns, int room, Instant now) {
+  private List<String> problems(List<AnswerFields> problems, int columns, int room, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
-    List<Doc> shown = new ArrayList<>(problems);
+    List<AnswerFields> shown = new ArrayList<>(problems);
     List<String> lines = new ArrayList<>();
     long heal = problems.stream().filter(problem -> problem.flag("by_itself")).count();
     boolean counted = heal > 1 && (narrow || problems.size() > room);
@@ -123,13 +128,13 @@ public final class WatchFrames {
     }
     int most = room - (counted ? 1 : 0);
     int whole = shown.size() <= most ? shown.size() : Math.max(0, most - 1);
-    for (Doc problem : shown.subList(0, whole)) {
+    for (AnswerFields problem : shown.subList(0, whole)) {
       String start =
           narrow
-              ? Signs.painted(problem.text("state"), paint) + " "
-              : FleetLines.start(problem, paint, now);
+              ? StateSymbols.painted(problem.text("state"), colours) + " "
+              : FleetLines.start(problem, colours, now);
       String what = Table.printable((problem.has("known") ? "Known: " : "") + problem.text("what"));
-      lines.add(start + Columns.cutAtEnd(what, columns - Paint.width(start)));
+      lines.add(start + Columns.cutAtEnd(what, columns - Colours.width(start)));
     }
     if (whole < shown.size()) {
       lines.add("+ " + (shown.size() - whole) + " more");
@@ -141,7 +146,7 @@ public final class WatchFrames {
   }
 
   /** Lists machines with a problem first, and the others as far as they fit. */
-  private List<String> health(List<Doc> nodes, int columns, int room, Instant now) {
+  private List<String> health(List<AnswerFields> nodes, int columns, int room, Instant now) {
     FrameTable table =
         new FrameTable()
             .column("NODE")
@@ -151,9 +156,10 @@ public final class WatchFrames {
             .column("SCORE", true, 1)
             .column("LINK", false, 2)
             .sentence("REASON");
-    List<Doc> sorted = nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
-    List<Doc> shown = fitting(sorted, room);
-    for (Doc node : shown) {
+    List<AnswerFields> sorted =
+        nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
+    List<AnswerFields> shown = fitting(sorted, room);
+    for (AnswerFields node : shown) {
       table.row(
           node.text("node"),
           node.text("state"),
@@ -163,8 +169,8 @@ public final class WatchFrames {
           Lists.orDash(node, "link"),
           FleetLines.isWell(node) ? "" : node.text("reason"));
     }
-    List<String> lines = table.lines(paint, columns);
-    List<Doc> left = sorted.subList(shown.size(), sorted.size());
+    List<String> lines = table.lines(colours, columns);
+    List<AnswerFields> left = sorted.subList(shown.size(), sorted.size());
     if (!left.isEmpty()) {
       lines.add(
           "+ " + left.size() + (left.stream().allMatch(FleetLines::isWell) ? " ok" : " more"));
@@ -173,13 +179,14 @@ public final class WatchFrames {
   }
 
   /** Reserves a line for the heading and one for the number of omitted rows. */
-  private static List<Doc> fitting(List<Doc> rows, int room) {
+  private static List<AnswerFields> fitting(List<AnswerFields> rows, int room) {
     return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
   }
 
-  private List<String> tasks(List<Doc> rows, int columns, int room, Instant now) {
+  private List<String> tasks(List<AnswerFields> rows, int columns, int room, Instant now) {
     // Agents of earlier versions hide nothing.
-    List<Doc> tasks = rows.stream().filter(row -> !TaskPages.isInternal(row.fields())).toList();
+    List<AnswerFields> tasks =
+        rows.stream().filter(row -> !TaskFormatter.isInternal(row.fields())).toList();
     if (tasks.isEmpty()) {
       return List.of("no tasks");
     }
@@ -199,15 +206,15 @@ public final class WatchFrames {
                 table.row(
                     Lists.shortId(task.text("id")),
                     task.text("action"),
-                    TaskPages.parameter(task, TEXT_COLUMNS),
-                    TaskPages.status(task),
-                    TaskPages.where(task),
+                    TaskFormatter.parameter(task, TEXT_COLUMNS),
+                    TaskFormatter.status(task),
+                    TaskFormatter.where(task),
                     TimeText.age(task.text("created"), now),
                     TimeText.inSentence(task.text(task.has("why") ? "why" : "reason"))));
-    return table.lines(paint, columns);
+    return table.lines(colours, columns);
   }
 
-  private List<String> links(List<Doc> links, int columns, int room, Instant now) {
+  private List<String> links(List<AnswerFields> links, int columns, int room, Instant now) {
     if (links.isEmpty()) {
       return List.of("no links");
     }
@@ -220,13 +227,13 @@ public final class WatchFrames {
             .column("PEERS", true, 2)
             .sentence("REASON");
     links.stream()
-        .sorted(Comparator.comparing((Doc link) -> link.text("state").equals("up")))
+        .sorted(Comparator.comparing((AnswerFields link) -> link.text("state").equals("up")))
         .limit(Math.max(1, room - 1))
         .forEach(link -> table.row(FleetLines.cells(link, now)));
-    return table.lines(paint, columns);
+    return table.lines(colours, columns);
   }
 
-  private static String keys(View view, Doc overview, int columns) {
+  private static String keys(View view, AnswerFields overview, int columns) {
     boolean narrow = columns < NARROW_COLUMNS;
     StringBuilder keys = new StringBuilder();
     for (View other : View.values()) {
@@ -235,7 +242,7 @@ public final class WatchFrames {
       }
     }
     keys.append(narrow ? "q" : "q quit");
-    Doc tasks = overview.doc("tasks");
+    AnswerFields tasks = overview.doc("tasks");
     long under =
         tasks.has("under_way")
             ? tasks.number("under_way")

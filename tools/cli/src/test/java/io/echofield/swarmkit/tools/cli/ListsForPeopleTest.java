@@ -56,7 +56,7 @@ class ListsForPeopleTest {
     ScriptedAgent earlier =
         new ScriptedAgent() {
           @Override
-          public ApiAnswer call(String verb, Map<String, Object> arguments) {
+          public ApiAnswer call(String command, Map<String, Object> arguments) {
             int at = (Integer) arguments.getOrDefault("after", 0);
             String action = at < 3 ? "swarm-alarm" : "notify";
             Map<String, Object> row = Map.of("id", "id" + at, "action", action, "status", "done");

@@ -59,9 +59,10 @@ public class ScriptedAgent implements AgentCalls {
   }
 
   @Override
-  public ApiAnswer call(String verb, Map<String, Object> arguments) {
-    asked.add(verb + " " + arguments);
-    return answers.getOrDefault(verb, ApiAnswer.error(Exit.USAGE, "no answer for " + verb, ""));
+  public ApiAnswer call(String command, Map<String, Object> arguments) {
+    asked.add(command + " " + arguments);
+    return answers.getOrDefault(
+        command, ApiAnswer.error(Exit.USAGE, "no answer for " + command, ""));
   }
 
   @Override

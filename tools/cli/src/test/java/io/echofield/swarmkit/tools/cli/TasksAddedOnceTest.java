@@ -49,14 +49,14 @@ class TasksAddedOnceTest {
 
   private final class Freezable implements AgentCalls {
     @Override
-    public ApiAnswer call(String verb, Map<String, Object> arguments) {
+    public ApiAnswer call(String command, Map<String, Object> arguments) {
       arrived.incrementAndGet();
       try {
         thaw.await();
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }
-      return node.api().call(verb, arguments);
+      return node.api().call(command, arguments);
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DemoTableTest {
-  private static final Paint PLAIN = new Paint(false);
+  private static final Colours PLAIN = new Colours(false);
 
   @Test
   void showsDifferentTaskLists() {
@@ -45,22 +45,22 @@ class DemoTableTest {
 
   private static DemoSnapshot photo(
       String node, String ledger, int owed, String link, List<String> hears, int... tasks) {
-    List<Doc> known = new ArrayList<>();
+    List<AnswerFields> known = new ArrayList<>();
     for (int task : tasks) {
       known.add(doc("id", "t" + task, "created", "2026-12-20T10:00:0" + task + "Z"));
     }
     List<Map<String, Object>> peers =
         hears.stream().map(peer -> doc("node", peer, "state", "ok").fields()).toList();
     Map<String, Object> own = Map.of("name", "mast", "state", link);
-    Doc status = doc("state", "ok", "outbox", owed, "peers", peers, "links", List.of(own));
+    AnswerFields status = doc("state", "ok", "outbox", owed, "peers", peers, "links", List.of(own));
     return new DemoSnapshot(node, status, ledger, known);
   }
 
-  private static Doc doc(Object... fields) {
+  private static AnswerFields doc(Object... fields) {
     Map<String, Object> map = new HashMap<>();
     for (int i = 0; i < fields.length; i += 2) {
       map.put((String) fields[i], fields[i + 1]);
     }
-    return new Doc(map);
+    return new AnswerFields(map);
   }
 }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -10,11 +10,12 @@ import org.junit.jupiter.api.Test;
 /** The demo's page is one complete file, and escapes text from nodes. */
 class StoryPageTest {
   private static DemoSnapshot photo(String node, String link, String... tasks) {
-    Doc status =
-        new Doc(Map.of("state", "ok", "links", List.of(Map.of("name", "hub", "state", link))));
-    List<Doc> known =
+    AnswerFields status =
+        new AnswerFields(
+            Map.of("state", "ok", "links", List.of(Map.of("name", "hub", "state", link))));
+    List<AnswerFields> known =
         List.of(tasks).stream()
-            .map(id -> new Doc(Map.of("id", id, "created", id, "action", "notify")))
+            .map(id -> new AnswerFields(Map.of("id", id, "created", id, "action", "notify")))
             .toList();
     return new DemoSnapshot(node, status, "5b9f7d02", known);
   }

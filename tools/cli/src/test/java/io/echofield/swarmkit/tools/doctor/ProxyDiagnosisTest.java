@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +20,10 @@ class ProxyDiagnosisTest {
   })
   void aProxyThatOnlyTheShellKnowsIsNamedWhenALinkIsDown(
       String from, String state, String variable, boolean named) {
-    Doc settings = new Doc(Map.of("settings", List.of(Map.of("setting", "proxy", "from", from))));
-    Doc links = new Doc(Map.of("links", List.of(Map.of("name", "hq", "state", state))));
+    AnswerFields settings =
+        new AnswerFields(Map.of("settings", List.of(Map.of("setting", "proxy", "from", from))));
+    AnswerFields links =
+        new AnswerFields(Map.of("links", List.of(Map.of("name", "hq", "state", state))));
     assertThat(
             ProxyDiagnosis.of(settings, links, Map.of("HTTPS_PROXY", variable))
                 .map(Diagnosis::next))

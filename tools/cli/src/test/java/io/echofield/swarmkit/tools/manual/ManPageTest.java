@@ -46,7 +46,7 @@ class ManPageTest {
   void aCommandHasItsSynopsisOptionsAndExamples() {
     CommandLine program = new CommandLine(CommandSpec.create().name("x"));
     program.addSubcommand("run", new Run());
-    String page = ManPage.text(VerbText.of(program), "1.0");
+    String page = ManPage.text(CommandText.of(program), "1.0");
     assertThat(page)
         .contains(
             """

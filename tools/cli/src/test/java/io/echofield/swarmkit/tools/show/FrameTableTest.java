@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameTableTest {
-  private static final Paint PLAIN = new Paint(false);
+  private static final Colours PLAIN = new Colours(false);
 
   private final FrameTable table =
       new FrameTable()

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 /** An agent's answers as people see them. */
 class PagesTest {
   private static final Instant NOW = Instant.parse("2026-11-23T08:00:00Z");
-  private static final Paint PLAIN = new Paint(false);
+  private static final Colours PLAIN = new Colours(false);
 
   @Test
   void statusEndsWithProblemsAndNextSteps() throws IOException {
-    Doc status =
+    AnswerFields status =
         doc(
             """
             {"node":"a","state":"degraded","score":80,"uptime_s":9000,
@@ -28,7 +28,7 @@ class PagesTest {
              "problems":[{"what":"a is busy.","since":"2026-11-23T07:50:00Z",
                "next":"echofield health show"}]}
             """);
-    assertThat(StatusPage.lines(status, PLAIN, NOW))
+    assertThat(StatusFormatter.lines(status, PLAIN, NOW))
         .containsExactly(
             "a is degraded, score 80 of 100, up 2 h 30 min",
             "  swarm   swarm, open swarm (close it: echofield keys init)",
@@ -47,13 +47,13 @@ class PagesTest {
 
   @Test
   void theStatusOfARunningNodeEndsWithTheHeadline() throws IOException {
-    Doc status =
+    AnswerFields status =
         doc(
             """
             {"node":"base","running":true,"state":"ok","score":100,"swarm":{"name":"north"},
              "ledger":"9f86d081","data_dir":"/d","outbox":11,"links":[{"owed":41},{"owed":11}]}
             """);
-    Doc overview =
+    AnswerFields overview =
         doc(
             """
             {"headline":{"needs":"1 thing needs you;","text":"2 of 3 machines are well."},
@@ -69,7 +69,7 @@ class PagesTest {
                "next":"Cool it."},
               {"state":"running","what":"b repairs itself.","by_itself":true}]}
             """);
-    assertThat(StatusPage.lines(status, overview, PLAIN, NOW))
+    assertThat(StatusFormatter.lines(status, overview, PLAIN, NOW))
         .containsExactly(
             "base is ok, score 100 of 100",
             "  swarm   north, closed, roster version 0",
@@ -101,7 +101,7 @@ class PagesTest {
 
   @Test
   void outboxShowsPendingEntriesAndTheReason() throws IOException {
-    Doc outbox =
+    AnswerFields outbox =
         doc(
             """
             {"link":"mast","pending":25,"bytes":4200,"complete":true,
@@ -111,7 +111,7 @@ class PagesTest {
              "set_aside":[{"what":"swarm/beacon/a","frames":3,"bytes":900,
                "reason":"the broker does not let a publish swarm/beacon/a","next":"allow it"}]}
             """);
-    assertThat(LinkPages.outbox(outbox, PLAIN, NOW))
+    assertThat(LinkFormatter.outbox(outbox, PLAIN, NOW))
         .containsExactly(
             "25 entries, 4200 B, wait for the link mast: no other node is heard on this link",
             "",
@@ -130,20 +130,20 @@ class PagesTest {
         {"files":[{"file":"a.bundle","maker":"a","made":"2026-11-23T07:00:00Z","entries":9,
           "good":false,"fault":"it ends too early","fault_byte":123,"good_bytes":%d}]}
         """;
-    assertThat(SyncPages.taken(doc(file.formatted(0)), PLAIN, NOW))
+    assertThat(SyncFormatter.taken(doc(file.formatted(0)), PLAIN, NOW))
         .endsWith(
             "  At byte 123 it ends too early. Nothing before it can be used.",
             "  Copy the file again.");
-    assertThat(SyncPages.taken(doc(file.formatted(100)), PLAIN, NOW))
+    assertThat(SyncFormatter.taken(doc(file.formatted(100)), PLAIN, NOW))
         .contains("  At byte 123 it ends too early. The 100 bytes before it are intact.");
   }
 
   @Test
   void aLinkThatWasNeverUpHasUnknownLimits() throws IOException {
     String link = "{\"link\":{\"name\":\"hub\",\"state\":\"down\"},\"frame_bytes_max\":49000%s}";
-    assertThat(LinkPages.link(doc(link.formatted(",\"limits_known\":false")), PLAIN, NOW))
+    assertThat(LinkFormatter.link(doc(link.formatted(",\"limits_known\":false")), PLAIN, NOW))
         .contains("  carries   not known yet: it has not been up since the node started");
-    assertThat(LinkPages.link(doc(link.formatted("")), PLAIN, NOW))
+    assertThat(LinkFormatter.link(doc(link.formatted("")), PLAIN, NOW))
         .anyMatch(line -> line.startsWith("  carries   up to "));
   }
 
@@ -173,19 +173,19 @@ class PagesTest {
   @Test
   void aLinkShowsItsBudgetAndThatTheNodeSavesBytes() throws IOException {
     String shown = "{\"link\":%s,\"frame_bytes_max\":49000}";
-    List<Doc> links = doc(TWO_LINKS).docs("links");
-    assertThat(LinkPages.link(doc(shown.formatted(json(links.get(0)))), PLAIN, NOW))
+    List<AnswerFields> links = doc(TWO_LINKS).docs("links");
+    assertThat(LinkFormatter.link(doc(shown.formatted(json(links.get(0)))), PLAIN, NOW))
         .contains(
             "  on wire   about 1.2 MB today, 24.1 MB this month; at this pace 48.2 MB a month",
             "  budget    50 MB a month, 25.9 MB left: to save bytes the node waits twice as long"
                 + " between reports; tasks go out as always");
-    assertThat(LinkPages.link(doc(shown.formatted(json(links.get(1)))), PLAIN, NOW))
+    assertThat(LinkFormatter.link(doc(shown.formatted(json(links.get(1)))), PLAIN, NOW))
         .contains(
             "  on wire   about 9000 B today, 9000 B this month; the pace is known after some hours")
         .noneMatch(line -> line.contains("budget"));
   }
 
-  private static String json(Doc doc) throws IOException {
+  private static String json(AnswerFields doc) throws IOException {
     return JSON.std.asString(doc.fields());
   }
 
@@ -197,13 +197,13 @@ class PagesTest {
           "address":"/media/stick","reason":"%s","next":"%s"}]}
         """;
     assertThat(
-            SyncPages.inboxes(
+            SyncFormatter.inboxes(
                 doc(inbox.formatted("connecting", "writing to /media/stick", "leave the stick in")),
                 PLAIN,
                 NOW))
         .endsWith("stick: writing to /media/stick; leave the stick in")
         .noneMatch(line -> line.contains("unmount"));
-    assertThat(SyncPages.inboxes(doc(inbox.formatted("up", "b is damaged", "x")), PLAIN, NOW))
+    assertThat(SyncFormatter.inboxes(doc(inbox.formatted("up", "b is damaged", "x")), PLAIN, NOW))
         .endsWith(
             "stick: the stick has everything from this node; you can unmount it",
             "stick: b is damaged; x");
@@ -211,7 +211,7 @@ class PagesTest {
 
   @Test
   void brokerTestEndsWithAConclusion() throws IOException {
-    Doc test =
+    AnswerFields test =
         doc(
             """
             {"broker":"mqtt://b:1883","link":"mqtt://b?topic_prefix=x","usable":true,"findings":[
@@ -219,7 +219,7 @@ class PagesTest {
               {"what":"message size","found":"at most 893 bytes","verdict":"limited",
                "next":"works"}]}
             """);
-    assertThat(LinkPages.broker(test, PLAIN, NOW))
+    assertThat(LinkFormatter.broker(test, PLAIN, NOW))
         .containsExactly(
             "connection         ok       MQTT 5, in 12 ms",
             "message size       limited  at most 893 bytes",
@@ -231,7 +231,7 @@ class PagesTest {
 
   @Test
   void aClosedSwarmShowsItsTitleAndNextSteps() throws IOException {
-    Doc status =
+    AnswerFields status =
         doc(
             """
             {"node":"base","state":"ok","title":"North Sea","closed":true,
@@ -239,7 +239,7 @@ class PagesTest {
              "next_steps":[{"what":"if base dies, nobody can invite machines any more",
                "type":"echofield swarm backup FILE"}]}
             """);
-    assertThat(StatusPage.lines(status, PLAIN, NOW))
+    assertThat(StatusFormatter.lines(status, PLAIN, NOW))
         .contains("  swarm   \"North Sea\", closed, roster version 3")
         .endsWith(
             "",
@@ -250,7 +250,7 @@ class PagesTest {
 
   @Test
   void versionsAreShownOnlyIfTheyDiffer() throws IOException {
-    Doc nodes =
+    AnswerFields nodes =
         doc(
             """
             {"nodes":[{"node":"a","state":"ok","version":"0.2.0","reason":"this node","self":true},
@@ -283,14 +283,15 @@ class PagesTest {
         {"node":"a","state":"ok","swarm":{"name":"swarm"},"ledger":"9f86d081","tasks_open":0,
          "outbox":0,"data_dir":"/d","continuity":{"state":"%s"},"peers":[],"links":[],"problems":[]}
         """;
-    assertThat(StatusPage.lines(doc(text.formatted("whole")), PLAIN, NOW)).contains("  folder  /d");
-    assertThat(StatusPage.lines(doc(text.formatted("elsewhere")), PLAIN, NOW))
+    assertThat(StatusFormatter.lines(doc(text.formatted("whole")), PLAIN, NOW))
+        .contains("  folder  /d");
+    assertThat(StatusFormatter.lines(doc(text.formatted("elsewhere")), PLAIN, NOW))
         .contains("  folder  /d, elsewhere");
   }
 
   @Test
   void nodeListShowsReasons() throws IOException {
-    Doc nodes =
+    AnswerFields nodes =
         doc(
             """
             {"nodes":[{"node":"a","state":"ok","score":100,"ledger":"9f86d081","tasks_open":1,
@@ -308,16 +309,16 @@ class PagesTest {
   @Test
   void statusCountsDoubleRuns() throws IOException {
     String status = "{\"ledger\":\"9f86d081\",\"tasks_open\":1,\"outbox\":0,\"double_runs\":%d}";
-    assertThat(StatusPage.lines(doc(status.formatted(2)), PLAIN, NOW))
+    assertThat(StatusFormatter.lines(doc(status.formatted(2)), PLAIN, NOW))
         .contains("  ledger  9f86d081, 1 task open, 0 entries pending, 2 tasks ran on two nodes");
-    assertThat(StatusPage.lines(doc(status.formatted(0)), PLAIN, NOW))
+    assertThat(StatusFormatter.lines(doc(status.formatted(0)), PLAIN, NOW))
         .contains("  ledger  9f86d081, 1 task open, 0 entries pending");
   }
 
   @Test
   void statusNamesForks() throws IOException {
     String status = "{\"forks\":[{\"node\":\"base\",\"log\":\"0a1b2c3d4e5f/7\",\"entries\":2}]}";
-    assertThat(StatusPage.lines(doc(status), PLAIN, NOW))
+    assertThat(StatusFormatter.lines(doc(status), PLAIN, NOW))
         .contains(
             "  fork    log 0a1b2c3d4e5f/7 of base is forked: 2 entries share a sequence number with"
                 + " others; all are kept");
@@ -325,7 +326,7 @@ class PagesTest {
 
   @Test
   void healthHistoryShowsProblemsWithTimeAndReason() throws IOException {
-    Doc periods =
+    AnswerFields periods =
         doc(
             """
             {"since_s":86400,"left_out":3,"periods":[
@@ -333,20 +334,20 @@ class PagesTest {
                "state":"critical","value":0,"why":"no process"},
               {"from":"2026-11-23T07:00:05Z","seconds":3600,"lasting":false,"state":"absent"}]}
             """);
-    assertThat(HistoryPage.lines(periods, PLAIN))
+    assertThat(HistoryFormatter.lines(periods, PLAIN))
         .containsExactly(
             "SINCE                    FOR  READING  STATE     WHY",
             "2026-11-23 08:00:05Z   7 min  web_up   critical  no process, still",
             "2026-11-23 07:00:05Z  60 min  -        absent    the node was not running",
             "and 3 earlier; choose a shorter period with --since");
-    Doc points =
+    AnswerFields points =
         doc(
             """
             {"reading":"disk_pct","points":[
               {"low":10,"mean":15,"high":20,"state":"ok"},
               {"from":"2026-11-23T07:00:05Z","low":20,"mean":30,"high":36,"state":"ok"}]}
             """);
-    assertThat(HistoryPage.lines(points, PLAIN))
+    assertThat(HistoryFormatter.lines(points, PLAIN))
         .containsExactly(
             "SINCE                 LOW  MEAN  HIGH  STATE",
             "clock not set          10    15    20  ok     ---#--",
@@ -355,10 +356,10 @@ class PagesTest {
 
   @Test
   void incompleteAnswersOfOtherVersionsAreShown() throws IOException {
-    assertThat(StatusPage.lines(doc("{}"), PLAIN, NOW)).isNotEmpty();
-    assertThat(HealthPage.lines(doc("{\"readings\":7}"), PLAIN, NOW)).hasSize(1);
-    assertThat(TaskPages.show(doc("{\"task\":[]}"), PLAIN, NOW)).isNotEmpty();
-    assertThat(TaskPages.history(doc("{}"), PLAIN)).hasSize(1);
+    assertThat(StatusFormatter.lines(doc("{}"), PLAIN, NOW)).isNotEmpty();
+    assertThat(HealthFormatter.lines(doc("{\"readings\":7}"), PLAIN, NOW)).hasSize(1);
+    assertThat(TaskFormatter.show(doc("{\"task\":[]}"), PLAIN, NOW)).isNotEmpty();
+    assertThat(TaskFormatter.history(doc("{}"), PLAIN)).hasSize(1);
     assertThat(Lists.outbox(doc("{}"), PLAIN)).hasSize(1);
   }
 
@@ -368,19 +369,20 @@ class PagesTest {
         "{\"name\":\"clock_check_failed\",\"value\":1,\"state\":\"degraded\","
             + "\"reason\":\"cannot look: no answer\"}";
     String faults = "\"faults\":[\"check clock: cannot look: no answer\"]";
-    Doc health = doc("{\"node\":\"a\",\"readings\":[" + reading + "]," + faults + "}");
-    Doc why = doc("{\"node\":\"a\",\"troubles\":[" + reading + "]," + faults + "}");
+    AnswerFields health = doc("{\"node\":\"a\",\"readings\":[" + reading + "]," + faults + "}");
+    AnswerFields why = doc("{\"node\":\"a\",\"troubles\":[" + reading + "]," + faults + "}");
     for (List<String> lines :
-        List.of(HealthPage.lines(health, PLAIN, NOW), WhyHealthPage.lines(why, PLAIN, NOW))) {
+        List.of(
+            HealthFormatter.lines(health, PLAIN, NOW), WhyHealthFormatter.lines(why, PLAIN, NOW))) {
       assertThat(lines).filteredOn(line -> line.contains("no answer")).hasSize(1);
     }
-    assertThat(HealthPage.lines(doc("{" + faults + "}"), PLAIN, NOW))
+    assertThat(HealthFormatter.lines(doc("{" + faults + "}"), PLAIN, NOW))
         .contains("a check failed: check clock: cannot look: no answer");
   }
 
   @Test
   void joinShowsWhichLinksWork() throws IOException {
-    Doc joined =
+    AnswerFields joined =
         doc(
             """
             {"node":"v4","title":"North Sea","invited_by":"base","member_already":true,
@@ -389,7 +391,7 @@ class PagesTest {
                {"link":"mqtt://far:1883","reached":false,"reason":"nothing listens on far:1883"},
                {"link":"mqtts://base:8883?pin=x","reached":true}]}
             """);
-    assertThat(SwarmPages.joined(joined, PLAIN, Optional.empty()))
+    assertThat(SwarmFormatter.joined(joined, PLAIN, Optional.empty()))
         .startsWith(
             "v4 stays a member of \"North Sea\", invited by base.",
             "It keeps the link mqtt://far:1883 (not reached yet: nothing listens on far:1883).",
@@ -398,12 +400,12 @@ class PagesTest {
 
   @Test
   void inboxShowsTheNextStep() throws IOException {
-    Doc kept = doc("{\"folder\":\"/media/usb\",\"new\":true}");
-    assertThat(SyncPages.inbox(kept, Optional.of("echofield agent run -n base")))
+    AnswerFields kept = doc("{\"folder\":\"/media/usb\",\"new\":true}");
+    assertThat(SyncFormatter.inbox(kept, Optional.of("echofield agent run -n base")))
         .containsExactly(
             "Sticks that are mounted at /media/usb are used while this node runs.",
             "Start this node for it: echofield agent run -n base");
-    assertThat(SyncPages.inbox(kept, Optional.empty()))
+    assertThat(SyncFormatter.inbox(kept, Optional.empty()))
         .last()
         .isEqualTo("To see when you can unplug one: echofield sync inbox");
   }
@@ -411,24 +413,24 @@ class PagesTest {
   @Test
   void noLineIsWiderThanTheTerminal() throws IOException {
     String reason = "no answer from the time server within ten seconds, so nothing is known of it";
-    Doc health =
+    AnswerFields health =
         doc(
             """
             {"node":"a","state":"degraded","readings":[
              {"name":"clock_check_failed","value":1,"state":"degraded","reason":"%s"}]}
             """
                 .formatted(reason));
-    assertThat(HealthPage.lines(health, new Paint(false, 80), NOW))
+    assertThat(HealthFormatter.lines(health, new Colours(false, 80), NOW))
         .containsExactly(
             "a is degraded",
             "",
             "READING             VALUE  STATE     REASON",
             "clock_check_failed      1  degraded  no answer from the time server within ten",
             " ".repeat(37) + "seconds, so nothing is known of it");
-    assertThat(HealthPage.lines(health, PLAIN, NOW)).last().asString().endsWith(reason);
+    assertThat(HealthFormatter.lines(health, PLAIN, NOW)).last().asString().endsWith(reason);
   }
 
-  private static Doc doc(String json) throws IOException {
-    return new Doc(JSON.std.mapFrom(json));
+  private static AnswerFields doc(String json) throws IOException {
+    return new AnswerFields(JSON.std.mapFrom(json));
   }
 }

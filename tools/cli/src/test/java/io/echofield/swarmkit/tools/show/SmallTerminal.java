@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A terminal emulator with the features that {@link Drawing} uses. */
+/** A terminal emulator with the features that {@link TerminalRedraw} uses. */
 final class SmallTerminal {
   private static final Pattern PIECE =
       Pattern.compile("\u001b\\[(\\??[0-9]*)([A-Za-z])|[^\u001b]", Pattern.DOTALL);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
-  private static final Paint PLAIN = new Paint(false);
+  private static final Colours PLAIN = new Colours(false);
 
   @Test
   void alignsColumnsWithoutTrailingSpaces() {
@@ -26,7 +26,7 @@ class TableTest {
 
   @Test
   void coloursDoNotChangeTheAlignment() {
-    Table table = new Table(new Paint(true), "STATE", "X");
+    Table table = new Table(new Colours(true), "STATE", "X");
     table.row("ok", 1);
     table.row("offline", 2);
     assertThat(table.lines())
@@ -46,7 +46,7 @@ class TableTest {
   void wrapsWideRowsOnlyOnATerminal() {
     Table table = new Table(PLAIN, "NODE", "REASON");
     assertThat(table.row("a", "the disk is full").lines()).contains("a     the disk is full");
-    Table narrow = new Table(new Paint(true, 14), "NODE", "STATE", "REASON");
+    Table narrow = new Table(new Colours(true, 14), "NODE", "STATE", "REASON");
     narrow.row("a", "ok", "the disk is full").row("b", "up", "");
     assertThat(narrow.lines())
         .extracting(line -> line.replaceAll("\u001b\\[[0-9]*m", ""))
@@ -55,7 +55,7 @@ class TableTest {
 
   @Test
   void shortensOnlyColumnsThatAllowIt() {
-    Table table = new Table(new Paint(false, 30), "ID", "~ACTION", "~ON", "REMARK");
+    Table table = new Table(new Colours(false, 30), "ID", "~ACTION", "~ON", "REMARK");
     table.row("0123456789ab", "restart-web-server", "van-2", "no such service here");
     assertThat(table.lines())
         .containsExactly(
@@ -67,7 +67,7 @@ class TableTest {
 
   @Test
   void aLongReasonContinuesBelowItselfAndKeepsNamesWhole() {
-    Table table = new Table(new Paint(false, 40), "NODE", "STATE", "REASON");
+    Table table = new Table(new Colours(false, 40), "NODE", "STATE", "REASON");
     table.row("van-2", "silent", "it was last heard by north-ridge-gateway an hour ago");
     assertThat(table.lines())
         .containsExactly(

@@ -20,7 +20,7 @@ class WatchFramesTest {
   /** In the time zone of the machine that runs the test. */
   private static final String CLOCK = TimeText.clock(SINCE, NOW);
 
-  private final WatchFrames frames = new WatchFrames(new Paint(false));
+  private final WatchFrames frames = new WatchFrames(new Colours(false));
 
   @Test
   void theHeadlineComesFirstAndTheKeysLast() throws IOException {
@@ -93,9 +93,11 @@ class WatchFramesTest {
       nodes.add(Map.of("node", "ws-" + i, "state", "ok"));
     }
     overview.put("nodes", nodes);
-    Doc tasks =
-        new Doc(Map.of("tasks", List.of(Map.of("id", "0123456789", "action", "a\u001b[2J"))));
-    return frames.lines(view, new Doc(overview), tasks, "", new ScreenSize(columns, height), NOW);
+    AnswerFields tasks =
+        new AnswerFields(
+            Map.of("tasks", List.of(Map.of("id", "0123456789", "action", "a\u001b[2J"))));
+    return frames.lines(
+        view, new AnswerFields(overview), tasks, "", new ScreenSize(columns, height), NOW);
   }
 
   private static final String OVERVIEW =

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.bench;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -25,7 +25,7 @@ final class BaselineProcess implements AutoCloseable {
   private final Process process;
   private final BufferedReader answers;
   private final Writer asks;
-  private final Doc ready;
+  private final AnswerFields ready;
 
   private BaselineProcess(String name, Process process) throws IOException {
     this.name = name;
@@ -75,18 +75,18 @@ final class BaselineProcess implements AutoCloseable {
   }
 
   /** Does the task once. */
-  Doc run() throws IOException {
+  AnswerFields run() throws IOException {
     asks.write("run\n");
     asks.flush();
     return answer();
   }
 
-  private Doc answer() throws IOException {
+  private AnswerFields answer() throws IOException {
     String line = answers.readLine();
     if (line == null) {
       throw new IOException("the program of " + name + " ended before it answered");
     }
-    return new Doc(JSON.std.mapFrom(line));
+    return new AnswerFields(JSON.std.mapFrom(line));
   }
 
   @Override

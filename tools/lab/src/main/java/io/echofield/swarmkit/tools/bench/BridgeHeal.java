@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.PlainMqtt;
 import io.echofield.swarmkit.tools.field.Wait;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class BridgeHeal {
   private static final long QUIET_MILLIS = 1_000;
 
   /** Two brokers, the second one with the bridge, and the cable of the bridge. */
-  private record Brokers(FieldBroker left, Cable cable, FieldBroker right)
+  private record Brokers(FieldBroker left, TcpProxy cable, FieldBroker right)
       implements AutoCloseable {
     static Brokers start(Path folder) throws IOException, InterruptedException {
       Path ofLeft = Files.createDirectories(folder.resolve("left"));
@@ -44,7 +44,7 @@ final class BridgeHeal {
       try {
         FieldBroker left = FieldBroker.mosquitto(ofLeft);
         started.add(0, left);
-        Cable cable = Cable.to(left.port());
+        TcpProxy cable = TcpProxy.to(left.port());
         started.add(0, cable);
         FieldBroker right = FieldBroker.bridged(ofRight, cable.port());
         whole = true;
@@ -132,8 +132,8 @@ final class BridgeHeal {
     FieldSwarm swarm =
         FieldSwarm.make(Files.createDirectories(folder.resolve("swarm")), List.of("a", "b"));
     try (Brokers brokers = Brokers.start(folder);
-        Cable ofA = Cable.to(brokers.left().port());
-        Cable ofB = Cable.to(brokers.right().port());
+        TcpProxy ofA = TcpProxy.to(brokers.left().port());
+        TcpProxy ofB = TcpProxy.to(brokers.right().port());
         FieldNode a = swarm.start("a", brokers.left(), ofA);
         FieldNode b = swarm.start("b", brokers.right(), ofB)) {
       Wait.until(
@@ -168,7 +168,7 @@ final class BridgeHeal {
   private static long stale(FieldNode node, List<String> ids) throws IOException {
     long stale = 0;
     for (String id : ids) {
-      Doc shown = node.ask("task.show", Map.of("id", id));
+      AnswerFields shown = node.ask("task.show", Map.of("id", id));
       stale += shown.doc("task").text("status").equals(CANCELLED) ? 0 : 1;
     }
     return stale;

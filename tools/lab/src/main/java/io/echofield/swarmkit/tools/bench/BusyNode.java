@@ -59,7 +59,7 @@ final class BusyNode implements Benchmark {
       swarms.put(tasks, make(Files.createDirectory(folder.resolve("with-" + tasks)), tasks));
     }
     IdleNodes idle = new IdleNodes(HOLDER, swarms, values.getInt(SECONDS));
-    HeldJoin join = new HeldJoin(HOLDER, JOINER, swarms.get(most));
+    ThrottledJoin join = new ThrottledJoin(HOLDER, JOINER, swarms.get(most));
     List<Trial> trials = new ArrayList<>();
     List<BenchTarget> targets = new ArrayList<>(idle.targets());
     for (Build build : Build.all()) {
@@ -67,13 +67,13 @@ final class BusyNode implements Benchmark {
     }
     if (!CoreShare.isPossible()) {
       Map<String, String> missing =
-          Map.of(HeldJoin.WORKLOAD, "needs root, and control groups of version 1");
+          Map.of(ThrottledJoin.WORKLOAD, "needs root, and control groups of version 1");
       return new Plan(0, trials, targets, Map.of(), missing, List.of());
     }
     for (Build build : Build.all()) {
-      trials.add(new Trial(HeldJoin.WORKLOAD, build.side(), where -> join.run(build)));
+      trials.add(new Trial(ThrottledJoin.WORKLOAD, build.side(), where -> join.run(build)));
     }
-    targets.addAll(HeldJoin.targets());
+    targets.addAll(ThrottledJoin.targets());
     return new Plan(0, trials, targets, Map.of());
   }
 

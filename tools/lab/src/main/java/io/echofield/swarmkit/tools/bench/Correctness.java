@@ -60,7 +60,11 @@ final class Correctness implements Benchmark {
     int tasks = values.getInt(TASKS);
     List<Trial> trials = new ArrayList<>();
     trials.add(
-        lost(LOST_DONE, Trial.OURS, runs, seed -> DoneSchedule.loses(new LawKeeper(), seed)));
+        lost(
+            LOST_DONE,
+            Trial.OURS,
+            runs,
+            seed -> DoneSchedule.loses(new TaskLedgerReplica(), seed)));
     trials.add(
         lost(
             LOST_DONE, NEWEST_WINS, runs, seed -> DoneSchedule.loses(new NewestWriteWins(), seed)));
@@ -69,9 +73,13 @@ final class Correctness implements Benchmark {
             LOST_AFTER_RESTORE,
             Trial.OURS,
             runs,
-            seed -> RestoreSchedule.loses(new HashKeeper(), seed)));
+            seed -> RestoreSchedule.loses(new HashLedgerReplica(), seed)));
     trials.add(
-        lost(LOST_AFTER_RESTORE, DOTS, runs, seed -> RestoreSchedule.loses(new DotKeeper(), seed)));
+        lost(
+            LOST_AFTER_RESTORE,
+            DOTS,
+            runs,
+            seed -> RestoreSchedule.loses(new VersionVectorReplica(), seed)));
     List<BenchTarget> targets = new ArrayList<>();
     targets.add(BenchTarget.number(0, new Series(LOST_DONE, Trial.OURS, LOST)));
     targets.add(BenchTarget.number(0, new Series(LOST_AFTER_RESTORE, Trial.OURS, LOST)));

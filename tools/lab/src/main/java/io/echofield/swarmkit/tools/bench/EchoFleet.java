@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.tools.bench;
 
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -21,7 +21,7 @@ final class EchoFleet implements Fleet {
 
   private final FieldSwarm swarm;
   private final FieldBroker broker;
-  private final Map<String, Cable> cables = new TreeMap<>();
+  private final Map<String, TcpProxy> cables = new TreeMap<>();
   private final Map<String, FieldNode> nodes = new TreeMap<>();
 
   private EchoFleet(FieldSwarm swarm, FieldBroker broker) {
@@ -41,9 +41,9 @@ final class EchoFleet implements Fleet {
 
   @Override
   public void start(String name) throws IOException, InterruptedException {
-    Cable cable = cables.get(name);
+    TcpProxy cable = cables.get(name);
     if (cable == null) {
-      cable = Cable.to(broker.port());
+      cable = TcpProxy.to(broker.port());
       cables.put(name, cable);
     }
     cable.heal();
@@ -70,7 +70,7 @@ final class EchoFleet implements Fleet {
   public boolean shows(String name, Collection<String> members) throws IOException {
     return nodes.get(name).ask("node.list", Map.of()).docs("nodes").stream()
         .filter(node -> node.flag("self") || ALIVE.contains(node.text("state")))
-        .map((Doc node) -> node.text("node"))
+        .map((AnswerFields node) -> node.text("node"))
         .collect(Collectors.toSet())
         .containsAll(members);
   }
@@ -78,7 +78,7 @@ final class EchoFleet implements Fleet {
   @Override
   public void close() {
     nodes.values().forEach(FieldNode::close);
-    cables.values().forEach(Cable::close);
+    cables.values().forEach(TcpProxy::close);
     broker.close();
   }
 }

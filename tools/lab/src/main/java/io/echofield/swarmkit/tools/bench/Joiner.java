@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.HIGHER;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
@@ -123,8 +123,8 @@ final class Joiner implements Benchmark {
       throws IOException, InterruptedException {
     swarm.forget(JOINER);
     try (FieldBroker broker = FieldBroker.mosquitto(folder);
-        Cable far = Cable.to(broker.port());
-        Cable near = Cable.to(broker.port())) {
+        TcpProxy far = TcpProxy.to(broker.port());
+        TcpProxy near = TcpProxy.to(broker.port())) {
       long empty = broker.residentBytes();
       try (FieldNode holder = swarm.start(HOLDER, broker, far)) {
         Wait.until("the holder's link is up", MEET_MILLIS_MAX, holder::linksUp);
@@ -153,7 +153,7 @@ final class Joiner implements Benchmark {
   private static List<Measurement> map(Path folder, List<RetainedMap.Task> tasks, boolean signed)
       throws IOException, InterruptedException {
     try (FieldBroker broker = FieldBroker.mosquitto(folder);
-        Cable near = Cable.to(broker.port())) {
+        TcpProxy near = TcpProxy.to(broker.port())) {
       long empty = broker.residentBytes();
       long retained = RetainedMap.publish(broker.port(), tasks, signed);
       long start = System.nanoTime();

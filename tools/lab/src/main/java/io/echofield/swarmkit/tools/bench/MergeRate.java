@@ -17,7 +17,7 @@ import io.echofield.swarmkit.tools.measure.Plan;
 import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +122,7 @@ final class MergeRate implements Benchmark {
   }
 
   private static List<Measurement> theirs(BaselineProcess peer) throws Exception {
-    Doc answer = peer.run();
+    AnswerFields answer = peer.run();
     double entries = answer.real("entries");
     return List.of(
         new Measurement(RATE, entries / answer.real("seconds")),

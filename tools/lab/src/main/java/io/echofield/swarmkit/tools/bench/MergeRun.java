@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.Verifier;
@@ -51,7 +51,7 @@ final class MergeRun {
    */
   MergeRun(SwarmHash hash, EntryCodec codec, Verifier verifier, List<? extends Signer> members) {
     this.codec = codec;
-    RosterBook roster = new RosterBook(hash, verifier, Optional.empty(), members.get(0));
+    RosterState roster = new RosterState(hash, verifier, Optional.empty(), members.get(0));
     members.forEach(member -> roster.learn(member.publicKey()));
     this.ledger = new Ledger(hash, roster, store, List.of(), LiveDigest.EMPTY, 0);
   }

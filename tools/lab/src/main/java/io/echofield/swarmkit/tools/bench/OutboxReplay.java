@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
@@ -18,7 +18,7 @@ import io.echofield.swarmkit.tools.measure.Plan;
 import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +97,8 @@ final class OutboxReplay implements Benchmark {
       throws IOException, InterruptedException {
     FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b")).by(build);
     try (FieldBroker broker = swarm.broker();
-        Cable cable = Cable.to(broker.port());
-        Cable whole = Cable.to(broker.port());
+        TcpProxy cable = TcpProxy.to(broker.port());
+        TcpProxy whole = TcpProxy.to(broker.port());
         FieldNode a = swarm.start("a", broker, cable);
         FieldNode b = swarm.start("b", broker, whole)) {
       Wait.until(
@@ -108,7 +108,7 @@ final class OutboxReplay implements Benchmark {
       Wait.until("the cut is noticed", MEET_MILLIS_MAX, () -> !a.linksUp());
       a.addNotifies(
           FieldSwarm.ABSENT, IntStream.range(0, entries).mapToObj(i -> "check pump " + i).toList());
-      Doc pending = a.ask("outbox.show", Map.of());
+      AnswerFields pending = a.ask("outbox.show", Map.of());
       double connected = heal(cable);
       double replayed =
           Wait.until("the other has all", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
@@ -122,7 +122,7 @@ final class OutboxReplay implements Benchmark {
   private static List<Measurement> bridge(Path folder, int messages)
       throws IOException, InterruptedException {
     try (FieldBroker far = FieldBroker.mosquitto(Files.createDirectories(folder.resolve("far")));
-        Cable cable = Cable.to(far.port());
+        TcpProxy cable = TcpProxy.to(far.port());
         FieldBroker near =
             FieldBroker.bridged(Files.createDirectories(folder.resolve("near")), cable.port());
         PlainMqtt reader = PlainMqtt.connect(far.port(), "reader");
@@ -155,7 +155,7 @@ final class OutboxReplay implements Benchmark {
   }
 
   /** Heals the cable; returns the seconds until there is traffic again. */
-  private static double heal(Cable cable) throws IOException, InterruptedException {
+  private static double heal(TcpProxy cable) throws IOException, InterruptedException {
     long before = cable.bytesThere();
     long start = System.nanoTime();
     cable.heal();

@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.HIGHER;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -82,8 +82,8 @@ final class PartitionHeal implements Benchmark {
       throws IOException, InterruptedException {
     FieldSwarm swarm = FieldSwarm.make(folder, List.of("a", "b"));
     try (FieldBroker broker = swarm.broker();
-        Cable left = Cable.to(broker.port());
-        Cable right = Cable.to(broker.port());
+        TcpProxy left = TcpProxy.to(broker.port());
+        TcpProxy right = TcpProxy.to(broker.port());
         FieldNode a = swarm.start("a", broker, left);
         FieldNode b = swarm.start("b", broker, right)) {
       Wait.until(

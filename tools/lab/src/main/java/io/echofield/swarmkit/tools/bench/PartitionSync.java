@@ -15,7 +15,7 @@ import io.echofield.swarmkit.tools.measure.Plan;
 import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ final class PartitionSync implements Benchmark {
 
   /** A baseline's program always does all sizes; this returns one of them. */
   private static List<Measurement> theirs(BaselineProcess peer, Size size) throws IOException {
-    Doc answer =
+    AnswerFields answer =
         peer.run().docs("rounds").stream()
             .filter(round -> round.number("changes") == size.changes())
             .findFirst()

@@ -148,7 +148,7 @@ final class SyncPair {
         new Proofs(
             parts.hash(),
             whole.core().ledger(),
-            parts.book(author),
+            parts.roster(author),
             parts.keys().verifier(),
             author);
     Bytes chain = proofs.chainAt(state.log(), state.maxSeq()).orElseThrow();

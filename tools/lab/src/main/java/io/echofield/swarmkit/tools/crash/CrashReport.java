@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.crash;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Paint;
+import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.util.ArrayList;
@@ -85,9 +85,9 @@ public record CrashReport(long seed, List<Result> results) {
   }
 
   /** Returns a table, the counted observations, and each failure with its command line. */
-  public List<String> lines(Paint paint) {
+  public List<String> lines(Colours colours) {
     Table table =
-        new Table(paint, "EXPERIMENT", "RESULT", ">COUNT", ">TIME", ">OPENS", "MEAN, MAX");
+        new Table(colours, "EXPERIMENT", "RESULT", ">COUNT", ">TIME", ">OPENS", "MEAN, MAX");
     for (Result result : results) {
       TrialResults findings = result.findings();
       table.row(
@@ -111,7 +111,7 @@ public record CrashReport(long seed, List<Result> results) {
     }
     for (Result result : results) {
       for (TrialResults.Failure failure : result.findings().failures()) {
-        lines.add(paint.red("failed") + " " + Table.printable(failure.what()));
+        lines.add(colours.red("failed") + " " + Table.printable(failure.what()));
         lines.add("  repeat: " + failure.replay());
         failure.kept().ifPresent(folder -> lines.add("  folder: " + folder));
       }

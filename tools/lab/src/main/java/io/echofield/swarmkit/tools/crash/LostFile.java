@@ -103,7 +103,7 @@ final class LostFile {
   }
 
   /** Writes the content after a power loss. */
-  void afterPowerLoss(Path target, Luck luck) throws IOException {
+  void afterPowerLoss(Path target, UnsyncedDataLoss luck) throws IOException {
     if (durable.isEmpty()) {
       Files.copy(place, target);
     } else {
@@ -112,7 +112,7 @@ final class LostFile {
     }
   }
 
-  private byte[] afterPowerLoss(byte[] before, byte[] now, Luck luck) {
+  private byte[] afterPowerLoss(byte[] before, byte[] now, UnsyncedDataLoss luck) {
     List<Change> changes = new ArrayList<>(pending);
     changes.add(new Change(now.length, now.length, null));
     long length = before.length;

@@ -59,7 +59,7 @@ final class LostNames {
   }
 
   /** Returns the names after a power loss. */
-  SortedMap<String, Target> afterPowerLoss(Luck luck) {
+  SortedMap<String, Target> afterPowerLoss(UnsyncedDataLoss luck) {
     SortedMap<String, Target> names = new TreeMap<>(durable);
     for (SortedMap<String, Target> change : pending) {
       if (luck.survives()) {

@@ -43,11 +43,12 @@ final class PowerDisk extends ForwardingDisk {
   }
 
   /** Creates a folder as a power loss now might leave it. */
-  void materialize(Path target, Luck luck) throws IOException {
+  void materialize(Path target, UnsyncedDataLoss luck) throws IOException {
     materialize(names, target, luck);
   }
 
-  private static void materialize(LostNames folder, Path target, Luck luck) throws IOException {
+  private static void materialize(LostNames folder, Path target, UnsyncedDataLoss luck)
+      throws IOException {
     Files.createDirectories(target);
     for (var name : folder.afterPowerLoss(luck).entrySet()) {
       Path path = target.resolve(name.getKey());

@@ -136,7 +136,7 @@ final class PowerTrial implements PowerDisk.Moment {
   private void inspect(PowerDisk disk, long luck) throws InvariantViolation, IOException {
     states++;
     Path left = folder.resolve("left-" + states);
-    disk.materialize(left, new Luck(luck));
+    disk.materialize(left, new UnsyncedDataLoss(luck));
     MapDbStore store = TestStore.on(flaw.apply(Disk.real()), left.resolve(NODE));
     try {
       Inspection inspection = Inspection.of(store, left, load, acknowledged, begun);
@@ -145,7 +145,7 @@ final class PowerTrial implements PowerDisk.Moment {
     } catch (InvariantViolation e) {
       // Keep the folder as the power loss left it, not as the open changed it.
       Path evidence = folder.resolve("evidence-" + states);
-      disk.materialize(evidence, new Luck(luck));
+      disk.materialize(evidence, new UnsyncedDataLoss(luck));
       throw new InvariantViolation(e.getMessage(), evidence);
     }
     FolderRemoval.remove(left);
@@ -153,7 +153,7 @@ final class PowerTrial implements PowerDisk.Moment {
       if (next.isPresent()) {
         FolderRemoval.remove(next.get());
       }
-      disk.materialize(left, new Luck(luck));
+      disk.materialize(left, new UnsyncedDataLoss(luck));
       next = Optional.of(left);
       nextAcknowledged = acknowledged;
       nextBegun = begun;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,13 +38,14 @@ public final class FieldNode implements AutoCloseable {
    *
    * @throws IOException if it has ended, does not answer or refuses
    */
-  public Doc ask(String verb, Map<String, Object> arguments) throws IOException {
-    ApiAnswer answer = calls.call(verb, arguments);
+  public AnswerFields ask(String command, Map<String, Object> arguments) throws IOException {
+    ApiAnswer answer = calls.call(command, arguments);
     if (answer.isError()) {
       process.check();
-      throw new IOException(name + " " + verb + ": " + new Doc(answer.document()).text("error"));
+      throw new IOException(
+          name + " " + command + ": " + new AnswerFields(answer.document()).text("error"));
     }
-    return new Doc(answer.document());
+    return new AnswerFields(answer.document());
   }
 
   /**
@@ -97,7 +98,7 @@ public final class FieldNode implements AutoCloseable {
 
   /** Returns the number of stored entries and a hash over them. */
   public History history() throws IOException {
-    Doc answer = ask("ledger.heads", Map.of());
+    AnswerFields answer = ask("ledger.heads", Map.of());
     return new History(answer.text("heads"), answer.number("entries"));
   }
 
@@ -123,7 +124,7 @@ public final class FieldNode implements AutoCloseable {
 
   /** Returns a hash over all tasks, and their number. */
   public Tasks tasks() throws IOException {
-    Doc answer = ask("ledger.hash", Map.of());
+    AnswerFields answer = ask("ledger.hash", Map.of());
     return new Tasks(answer.text("ledger"), answer.number("tasks"));
   }
 

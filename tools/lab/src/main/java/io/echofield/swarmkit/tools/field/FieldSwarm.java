@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,7 +132,7 @@ public final class FieldSwarm {
   }
 
   /** Starts a member's agent with one link through a cable, and waits until it answers. */
-  public FieldNode start(String name, FieldBroker broker, Cable cable)
+  public FieldNode start(String name, FieldBroker broker, TcpProxy cable)
       throws IOException, InterruptedException {
     return start(name, broker.linkFlags(cable.port()));
   }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.lab;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Plural;
 import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.Violation;
 import java.util.ArrayList;
@@ -67,9 +67,9 @@ final class CampaignAnswer {
     lines.add(
         Texts.format(
             "%s, %s, %s, %d failed%s",
-            Counted.of(summary.schedules(), "schedule"),
-            Counted.of(summary.statements(), "statement"),
-            Counted.of(summary.frames(), "frame"),
+            Plural.of(summary.schedules(), "schedule"),
+            Plural.of(summary.statements(), "statement"),
+            Plural.of(summary.frames(), "frame"),
             summary.failures().size(),
             rate()));
     return lines;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.measure;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -32,9 +32,9 @@ public final class ResultsFile {
   private ResultsFile() {}
 
   /** Records the benchmarks of a document; creates the file if it is missing. */
-  public static void record(Path file, Doc answer) throws IOException {
+  public static void record(Path file, AnswerFields answer) throws IOException {
     SortedMap<String, String> sections = sections(read(file));
-    for (Doc benchmark : answer.docs("benchmarks")) {
+    for (AnswerFields benchmark : answer.docs("benchmarks")) {
       sections.put(benchmark.text("name"), section(answer, benchmark));
     }
     Path absolute = file.toAbsolutePath();
@@ -72,14 +72,14 @@ public final class ResultsFile {
     }
   }
 
-  private static String section(Doc answer, Doc benchmark) {
+  private static String section(AnswerFields answer, AnswerFields benchmark) {
     StringBuilder text = new StringBuilder();
     text.append(SECTION).append(benchmark.text("name")).append("\n\n");
     text.append(benchmark.text("measures")).append("\n\n");
     circumstances(text, answer, benchmark);
     row(text, "workload", "metric", "side", "median", "lowest", "highest", "ours", "rounds");
     text.append("|---|---|---|---:|---:|---:|---:|---|\n");
-    for (Doc row : benchmark.docs("rows")) {
+    for (AnswerFields row : benchmark.docs("rows")) {
       row(
           text,
           row.text("workload"),
@@ -94,15 +94,16 @@ public final class ResultsFile {
     text.append('\n');
     row(text, "target", "reached", "");
     text.append("|---|---:|---|\n");
-    for (Doc target : benchmark.docs("targets")) {
+    for (AnswerFields target : benchmark.docs("targets")) {
       String reached = NumberText.of(target.real("reached"));
       row(text, target.text("target"), reached, target.flag("met") ? "met" : "not met");
     }
     return text.toString();
   }
 
-  private static void circumstances(StringBuilder text, Doc answer, Doc benchmark) {
-    Doc machine = answer.doc("machine");
+  private static void circumstances(
+      StringBuilder text, AnswerFields answer, AnswerFields benchmark) {
+    AnswerFields machine = answer.doc("machine");
     row(text, "", "");
     text.append("|---|---|\n");
     row(text, "command", "`" + benchmark.text("command") + "`");
@@ -127,7 +128,7 @@ public final class ResultsFile {
     text.append('\n');
   }
 
-  private static String rounds(Doc row) {
+  private static String rounds(AnswerFields row) {
     return row.texts("values").stream()
         .map(value -> NumberText.of(value.equals("null") ? 0 : Double.parseDouble(value)))
         .collect(Collectors.joining(" "));

@@ -244,7 +244,7 @@ public final class AlarmSchedule {
       kept = watch.waiting();
       plan.records().forEach(this::record);
       if (openMillis >= 0) {
-        plan.statements().stream().takeWhile(each -> node.running()).forEach(this::send);
+        plan.alerts().stream().takeWhile(each -> node.running()).forEach(this::send);
       }
     }
 
@@ -404,7 +404,7 @@ public final class AlarmSchedule {
   private void twice(Station sender, Station about) {
     long missing = sender.misses.get(about);
     long back =
-        sender.watch.book().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
+        sender.watch.alarmIndex().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
     for (Station other : stations) {
       long before = other.reported.getOrDefault(about, -1L);
       // The ledger has whole seconds.
@@ -441,7 +441,7 @@ public final class AlarmSchedule {
 
   private StoryCampaign.Result run() {
     int nodes = 3 + random.nextInt(6);
-    int speakers = 1 + random.nextInt(3);
+    int senders = 1 + random.nextInt(3);
     for (int i = 0; i < nodes; i++) {
       VirtualCell cell = cells.get(random.nextInt(3) / 2);
       VirtualNode node = swarm.node(cell);
@@ -449,7 +449,7 @@ public final class AlarmSchedule {
       node.metered = random.nextInt(3) == 0;
       node.earlier = !node.metered && random.nextInt(4) == 0;
       cell.wills = random.nextBoolean();
-      Station station = new Station(node, cell, i < speakers);
+      Station station = new Station(node, cell, i < senders);
       stations.add(station);
       byKey.put(node.author(), station);
     }
@@ -537,7 +537,7 @@ public final class AlarmSchedule {
             - laterMillis(sender, about);
     if (Math.max(since, ableMillis) <= from
         && isSteady(sender, about, from)
-        && sender.watch.book().incidents().stream()
+        && sender.watch.alarmIndex().incidents().stream()
             .filter(each -> each.kind() == Kind.CRITICAL)
             .filter(each -> Incident.readings(each.subject()).contains(check.reading()))
             .noneMatch(
@@ -553,7 +553,7 @@ public final class AlarmSchedule {
 
   /** Whether a sender's ledger shows that people know of a machine. */
   private static boolean isKnown(Station sender, Station about, long missingMillis) {
-    return sender.watch.book().incidents().stream()
+    return sender.watch.alarmIndex().incidents().stream()
         .filter(incident -> incident.kind().isAbsence())
         .anyMatch(
             incident ->

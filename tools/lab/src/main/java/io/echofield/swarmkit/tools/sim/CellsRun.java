@@ -6,7 +6,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,9 +85,9 @@ public final class CellsRun {
           "%d nodes in %s, %s: %s %s; for each node %.1f frames, %.0f bytes"
               + " carried, %.0f bytes of heap",
           options.nodes(),
-          Counted.of(cells, "cell"),
-          Counted.of(hops, "hop"),
-          Counted.of(options.tasks(), "task"),
+          Plural.of(cells, "cell"),
+          Plural.of(hops, "hop"),
+          Plural.of(options.tasks(), "task"),
           convergedMillis < 0
               ? "not everywhere within 2 h"
               : Texts.format(

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
-import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Plural;
 import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,7 @@ final class Expectations {
             .flatMap(node -> node.executed.stream())
             .filter(job -> simulation.task(s.word(2)).filter(job.task()::equals).isPresent())
             .count();
-    hold(Long.toString(runs).equals(s.word(3)), s, "it ran " + Counted.of(runs, "time"));
+    hold(Long.toString(runs).equals(s.word(3)), s, "it ran " + Plural.of(runs, "time"));
   }
 
   private void notice(Statement s) {
@@ -143,7 +143,7 @@ final class Expectations {
             .map(Job.RunRemedy::task)
             .toList();
     int again = runs.size() - Set.copyOf(runs).size();
-    hold(again == 0, s, Counted.of(again, "run") + " too many");
+    hold(again == 0, s, Plural.of(again, "run") + " too many");
   }
 
   /** Names a running node that has pending entries, or that added a task which is not done. */

@@ -139,18 +139,18 @@ final class Grammar {
   private static String nearest(Statement statement) {
     return nearest(statement.word(0), 0)
         .or(() -> nearest(statement.word(1), 1))
-        .map(verb -> ", did you mean \"" + verb + "\"?")
+        .map(command -> ", did you mean \"" + command + "\"?")
         .orElse("");
   }
 
   private static Optional<String> nearest(String typed, int place) {
-    Set<String> verbs =
+    Set<String> commands =
         FORMS.stream()
             .map(form -> form.split(" "))
             .filter(words -> words[0].equals("NODE") == (place == 1))
             .flatMap(words -> Arrays.stream(words[place].split("\\|")))
             .collect(Collectors.toCollection(TreeSet::new));
-    return typed.length() < VERB_LETTERS_MIN ? Optional.empty() : DidYouMean.of(typed, verbs);
+    return typed.length() < VERB_LETTERS_MIN ? Optional.empty() : DidYouMean.of(typed, commands);
   }
 
   /**

@@ -35,23 +35,24 @@ final class NetworkStatements {
     this.swarm = simulation.swarm();
   }
 
-  void register(Map<String, Consumer<Statement>> verbs) {
-    verbs.put("cell", this::cell);
-    verbs.put("bridge", this::bridge);
-    verbs.put("cut", this::cut);
-    verbs.put("mute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), true));
-    verbs.put("unmute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), false));
-    verbs.put("deafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), true));
-    verbs.put("undeafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), false));
-    verbs.put("wipe", s -> simulation.cell(s.word(1)).wipe());
-    verbs.put("keep", s -> simulation.keep(s.word(1), simulation.cell(s.word(1)).kept()));
-    verbs.put("putback", s -> simulation.cell(s.word(1)).putBack(simulation.kept(s.word(1))));
-    verbs.put(
+  void register(Map<String, Consumer<Statement>> commands) {
+    commands.put("cell", this::cell);
+    commands.put("bridge", this::bridge);
+    commands.put("cut", this::cut);
+    commands.put("mute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), true));
+    commands.put("unmute", s -> simulation.cell(s.word(2)).mute(simulation.node(s.word(1)), false));
+    commands.put("deafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), true));
+    commands.put(
+        "undeafen", s -> simulation.cell(s.word(2)).deaf(simulation.node(s.word(1)), false));
+    commands.put("wipe", s -> simulation.cell(s.word(1)).wipe());
+    commands.put("keep", s -> simulation.keep(s.word(1), simulation.cell(s.word(1)).kept()));
+    commands.put("putback", s -> simulation.cell(s.word(1)).putBack(simulation.kept(s.word(1))));
+    commands.put(
         "swap", s -> VirtualCell.swap(simulation.cell(s.word(1)), simulation.cell(s.word(2))));
-    verbs.put("vanish", s -> simulation.cell(s.word(1)).vanish());
-    verbs.put("appear", s -> simulation.cell(s.word(1)).appear());
-    verbs.put("hostile", this::hostile);
-    verbs.put("link", this::link);
+    commands.put("vanish", s -> simulation.cell(s.word(1)).vanish());
+    commands.put("appear", s -> simulation.cell(s.word(1)).appear());
+    commands.put("hostile", this::hostile);
+    commands.put("link", this::link);
   }
 
   private void cell(Statement s) {

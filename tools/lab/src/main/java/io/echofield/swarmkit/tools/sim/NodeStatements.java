@@ -26,25 +26,26 @@ final class NodeStatements {
     this.swarm = simulation.swarm();
   }
 
-  void register(Map<String, Consumer<Statement>> verbs) {
-    verbs.put("node", this::newNode);
-    verbs.put("start", this::start);
-    verbs.put("crash", this::crash);
-    verbs.put("remedy", s -> simulation.node(s.word(1)).remedyMillis = Times.millis(s.word(2)));
-    verbs.put("goodbye", this::goodbye);
-    verbs.put("restart", s -> ifRunning(s, VirtualNode::restart));
-    verbs.put("leave", s -> ifRunning(s, VirtualNode::crash));
-    verbs.put("return", this::comeBack);
-    verbs.put("backup", s -> simulation.backup(s.word(1), simulation.node(s.word(1)).backup()));
-    verbs.put("restore", this::restore);
-    verbs.put("clock", this::clock);
-    verbs.put("drift", s -> simulation.node(s.word(1)).clock.driftPpm = Numbers.number(s.word(2)));
-    verbs.put("fill", s -> simulation.node(s.word(1)).diskFull = true);
-    verbs.put("free", s -> simulation.node(s.word(1)).freeDisk());
-    verbs.put("suspend", s -> simulation.node(s.word(1)).suspend());
-    verbs.put("resume", s -> simulation.node(s.word(1)).resume());
-    verbs.put("twin", this::twin);
-    verbs.put("retire", s -> retire(s.word(1)));
+  void register(Map<String, Consumer<Statement>> commands) {
+    commands.put("node", this::newNode);
+    commands.put("start", this::start);
+    commands.put("crash", this::crash);
+    commands.put("remedy", s -> simulation.node(s.word(1)).remedyMillis = Times.millis(s.word(2)));
+    commands.put("goodbye", this::goodbye);
+    commands.put("restart", s -> ifRunning(s, VirtualNode::restart));
+    commands.put("leave", s -> ifRunning(s, VirtualNode::crash));
+    commands.put("return", this::comeBack);
+    commands.put("backup", s -> simulation.backup(s.word(1), simulation.node(s.word(1)).backup()));
+    commands.put("restore", this::restore);
+    commands.put("clock", this::clock);
+    commands.put(
+        "drift", s -> simulation.node(s.word(1)).clock.driftPpm = Numbers.number(s.word(2)));
+    commands.put("fill", s -> simulation.node(s.word(1)).diskFull = true);
+    commands.put("free", s -> simulation.node(s.word(1)).freeDisk());
+    commands.put("suspend", s -> simulation.node(s.word(1)).suspend());
+    commands.put("resume", s -> simulation.node(s.word(1)).resume());
+    commands.put("twin", this::twin);
+    commands.put("retire", s -> retire(s.word(1)));
   }
 
   private void newNode(Statement s) {

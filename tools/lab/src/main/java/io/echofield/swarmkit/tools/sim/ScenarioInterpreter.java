@@ -38,7 +38,7 @@ final class ScenarioInterpreter {
   private final VirtualSwarm swarm;
   private final Consumer<Statement> before;
   private final NodeStatements nodes;
-  private final SortedMap<String, Consumer<Statement>> verbs = new TreeMap<>();
+  private final SortedMap<String, Consumer<Statement>> commands = new TreeMap<>();
 
   /** {@code before}: called with each statement just before it is carried out. */
   ScenarioInterpreter(Simulation simulation, Consumer<Statement> before) {
@@ -46,12 +46,12 @@ final class ScenarioInterpreter {
     this.before = before;
     this.swarm = simulation.swarm();
     this.nodes = new NodeStatements(simulation);
-    nodes.register(verbs);
-    new NetworkStatements(simulation).register(verbs);
-    verbs.put("wait", s -> swarm.run(Times.millis(s.word(1))));
-    verbs.put("leap", s -> simulation.leap(Times.millis(s.word(1))));
-    verbs.put("heal", this::heal);
-    verbs.put("expect", new Expectations(simulation)::check);
+    nodes.register(commands);
+    new NetworkStatements(simulation).register(commands);
+    commands.put("wait", s -> swarm.run(Times.millis(s.word(1))));
+    commands.put("leap", s -> simulation.leap(Times.millis(s.word(1))));
+    commands.put("heal", this::heal);
+    commands.put("expect", new Expectations(simulation)::check);
   }
 
   /**
@@ -67,7 +67,7 @@ final class ScenarioInterpreter {
         due = due.from(2);
       }
       before.accept(due);
-      verbs.getOrDefault(due.word(0), this::task).accept(due);
+      commands.getOrDefault(due.word(0), this::task).accept(due);
     } catch (ScenarioException e) {
       throw e.in(statement);
     }

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Plural;
 import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.List;
 import java.util.Optional;
@@ -63,9 +63,9 @@ public record SimRun(
     String line() {
       return String.join(
           ", ",
-          Counted.of(statements, "statement"),
-          Counted.of(frames, "frame"),
-          Counted.of(bytes, "byte"),
+          Plural.of(statements, "statement"),
+          Plural.of(frames, "frame"),
+          Plural.of(bytes, "byte"),
           Times.seconds(virtualMillis) + " of virtual time");
     }
   }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.lab.swarm.Hostile;
+import io.echofield.swarmkit.lab.swarm.OutsideAttacker;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualBridge;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -37,7 +37,7 @@ public final class Simulation {
   // fixed
   private final VirtualSwarm swarm;
   private final List<Checker> checkers;
-  private final Hostile hostile;
+  private final OutsideAttacker hostile;
   // by name
   private final SortedMap<String, VirtualCell> cells = new TreeMap<>();
   private final SortedMap<String, VirtualBridge> bridges = new TreeMap<>();
@@ -58,7 +58,7 @@ public final class Simulation {
   Simulation(VirtualSettings settings, List<Checker> checkers, Tamper tamper) {
     this.swarm = new VirtualSwarm(settings);
     this.checkers = List.copyOf(checkers);
-    this.hostile = new Hostile(swarm, settings.seed());
+    this.hostile = new OutsideAttacker(swarm, settings.seed());
     swarm.tamper(tamper);
     for (Checker checker : checkers) {
       checker.attach(this);
@@ -71,7 +71,7 @@ public final class Simulation {
     return swarm;
   }
 
-  public Hostile hostile() {
+  public OutsideAttacker hostile() {
     return hostile;
   }
 

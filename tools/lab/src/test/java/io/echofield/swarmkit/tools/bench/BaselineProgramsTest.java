@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,18 +21,20 @@ class BaselineProgramsTest {
 
   @Test
   void dependenciesArePinnedByVersionAndHash() throws IOException {
-    Map<String, Object> wanted = new Doc(json("package.json")).doc("dependencies").fields();
-    Map<String, Object> locked = new Doc(json("package-lock.json")).doc("packages").fields();
+    Map<String, Object> wanted =
+        new AnswerFields(json("package.json")).doc("dependencies").fields();
+    Map<String, Object> locked =
+        new AnswerFields(json("package-lock.json")).doc("packages").fields();
     assertThat(wanted).hasSize(3);
     wanted.forEach(
         (name, version) -> {
           assertThat(version.toString()).matches("\\d+\\.\\d+\\.\\d+");
-          Doc entry = new Doc(locked).doc("node_modules/" + name);
+          AnswerFields entry = new AnswerFields(locked).doc("node_modules/" + name);
           assertThat(entry.text("version")).as(name).isEqualTo(version);
         });
     locked.forEach(
         (path, fields) -> {
-          Doc entry = new Doc(locked).doc(path);
+          AnswerFields entry = new AnswerFields(locked).doc(path);
           assertThat(path.isEmpty() || entry.text("integrity").startsWith("sha512-")).isTrue();
           assertThat(entry.has("resolved")).as(path).isFalse();
         });

@@ -13,13 +13,13 @@ class CorrectnessTest {
   @Test
   void lastWriteWinsLosesDoneStatesAndTheTaskFoldNeverDoes() {
     assertThat(lost(seed -> DoneSchedule.loses(new NewestWriteWins(), seed))).isPositive();
-    assertThat(lost(seed -> DoneSchedule.loses(new LawKeeper(), seed))).isZero();
+    assertThat(lost(seed -> DoneSchedule.loses(new TaskLedgerReplica(), seed))).isZero();
   }
 
   @Test
   void reusedCountersLoseWritesAndContentHashesNeverDo() {
-    assertThat(lost(seed -> RestoreSchedule.loses(new DotKeeper(), seed))).isPositive();
-    assertThat(lost(seed -> RestoreSchedule.loses(new HashKeeper(), seed))).isZero();
+    assertThat(lost(seed -> RestoreSchedule.loses(new VersionVectorReplica(), seed))).isPositive();
+    assertThat(lost(seed -> RestoreSchedule.loses(new HashLedgerReplica(), seed))).isZero();
   }
 
   @Test
@@ -28,7 +28,7 @@ class CorrectnessTest {
         LongStream.range(0, SEEDS)
             .filter(
                 seed -> {
-                  LawKeeper keeper = new LawKeeper();
+                  TaskLedgerReplica keeper = new TaskLedgerReplica();
                   DoneSchedule.loses(keeper, seed);
                   return keeper.ended();
                 })

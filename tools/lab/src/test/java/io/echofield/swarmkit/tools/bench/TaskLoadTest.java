@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.security.Ed25519Verifier;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ class TaskLoadTest {
     List<String> lines = TaskLoad.json(ran.steps());
     assertThat(lines).hasSameSizeAs(entries);
     for (int i = 0; i < lines.size(); i++) {
-      Doc line = new Doc(JSON.std.mapFrom(lines.get(i)));
+      AnswerFields line = new AnswerFields(JSON.std.mapFrom(lines.get(i)));
       Entry entry = entries.get(i);
       assertThat(signers.get((int) line.number("writer")).author()).isEqualTo(entry.author());
       assertThat(line.doc("set").number("at")).isEqualTo(entry.hlc().bits() >>> 16);

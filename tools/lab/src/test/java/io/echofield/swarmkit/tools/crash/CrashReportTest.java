@@ -2,15 +2,15 @@ package io.echofield.swarmkit.tools.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.JsonText;
-import io.echofield.swarmkit.tools.show.Paint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CrashReportTest {
-  private static final Paint PLAIN = new Paint(false);
+  private static final Colours PLAIN = new Colours(false);
   private static final String REPLAY = "echofield crash-test power --count 10 --seed 7";
 
   @Test

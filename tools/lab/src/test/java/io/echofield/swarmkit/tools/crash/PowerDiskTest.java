@@ -116,7 +116,7 @@ class PowerDiskTest {
     for (int seed = 0; seed < STATES; seed++) {
       Path left = folder.resolve("left");
       FolderRemoval.remove(left);
-      disk.materialize(left, new Luck(seed));
+      disk.materialize(left, new UnsyncedDataLoss(seed));
       Path file = left.resolve(name);
       states.add(Files.exists(file) ? Files.readString(file) : "-");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -50,7 +50,7 @@ class AckedTasksIT {
       if (answer.isError()) {
         break;
       }
-      acknowledged.add(new Doc(answer.document()).text("id"));
+      acknowledged.add(new AnswerFields(answer.document()).text("id"));
       if (acknowledged.size() == killAt) {
         killed = CompletableFuture.supplyAsync(() -> node.process().destroyForcibly());
       }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.it.AlarmPost.Message;
 import io.echofield.swarmkit.tools.it.AlarmPost.Way;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class AlarmIncidents {
   private final List<AlarmIncident> incidents = new ArrayList<>();
 
   /** Null if only the first two incidents happen. */
-  private Cable ridge;
+  private TcpProxy ridge;
 
   AlarmIncidents(AlarmPost post, AlarmSwarm swarm) {
     this.post = post;

@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,8 +39,8 @@ final class AlarmPost implements AutoCloseable {
 
   private final Path mails;
   private final HttpServer ntfy;
-  private final Cable mailCable;
-  private final Cable phoneCable;
+  private final TcpProxy mailCable;
+  private final TcpProxy phoneCable;
   private final List<Message> onPhone = new CopyOnWriteArrayList<>();
   private volatile Consumer<Message> beforeAnswer = message -> {};
 
@@ -95,12 +95,12 @@ final class AlarmPost implements AutoCloseable {
     lab.start(command, port, lab.folder().resolve("smtp.log"));
     await("the mail server listens", Duration.ofSeconds(20))
         .until(() -> Files.readString(port).endsWith("\n"));
-    mailCable = Cable.to(Integer.parseInt(Files.readString(port).strip()));
+    mailCable = TcpProxy.to(Integer.parseInt(Files.readString(port).strip()));
     ntfy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     ntfy.setExecutor(Executors.newCachedThreadPool(AlarmPost::daemon));
     ntfy.createContext("/", this::show);
     ntfy.start();
-    phoneCable = Cable.to(ntfy.getAddress().getPort());
+    phoneCable = TcpProxy.to(ntfy.getAddress().getPort());
   }
 
   private static Thread daemon(Runnable body) {
@@ -138,11 +138,11 @@ final class AlarmPost implements AutoCloseable {
     beforeAnswer = action;
   }
 
-  Cable mailCable() {
+  TcpProxy mailCable() {
     return mailCable;
   }
 
-  Cable phoneCable() {
+  TcpProxy phoneCable() {
     return phoneCable;
   }
 

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.tools.demo.Cable;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ final class AlarmSwarm implements AutoCloseable {
   private final Lab lab;
   private final AlarmPost post;
   private final FieldBroker west;
-  private final Cable bridge;
+  private final TcpProxy bridge;
   private final FieldBroker east;
   private final Map<String, Integer> ports = new HashMap<>();
   private final Map<String, Lab.Node> nodes = new HashMap<>();
@@ -51,19 +51,19 @@ final class AlarmSwarm implements AutoCloseable {
     this.lab = lab;
     this.post = post;
     this.west = FieldBroker.mosquitto(lab.folder());
-    this.bridge = Cable.to(west.port());
+    this.bridge = TcpProxy.to(west.port());
     this.east = FieldBroker.bridged(lab.folder(), bridge.port());
     ports.put(HUT, east.port());
   }
 
   /** Starts a cable to the eastern broker for these nodes. */
-  Cable ridge(List<String> names) throws IOException {
-    Cable ridge = Cable.to(east.port());
+  TcpProxy ridge(List<String> names) throws IOException {
+    TcpProxy ridge = TcpProxy.to(east.port());
     names.forEach(name -> ports.put(name, ridge.port()));
     return ridge;
   }
 
-  Cable bridge() {
+  TcpProxy bridge() {
     return bridge;
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.LongOnly;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class BenchIT extends InLab {
             "json");
     assertThat(result.exit()).as(result.err()).isZero();
     assertThat(result.json().text("schema")).isEqualTo("echofield.bench/1");
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.doc("versions").text("SQLite")).startsWith("3.");
     assertThat(sides(benchmark, "1 writer"))
         .containsExactly("echofield", "raw append", "raw append preallocated", "SQLite FULL");
@@ -55,7 +55,7 @@ class BenchIT extends InLab {
         lab.run("bench", "ledger-open", "--entries", "1000", "--rounds", "1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
     assertThat(result.err()).isEmpty();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows").stream().map(row -> row.text("workload")).distinct())
         .containsExactly(
             "fill", "open after kill -9", "open after a stop", "compact", "open when compact");
@@ -68,7 +68,7 @@ class BenchIT extends InLab {
     Lab.Result result =
         lab.run("bench", "list-50k", "--tasks=200", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("node thread"))
         .hasSize(4)
@@ -84,7 +84,7 @@ class BenchIT extends InLab {
             "bench", "busy-node", "--tasks=700", "--seconds=1", "--rounds=1", "-q", "-o", "json");
 
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("workload").equals("idle"))
         .hasSize(7)
@@ -103,7 +103,7 @@ class BenchIT extends InLab {
   void aNewAgentKnowsAllOthersAndSerfIsMeasuredIfInstalled() throws Exception {
     Lab.Result result = lab.run("bench", "join", "--agents=2", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     boolean serf = benchmark.doc("not_measured").text("serf").isEmpty();
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("all members known"))
@@ -118,7 +118,7 @@ class BenchIT extends InLab {
     Lab.Result result =
         lab.run("bench", "outbox-replay", "--entries=50", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("connected to equal"))
         .isNotEmpty()
@@ -134,7 +134,7 @@ class BenchIT extends InLab {
   void trafficIsCountedOnTheWireOfEachClient() throws Exception {
     Lab.Result result = lab.runProgram(trafficOfTwo("--seconds=3"), TRAFFIC_SECONDS_MAX);
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(workloads(benchmark)).containsExactly("2 agents", "2 agents, metered link");
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("a reconnect"))
@@ -190,7 +190,7 @@ class BenchIT extends InLab {
   @LongOnly
   @Needs.NodeJs
   void mergeRateMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
-    Doc benchmark = withPeers("merge-rate", "--tasks", "60", "--rounds", "1");
+    AnswerFields benchmark = withPeers("merge-rate", "--tasks", "60", "--rounds", "1");
     assertThat(workloads(benchmark)).containsExactly("merge", "with signatures");
     peersAreMeasuredOrMissing(benchmark, "merged", "yjs", "automerge");
   }
@@ -199,7 +199,7 @@ class BenchIT extends InLab {
   @LongOnly
   @Needs.NodeJs
   void stateSizeMeasuresEchoFieldAndEveryAvailableBaseline() throws Exception {
-    Doc benchmark = withPeers("state-size", "--tasks", "60", "--rounds", "2");
+    AnswerFields benchmark = withPeers("state-size", "--tasks", "60", "--rounds", "2");
     assertThat(workloads(benchmark)).containsExactly("state", "state without signatures");
     peersAreMeasuredOrMissing(benchmark, "size", "automerge", "yjs");
     assertThat(benchmark.docs("rows"))
@@ -213,7 +213,7 @@ class BenchIT extends InLab {
         lab.run(
             "bench", "correctness", "--runs=100", "--tasks=6", "--rounds=1", "-q", "-o", "json");
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc benchmark = result.json().docs("benchmarks").get(0);
+    AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("side").equals("echofield"))
         .hasSize(3)
@@ -230,7 +230,7 @@ class BenchIT extends InLab {
    * With the user's own npm and a cache that outlives the test; a registry that does not answer at
    * once is none.
    */
-  private Doc withPeers(String... arguments) throws Exception {
+  private AnswerFields withPeers(String... arguments) throws Exception {
     String user = System.getenv().getOrDefault("HOME", "/");
     List<String> command = new ArrayList<>(List.of("env"));
     command.add("XDG_CACHE_HOME=" + lab.home().resolveSibling("bench-cache"));
@@ -248,14 +248,15 @@ class BenchIT extends InLab {
     return result.json().docs("benchmarks").get(0);
   }
 
-  private static List<String> workloads(Doc benchmark) {
+  private static List<String> workloads(AnswerFields benchmark) {
     return benchmark.docs("rows").stream().map(row -> row.text("workload")).distinct().toList();
   }
 
-  private static void peersAreMeasuredOrMissing(Doc benchmark, String metric, String... peers) {
+  private static void peersAreMeasuredOrMissing(
+      AnswerFields benchmark, String metric, String... peers) {
     for (String peer : peers) {
       String missing = benchmark.doc("not_measured").text(peer);
-      List<Doc> measured =
+      List<AnswerFields> measured =
           benchmark.docs("rows").stream()
               .filter(row -> row.text("side").equals(peer) && row.text("metric").equals(metric))
               .toList();
@@ -280,7 +281,7 @@ class BenchIT extends InLab {
     assertThat(names(lab.home().resolve("lib/broker"))).noneMatch(name -> name.contains("sqlite"));
   }
 
-  private static List<String> sides(Doc benchmark, String workload) {
+  private static List<String> sides(AnswerFields benchmark, String workload) {
     return benchmark.docs("rows").stream()
         .filter(row -> row.text("workload").equals(workload))
         .filter(row -> row.text("metric").equals("acknowledged"))

@@ -14,8 +14,8 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.demo.Cable;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +115,7 @@ class BrokerTableIT {
     broker.start();
     Path folder = Files.createTempDirectory(lab.folder(), "agents");
     try (broker;
-        Cable cable = Cable.to(broker.port());
+        TcpProxy cable = TcpProxy.to(broker.port());
         Agent a = agent(folder, "a", broker.link(cable.port()));
         Agent b = agent(folder, "b", broker.link(cable.port()))) {
       Pair pair = new Pair(broker.name(), a, b);
@@ -152,7 +152,7 @@ class BrokerTableIT {
   }
 
   /** Ends a broker, adds tasks without it, and starts it again. */
-  private static void replace(ServedBroker broker, Cable cable, Event end, Pair pair)
+  private static void replace(ServedBroker broker, TcpProxy cable, Event end, Pair pair)
       throws IOException, InterruptedException {
     end.happen();
     cable.cut();
@@ -240,24 +240,24 @@ class BrokerTableIT {
     int twice() {
       int twice = 0;
       for (Agent agent : agents) {
-        List<Doc> tasks = tasks(agent);
+        List<AnswerFields> tasks = tasks(agent);
         twice += tasks.size() - (int) tasks.stream().map(t -> t.text("id")).distinct().count();
         twice += (int) tasks.stream().filter(task -> task.number("attempts") > 1).count();
       }
       return twice;
     }
 
-    private static List<Doc> tasks(Agent agent) {
+    private static List<AnswerFields> tasks(Agent agent) {
       return ask(agent, "task.list", Map.of()).docs("tasks");
     }
   }
 
-  private static Doc ask(Agent agent, String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.api().call(verb, arguments);
+  private static AnswerFields ask(Agent agent, String command, Map<String, Object> arguments) {
+    ApiAnswer answer = agent.api().call(command, arguments);
     if (answer.isError()) {
-      throw new AssertionError(verb + ": " + answer.document());
+      throw new AssertionError(command + ": " + answer.document());
     }
-    return new Doc(answer.document());
+    return new AnswerFields(answer.document());
   }
 
   private static Agent agent(Path folder, String name, String link) throws AgentException {

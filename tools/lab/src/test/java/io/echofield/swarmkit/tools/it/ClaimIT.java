@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -51,7 +51,7 @@ class ClaimIT {
           .until(() -> tasks.stream().allMatch(id -> show(a, id).text("status").equals("done")));
       await("equal ledgers", Lab.START_MAX)
           .until(() -> nodes.stream().map(Lab.Node::ledger).distinct().count() == 1);
-      List<Doc> done = tasks.stream().map(id -> show(a, id)).toList();
+      List<AnswerFields> done = tasks.stream().map(id -> show(a, id)).toList();
       assertThat(done).as("each ran once").allMatch(task -> task.number("attempts") == 1);
       assertThat(a.ask("status", Map.of()).number("double_runs")).isZero();
 
@@ -65,7 +65,7 @@ class ClaimIT {
     }
   }
 
-  private static boolean again(Doc task) {
+  private static boolean again(AnswerFields task) {
     return task.number("gen") == 1 && task.text("status").equals("done");
   }
 
@@ -81,7 +81,7 @@ class ClaimIT {
         .allMatch(name -> List.of("ok", "degraded").contains(node.sees(name)));
   }
 
-  private static Doc show(Lab.Node node, String id) {
+  private static AnswerFields show(Lab.Node node, String id) {
     return node.ask("task.show", Map.of("id", id)).doc("task");
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +100,7 @@ class ConfigCheckIT extends InLab {
         .contains("Not known now: the check ghost failed: cannot look: no service ghost here")
         .containsPattern("By the readings of van, \\d+ s ago\\.")
         .doesNotContain("before");
-    Doc json = lab.run("config", "check", file.toString(), "-o", "json").json();
+    AnswerFields json = lab.run("config", "check", file.toString(), "-o", "json").json();
     assertThat(json.text("readings_of")).isEqualTo("van");
     assertThat(json.docs("rules"))
         .extracting(rule -> rule.text("holds"))

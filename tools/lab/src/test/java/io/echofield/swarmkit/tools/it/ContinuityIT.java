@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class ContinuityIT extends InLab {
     Lab.Node restored = agent(data, NAME);
     Lab.Result status = lab.run("status", "-n", NAME, "-o", "json");
     // Not its exit code, which also depends on the disk and RAM of this machine.
-    Doc continuity = status.json().doc("continuity");
+    AnswerFields continuity = status.json().doc("continuity");
     assertThat(continuity.text("state")).isEqualTo("restored");
     assertThat(continuity.text("since")).isNotEmpty();
     assertThat(problems(status.json())).contains("folder-restored");
@@ -93,7 +93,7 @@ class ContinuityIT extends InLab {
     return lab.agentIn(data, name, "--link", link, "--sync-interval", "1s");
   }
 
-  private static Doc continuity(Lab.Node node) {
+  private static AnswerFields continuity(Lab.Node node) {
     return node.ask("status", Map.of()).doc("continuity");
   }
 
@@ -101,7 +101,7 @@ class ContinuityIT extends InLab {
     return node.ask("status", Map.of()).number("uptime_s");
   }
 
-  private static List<String> problems(Doc status) {
+  private static List<String> problems(AnswerFields status) {
     return status.docs("problems").stream().map(p -> p.text("code")).toList();
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,7 @@ class CrashTestIT extends InLab {
 
   @Test
   void killedProcessesLoseNothing() throws Exception {
-    Doc kill = run("kill", KILLS);
+    AnswerFields kill = run("kill", KILLS);
 
     assertThat(kill.number("count")).isEqualTo(KILLS);
     assertThat(kill.doc("found").number("killed after opening began")).isPositive();
@@ -36,7 +36,7 @@ class CrashTestIT extends InLab {
   @Test
   @Needs.Tools
   void processesKilledInSystemCallsLoseNothing() throws Exception {
-    Doc syscall = run("syscall", SYSCALLS);
+    AnswerFields syscall = run("syscall", SYSCALLS);
 
     assertThat(syscall.number("opens")).isEqualTo(SYSCALLS);
     for (String call : List.of("fdatasync", "fsync", "rename", "unlink", "write", "ftruncate")) {
@@ -46,7 +46,7 @@ class CrashTestIT extends InLab {
 
   @Test
   void powerLossLosesNothing() throws Exception {
-    Doc power = run("power", POWER_LOSSES);
+    AnswerFields power = run("power", POWER_LOSSES);
 
     assertThat(power.number("count")).isEqualTo(POWER_LOSSES);
     assertThat(power.doc("found").number("folders opened")).isEqualTo(3L * POWER_LOSSES);
@@ -57,7 +57,7 @@ class CrashTestIT extends InLab {
   @Needs.Root
   @Needs.Tools
   void fullDisksLoseNothing() throws Exception {
-    Doc full = passed("full", Lab.asRoot(command("full", 1))).doc("found");
+    AnswerFields full = passed("full", Lab.asRoot(command("full", 1))).doc("found");
 
     for (String scene :
         List.of(
@@ -72,7 +72,7 @@ class CrashTestIT extends InLab {
 
   @Test
   void everyOperationOfTheDiskMayFail() throws Exception {
-    Doc io = run("io", 1).doc("found");
+    AnswerFields io = run("io", 1).doc("found");
 
     assertThat(io.number("operations")).isGreaterThan(100);
     assertThat(io.number("eio once")).isEqualTo(io.number("operations"));
@@ -83,16 +83,16 @@ class CrashTestIT extends InLab {
 
   @Test
   void bitRotIsRepairedOrReported() throws Exception {
-    Doc flip = run("flip", FLIPS).doc("found");
+    AnswerFields flip = run("flip", FLIPS).doc("found");
     assertThat(flip.number("mended") + flip.number("no effect")).isEqualTo(FLIPS);
     assertThat(flip.number("mended")).isGreaterThan(FLIPS / 2);
 
-    Doc rot = run("rot", DAMAGES).doc("found");
+    AnswerFields rot = run("rot", DAMAGES).doc("found");
     assertThat(rot.number("put aside, the rest salvaged and the loss told")).isPositive();
     assertThat(rot.number("made again from other files")).isPositive();
   }
 
-  private Doc run(String experiment, int count) throws Exception {
+  private AnswerFields run(String experiment, int count) throws Exception {
     return passed(experiment, command(experiment, count));
   }
 
@@ -103,13 +103,13 @@ class CrashTestIT extends InLab {
   }
 
   /** Runs an experiment and returns its report. It must pass and leave nothing behind. */
-  private Doc passed(String experiment, List<String> command) throws Exception {
+  private AnswerFields passed(String experiment, List<String> command) throws Exception {
     System.out.println(String.join(" ", command)); // the seed, for a failure
 
     Lab.Result result = lab.runProgram(command);
 
     assertThat(result.exit()).as(result.err() + result.out()).isZero();
-    Doc report = result.json();
+    AnswerFields report = result.json();
     assertThat(report.text("schema")).isEqualTo("echofield.crash-test/1");
     assertThat(report.flag("passed")).isTrue();
     assertThat(report.docs("experiments"))

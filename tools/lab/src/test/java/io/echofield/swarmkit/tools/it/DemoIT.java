@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class DemoIT extends InLab {
             "-o",
             "json");
     assertThat(result.exit()).as(result.err()).isZero();
-    Doc demo = result.json();
+    AnswerFields demo = result.json();
     assertThat(demo.text("schema")).isEqualTo("echofield.demo/1");
     assertThat(demo.flag("converged")).isTrue();
     assertThat(demo.docs("nodes")).hasSize(3);

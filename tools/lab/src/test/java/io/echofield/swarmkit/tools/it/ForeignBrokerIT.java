@@ -16,7 +16,7 @@ class ForeignBrokerIT {
   @Test
   void twoAgentsMeetThroughMosquitto(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
-      int port = new Mosquitto(lab, "mosquitto").port();
+      int port = new LabMosquitto(lab, "mosquitto").port();
       String[] flags = {
         "--link",
         "mqtt://127.0.0.1:" + port,

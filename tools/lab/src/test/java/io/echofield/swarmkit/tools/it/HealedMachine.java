@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -251,7 +251,7 @@ final class HealedMachine implements AutoCloseable {
           .anyMatch(link -> link.text("name").equals(name));
     }
 
-    List<Doc> tasks(String action) {
+    List<AnswerFields> tasks(String action) {
       return node.ask("task.list", Map.of()).docs("tasks").stream()
           .filter(task -> task.text("action").equals(action))
           .toList();
@@ -259,18 +259,18 @@ final class HealedMachine implements AutoCloseable {
 
     /** All that is known of the only task of an action. */
     String story(String action) {
-      List<Doc> tasks = tasks(action);
+      List<AnswerFields> tasks = tasks(action);
       assertThat(tasks).as("%s on %s", action, node.name()).hasSize(1);
       return story(tasks.get(0));
     }
 
-    String story(Doc task) {
+    String story(AnswerFields task) {
       Map<String, Object> id = Map.of("id", task.text("id"));
       return node.ask("why.task", id).fields() + "\n" + node.ask("task.history", id).fields();
     }
 
     boolean is(String action, String status) {
-      List<Doc> tasks = tasks(action);
+      List<AnswerFields> tasks = tasks(action);
       return !tasks.isEmpty() && tasks.get(0).text("status").equals(status);
     }
 

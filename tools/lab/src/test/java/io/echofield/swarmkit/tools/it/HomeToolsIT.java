@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,16 +98,16 @@ class HomeToolsIT extends InLab {
     assertThat(events(out))
         .extracting(event -> event.text("id") + " " + event.text("status"))
         .containsExactly(id + " open", id + " running", id + " done");
-    Doc last = events(out).get(2);
+    AnswerFields last = events(out).get(2);
     assertThat(last.text("action")).isEqualTo("notify");
     assertThat(last.text("by")).isEqualTo("base");
   }
 
-  private static List<Doc> events(Path file) throws IOException {
-    List<Doc> events = new ArrayList<>();
+  private static List<AnswerFields> events(Path file) throws IOException {
+    List<AnswerFields> events = new ArrayList<>();
     for (String line : Files.readString(file).lines().toList()) {
       if (line.startsWith("{") && line.endsWith("}")) {
-        events.add(new Doc(JSON.std.mapFrom(line)));
+        events.add(new AnswerFields(JSON.std.mapFrom(line)));
       }
     }
     return events;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class HttpLinksIT {
   }
 
   private static List<String> history(Lab.Node node, String id) {
-    List<Doc> entries = node.ask("task.history", Map.of("id", id)).docs("entries");
+    List<AnswerFields> entries = node.ask("task.history", Map.of("id", id)).docs("entries");
     return entries.stream().map(entry -> entry.text("kind") + " " + entry.text("entry")).toList();
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class JoinAndRepairIT extends InLab {
         .untilAsserted(
             () ->
                 assertThat(barn.ask("task.list", Map.of()).docs("tasks"))
-                    .extracting((Doc task) -> task.text("status"))
+                    .extracting((AnswerFields task) -> task.text("status"))
                     .containsExactly("done"));
     assertThat(pump).exists();
   }

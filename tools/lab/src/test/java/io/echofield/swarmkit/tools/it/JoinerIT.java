@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ class JoinerIT {
           lab.run("bench", "joiner-100k", "--tasks=" + TASKS, "--rounds=1", "-q", "-o", "json");
       // It ends with 1 unless ledger hash, heads and number of entries are equal on both nodes.
       assertThat(result.exit()).as(result.err()).isZero();
-      Doc benchmark = result.json().docs("benchmarks").get(0);
+      AnswerFields benchmark = result.json().docs("benchmarks").get(0);
       assertThat(medians(benchmark, "tasks"))
           .isEqualTo(
               Map.of(
@@ -44,7 +44,7 @@ class JoinerIT {
   }
 
   /** By side. */
-  private static Map<String, Double> medians(Doc benchmark, String metric) {
+  private static Map<String, Double> medians(AnswerFields benchmark, String metric) {
     return benchmark.docs("rows").stream()
         .filter(row -> row.text("metric").equals(metric))
         .collect(Collectors.toMap(row -> row.text("side"), row -> row.real("median")));

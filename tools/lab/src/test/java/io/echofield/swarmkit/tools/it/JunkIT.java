@@ -41,7 +41,7 @@ class JunkIT extends InLab {
 
   @Test
   void anAgentAnswersAndSyncsWhileJunkArrives() throws Exception {
-    int port = new Mosquitto(lab, "mosquitto").port();
+    int port = new LabMosquitto(lab, "mosquitto").port();
     String[] flags = {"--link", "mqtt://127.0.0.1:" + port, "--sync-interval", "1"};
     Lab.Node a = lab.agent("a", flags);
     Lab.Node b = lab.agent("b", flags);

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.testing.Waits;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -47,9 +47,9 @@ final class Lab implements AutoCloseable {
 
   /** What a command left: its exit code and both streams. */
   record Result(int exit, String out, String err) {
-    Doc json() {
+    AnswerFields json() {
       try {
-        return new Doc(JSON.std.mapFrom(out));
+        return new AnswerFields(JSON.std.mapFrom(out));
       } catch (IOException e) {
         throw new AssertionError("no JSON on stdout: " + this, e);
       }
@@ -249,12 +249,12 @@ final class Lab implements AutoCloseable {
 
   /** A running agent of the lab. */
   record Node(String name, Process process, AgentCalls calls, Path log) {
-    Doc ask(String verb, Map<String, Object> arguments) {
+    AnswerFields ask(String verb, Map<String, Object> arguments) {
       ApiAnswer answer = calls.call(verb, arguments);
       if (answer.isError()) {
         throw new AssertionError(name + " " + verb + ": " + answer.document());
       }
-      return new Doc(answer.document());
+      return new AnswerFields(answer.document());
     }
 
     String addNotify(String text) {

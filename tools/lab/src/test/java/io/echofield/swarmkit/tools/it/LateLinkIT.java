@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ class LateLinkIT {
               "1");
       await("its health cycle runs", Lab.START_MAX)
           .until(() -> lonely.ask("status", Map.of()).has("score"));
-      Doc link = lonely.ask("link.list", Map.of()).docs("links").get(0);
+      AnswerFields link = lonely.ask("link.list", Map.of()).docs("links").get(0);
       assertThat(link.text("state")).isNotEqualTo("up");
       assertThat(link.text("reason")).isNotEmpty();
       String id = lonely.addNotify("said while alone");

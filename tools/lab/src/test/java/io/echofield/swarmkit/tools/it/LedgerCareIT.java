@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -127,7 +127,7 @@ class LedgerCareIT extends InLab {
     assertThat(verified.out()).contains("found a flipped bit", "at byte 200");
     Lab.Node again = lab.agent(NAME);
     assertThat(again.taskIds()).contains(task);
-    Doc status = lab.run("status", "-n", NAME, "-o", "json").json();
+    AnswerFields status = lab.run("status", "-n", NAME, "-o", "json").json();
     assertThat(status.docs("problems").toString()).contains("corrected a flipped bit");
   }
 

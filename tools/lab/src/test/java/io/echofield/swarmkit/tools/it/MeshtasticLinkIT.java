@@ -18,7 +18,7 @@ import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,7 +167,7 @@ class MeshtasticLinkIT {
       radios.add("ear-" + firmware, Map.of("announces", false));
       end.says("UP");
       assertThat(end.link.offer(new Outgoing(Channel.BEACON, 0, FRAME.slice(0, 56)))).isTrue();
-      Doc heard =
+      AnswerFields heard =
           patiently()
               .until(() -> show("ear-" + firmware).docs("heard"), all -> !all.isEmpty())
               .get(0);
@@ -206,7 +206,7 @@ class MeshtasticLinkIT {
             channel(1, "farm", "22".repeat(32)),
             Map.of("index", 2, "name", "off", "psk", "33".repeat(16), "role", "DISABLED"));
     radios.add("a", Map.of("channels", channels));
-    Doc before = show("a");
+    AnswerFields before = show("a");
     End end = new End(new RadioAddress.Device(folder.resolve("a")), Optional.empty());
     end.says("UP");
     assertThat(state(end).removal())
@@ -216,7 +216,7 @@ class MeshtasticLinkIT {
     key = Bytes.ofHex("44".repeat(32));
     patiently().until(() -> end.link.radio().filter(now -> !now.air().equals(air)).isPresent());
 
-    Doc after = show("a");
+    AnswerFields after = show("a");
     assertThat(after.doc("settings")).isEqualTo(before.doc("settings"));
     assertThat(after.docs("channels"))
         .filteredOn(each -> !before.docs("channels").contains(each))
@@ -361,17 +361,17 @@ class MeshtasticLinkIT {
   }
 
   private End byUsb(String radio, Map<String, Object> settings) {
-    Doc added = new Doc(radios.add(radio, settings));
+    AnswerFields added = new AnswerFields(radios.add(radio, settings));
     return new End(new RadioAddress.Device(Path.of(added.text("device"))), Optional.empty());
   }
 
   private End byTcp(String radio, Map<String, Object> settings, Optional<String> channel) {
-    Doc added = new Doc(radios.add(radio, settings));
+    AnswerFields added = new AnswerFields(radios.add(radio, settings));
     return new End(new RadioAddress.Network("127.0.0.1", (int) added.number("port")), channel);
   }
 
-  private Doc show(String radio) {
-    return new Doc(radios.show(radio));
+  private AnswerFields show(String radio) {
+    return new AnswerFields(radios.show(radio));
   }
 
   private static RadioState state(End end) {

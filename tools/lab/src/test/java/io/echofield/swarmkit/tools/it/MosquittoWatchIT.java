@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,9 +155,9 @@ class MosquittoWatchIT {
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
   }
 
-  private static Doc last(Path file) throws IOException {
+  private static AnswerFields last(Path file) throws IOException {
     List<String> lines = lines(file);
     Map<String, Object> fields = JSON.std.mapFrom(lines.get(lines.size() - 1));
-    return new Doc(fields);
+    return new AnswerFields(fields);
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,7 +44,7 @@ class OfficeNetworkIT {
     hook.start();
     try (Lab lab = new Lab(folder);
         ForwardProxy outside = new ForwardProxy()) {
-      Mosquitto broker = new Mosquitto(lab, "mosquitto");
+      LabMosquitto broker = new LabMosquitto(lab, "mosquitto");
       int door = FreePort.find();
       Lab.Node hub =
           lab.agent(
@@ -110,7 +110,7 @@ class OfficeNetworkIT {
     }
   }
 
-  private static List<Doc> links(Lab.Node node) {
+  private static List<AnswerFields> links(Lab.Node node) {
     return node.ask("link.list", Map.of()).docs("links");
   }
 

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ class OtherDigitsIT extends InLab {
     Lab.Result list = lab.run("task", "list", "--data-dir", data(starts).toString(), "-o", "json");
     assertThat(list.exit()).as("%s", list).isZero();
     Map<String, Integer> tasks = new TreeMap<>();
-    for (Doc task : list.json().docs("tasks")) {
+    for (AnswerFields task : list.json().docs("tasks")) {
       tasks.merge(task.doc("parameters").text("text"), 1, Integer::sum);
     }
     return tasks;

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,10 +53,10 @@ final class PageFleet implements AutoCloseable {
 
   /** Returns the base when it knows all machines and their troubles. */
   Lab.Node start() throws Exception {
-    Mosquitto ridge = new Mosquitto(lab, "ridge");
+    LabMosquitto ridge = new LabMosquitto(lab, "ridge");
     Map<String, String> links =
         Map.of(
-            "mast", broker("mast", new Mosquitto(lab, "mast")),
+            "mast", broker("mast", new LabMosquitto(lab, "mast")),
             "ridge", broker("ridge", ridge),
             "drop", "{name: drop, files: drop}");
     String all = String.join(", ", links.get("mast"), links.get("ridge"), links.get("drop"));
@@ -92,7 +92,7 @@ final class PageFleet implements AutoCloseable {
     return i < FIRST.size() ? FIRST.get(i) : FURTHER.get(i % FURTHER.size()) + i;
   }
 
-  private static String broker(String name, Mosquitto broker) {
+  private static String broker(String name, LabMosquitto broker) {
     return Texts.format("{name: %s, mqtt: \"mqtt://127.0.0.1:%d\"}", name, broker.port());
   }
 
@@ -153,7 +153,7 @@ final class PageFleet implements AutoCloseable {
   }
 
   private boolean hasTriedRepair() {
-    List<Doc> tasks = base.ask("task.list", Map.of("node", FAULTY)).docs("tasks");
+    List<AnswerFields> tasks = base.ask("task.list", Map.of("node", FAULTY)).docs("tasks");
     return tasks.stream()
         .anyMatch(task -> task.text("creator").equals(FAULTY) && task.number("attempts") > 0);
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -162,7 +162,7 @@ class PageFleetIT {
     base.ask("ack", Map.of("node", "ws-03", "undo", true));
   }
 
-  private static String facts(Doc problem) {
+  private static String facts(AnswerFields problem) {
     return problem.text("code")
         + " "
         + problem.text("who")
@@ -170,7 +170,7 @@ class PageFleetIT {
         + String.join(" ", problem.texts("nodes"));
   }
 
-  private List<Doc> problems() {
+  private List<AnswerFields> problems() {
     return base.ask("overview", Map.of()).docs("problems");
   }
 
@@ -184,7 +184,7 @@ class PageFleetIT {
     browser.show(FAULTY);
     eventually(
         () -> {
-          List<Doc> own =
+          List<AnswerFields> own =
               problems().stream().filter(p -> p.texts("nodes").contains(PageFleet.FAULTY)).toList();
           assertThat(browser.texts("h1")).containsExactly(own.get(0).text("what"));
           assertThat(browser.count(".faults > li")).isEqualTo(own.size());

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.testing.LongOnly;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +73,8 @@ class PageIT {
       await("all are heard", Lab.START_MAX)
           .until(() -> filled.ask("overview", Map.of()).docs("nodes").size() == MACHINES);
       filled.add(tasks());
-      Doc task = filled.ask("task.add", Map.of("action", "notify", "on", others.get(0).name()));
+      AnswerFields task =
+          filled.ask("task.add", Map.of("action", "notify", "on", others.get(0).name()));
       String reason = "no room in " + LONG_WORD;
       filled.ask("task.cancel", Map.of("id", task.text("id"), "reason", reason));
     }
@@ -150,7 +151,7 @@ class PageIT {
 
   /** All machines are heard, and have the same tasks. */
   private boolean isEven() {
-    List<Doc> nodes = base.ask("overview", Map.of()).docs("nodes");
+    List<AnswerFields> nodes = base.ask("overview", Map.of()).docs("nodes");
     return nodes.size() == MACHINES
         && nodes.stream().map(node -> node.text("ledger")).distinct().count() == 1;
   }

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.it.PageMachines.Machine;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class PagePictures {
           .until(
               () -> {
                 tell(folder, LINKS);
-                List<Doc> there =
+                List<AnswerFields> there =
                     nodes(base).stream().filter(n -> !n.text("state").equals("silent")).toList();
                 return there.size() == MACHINES - 1
                     && there.stream().map(n -> n.text("ledger")).distinct().count() == 1;
@@ -116,7 +116,7 @@ class PagePictures {
     return lab.agent("base", "--config", config.toString());
   }
 
-  private static List<Doc> nodes(Lab.Node node) {
+  private static List<AnswerFields> nodes(Lab.Node node) {
     return node.ask("overview", Map.of()).docs("nodes");
   }
 

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,19 +50,19 @@ final class PageTasks implements AutoCloseable {
     agent = Agent.start(loaded.settings(), RunningAgents.of(here), Optional.empty());
   }
 
-  Doc ask(String verb, Map<String, Object> arguments) {
-    ApiAnswer answer = agent.api().call(verb, arguments);
+  AnswerFields ask(String command, Map<String, Object> arguments) {
+    ApiAnswer answer = agent.api().call(command, arguments);
     assertThat(answer.exit()).as("%s", answer).isEqualTo(Exit.OK);
-    return new Doc(answer.document());
+    return new AnswerFields(answer.document());
   }
 
   /** Adds tasks by the arguments of {@code task.add}. */
   void add(List<Map<String, Object>> tasks) throws Exception {
     ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     try {
-      List<Callable<Doc>> calls = new ArrayList<>();
+      List<Callable<AnswerFields>> calls = new ArrayList<>();
       tasks.forEach(task -> calls.add(() -> ask("task.add", task)));
-      for (Future<Doc> call : callers.invokeAll(calls)) {
+      for (Future<AnswerFields> call : callers.invokeAll(calls)) {
         call.get();
       }
     } finally {

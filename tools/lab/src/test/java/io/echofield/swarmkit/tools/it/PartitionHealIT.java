@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ class PartitionHealIT {
           lab.run("bench", "partition-heal", "--tasks=" + TASKS, "--rounds=1", "-q", "-o", "json");
       // It ends with 1 unless ledger hash, heads and number of entries are equal on both sides.
       assertThat(result.exit()).as(result.err()).isZero();
-      Doc benchmark = result.json().docs("benchmarks").get(0);
+      AnswerFields benchmark = result.json().docs("benchmarks").get(0);
       assertThat(median(benchmark, "tasks")).isEqualTo(2.0 * TASKS);
       assertThat(median(benchmark, "entries")).isGreaterThanOrEqualTo(2.0 * TASKS);
       assertThat(lab.leftovers()).isEmpty();
@@ -28,7 +28,7 @@ class PartitionHealIT {
     }
   }
 
-  private static double median(Doc benchmark, String metric) {
+  private static double median(AnswerFields benchmark, String metric) {
     return benchmark.docs("rows").stream()
         .filter(row -> row.text("metric").equals(metric))
         .findFirst()

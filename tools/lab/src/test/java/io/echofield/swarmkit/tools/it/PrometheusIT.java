@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -141,13 +141,13 @@ class PrometheusIT extends InLab {
         .toList();
   }
 
-  private List<Doc> rules() throws Exception {
+  private List<AnswerFields> rules() throws Exception {
     return data("rules").docs("groups").get(0).docs("rules");
   }
 
-  private Doc data(String path) throws Exception {
+  private AnswerFields data(String path) throws Exception {
     String answer = get("http://127.0.0.1:" + port + "/api/v1/" + path);
-    return new Doc(JSON.std.mapFrom(answer)).doc("data");
+    return new AnswerFields(JSON.std.mapFrom(answer)).doc("data");
   }
 
   private String get(String address) throws IOException, InterruptedException {

@@ -57,9 +57,9 @@ class RadioIT extends InLab {
   @Test
   @Shows({"R-3", "K-15"})
   void tasksArriveAfterAPartitionAndAGatewayShowsTheNodesBeyond() throws Exception {
-    List<Mosquitto> brokers = new ArrayList<>();
+    List<LabMosquitto> brokers = new ArrayList<>();
     for (String name : List.of("local-1", "local-2", "local-3")) {
-      brokers.add(new Mosquitto(lab, name));
+      brokers.add(new LabMosquitto(lab, name));
     }
     Path channel = folder.resolve("channel.txt");
     Process modems = modems(brokers, channel);
@@ -118,11 +118,11 @@ class RadioIT extends InLab {
         sent.stream().mapToInt(Sent::bytes).sum());
   }
 
-  private static String radio(Mosquitto local) {
+  private static String radio(LabMosquitto local) {
     return "mqtt://127.0.0.1:" + local.port() + "?profile=radio&rate=" + SPEED * BITS_PER_SECOND;
   }
 
-  private Process modems(List<Mosquitto> brokers, Path channel) throws IOException {
+  private Process modems(List<LabMosquitto> brokers, Path channel) throws IOException {
     Path program = folder.resolve("modems.py");
     try (InputStream script = RadioIT.class.getResourceAsStream("/radio/modems.py")) {
       Files.copy(script, program, StandardCopyOption.REPLACE_EXISTING);

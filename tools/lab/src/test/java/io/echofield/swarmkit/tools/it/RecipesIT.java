@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ class RecipesIT extends InLab {
     List<Recipe> recipes = recipes();
     Lab.Result result = breakMachine(recipes);
     assertThat(result.exit()).as(result.toString()).isZero();
-    Doc found = result.json();
+    AnswerFields found = result.json();
     List<List<String>> rounds =
         ((List<?>) found.fields().get("rounds")).stream().map(RecipesIT::texts).toList();
     List<String> repaired = texts(found.fields().get("repaired"));

@@ -11,8 +11,8 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.demo.Cable;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -71,7 +71,7 @@ class SameAnswersIT extends InLab {
 
   private final PageMachines machines = new PageMachines("swarm", "base");
   private Lab.Node base;
-  private Mosquitto home;
+  private LabMosquitto home;
   private PageBrowser browser;
   private int port;
 
@@ -82,9 +82,9 @@ class SameAnswersIT extends InLab {
 
   @Test
   void everyOutletListsTheSameProblems() throws Exception {
-    home = new Mosquitto(lab, "home");
+    home = new LabMosquitto(lab, "home");
     port = FreePort.find();
-    try (Cable ridge = Cable.to(new Mosquitto(lab, "ridge").port());
+    try (TcpProxy ridge = TcpProxy.to(new LabMosquitto(lab, "ridge").port());
         PageBrowser opened = new PageBrowser(folder)) {
       browser = opened;
       String config = configuration(ridge.port());
@@ -100,7 +100,7 @@ class SameAnswersIT extends InLab {
 
       Lab.Result acked = lab.run("ack", "rover", "--until", "3d", "--reason", "mast is ordered");
       assertThat(acked.exit()).as("%s", acked).isZero();
-      Doc known = cutOff();
+      AnswerFields known = cutOff();
       assertThat(known.text("who")).isEqualTo("nobody");
       assertThat(lab.run("ack", "battery-low", "temp_c").err()).contains("it has battery_pct");
       allAgree();
@@ -148,7 +148,7 @@ class SameAnswersIT extends InLab {
     return Files.writeString(folder.resolve("base.yaml"), text).toString();
   }
 
-  private void makeTrouble(Cable ridge) throws Exception {
+  private void makeTrouble(TcpProxy ridge) throws Exception {
     Path drop = folder.resolve("drop");
     Lab.Node rover =
         lab.agent("rover", "--link", "mqtt://127.0.0.1:" + ridge.port(), "--sync-interval", "1");
@@ -163,15 +163,15 @@ class SameAnswersIT extends InLab {
   }
 
   /** Also lets the machines in the folder report again. */
-  private List<Doc> problems() throws IOException {
+  private List<AnswerFields> problems() throws IOException {
     for (PageMachines.Machine machine : UNWELL) {
       machines.tell(folder.resolve("drop"), machine);
     }
     return base.ask("overview", Map.of()).docs("problems");
   }
 
-  private Doc cutOff() throws IOException {
-    List<Doc> all = problems();
+  private AnswerFields cutOff() throws IOException {
+    List<AnswerFields> all = problems();
     assertThat(all).extracting(row -> row.text("code")).contains("cut-off");
     return all.stream().filter(row -> row.text("code").equals("cut-off")).findFirst().orElseThrow();
   }
@@ -198,7 +198,7 @@ class SameAnswersIT extends InLab {
     steadily(
         all -> {
           List<String> parts = new ArrayList<>();
-          for (Doc row : all) {
+          for (AnswerFields row : all) {
             String title =
                 row.has("known") ? "Known" : row.flag("by_itself") ? "Recovers" : "Needs";
             if (!parts.contains(title)) {
@@ -211,7 +211,7 @@ class SameAnswersIT extends InLab {
   }
 
   private interface Comparison {
-    void with(List<Doc> problems) throws Exception;
+    void with(List<AnswerFields> problems) throws Exception;
   }
 
   /** A problem that needs nobody may begin or end between two answers. */
@@ -228,7 +228,7 @@ class SameAnswersIT extends InLab {
   }
 
   /** Returns code, machine and who must act, for each machine of each problem. */
-  private static List<String> lines(List<Doc> problems) {
+  private static List<String> lines(List<AnswerFields> problems) {
     return problems.stream()
         .flatMap(
             row ->
@@ -263,6 +263,8 @@ class SameAnswersIT extends InLab {
                 List.of(
                     "mosquitto_sub", "-p", "" + home.port(), "-t", topic, "-C", "1", "-W", "30"))
             .out();
-    return state.isEmpty() ? List.of() : lines(new Doc(JSON.std.mapFrom(state)).docs("problems"));
+    return state.isEmpty()
+        ? List.of()
+        : lines(new AnswerFields(JSON.std.mapFrom(state)).docs("problems"));
   }
 }

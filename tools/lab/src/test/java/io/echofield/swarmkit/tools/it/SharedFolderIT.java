@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class SharedFolderIT extends InLab {
     command.addAll(List.of("-o", "json"));
     Lab.Result result = lab.runProgram(command);
     assertThat(result.exit()).as(result.toString()).isZero();
-    List<Doc> links = result.json().docs("links");
+    List<AnswerFields> links = result.json().docs("links");
     assertThat(links)
         .as(result.toString())
         .hasSize(shared.size())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class SimIT extends InLab {
   @Test
   @Campaign
   void everyInvariantHoldsInEveryScenario() throws Exception {
-    Doc campaign = campaign("--random", SCHEDULES);
+    AnswerFields campaign = campaign("--random", SCHEDULES);
 
     assertThat(campaign.number("statements")).isGreaterThan(SCHEDULES * 600L);
   }
@@ -35,13 +35,13 @@ class SimIT extends InLab {
   }
 
   /** Runs schedules that must all pass. The output names the seed of each that fails. */
-  private Doc campaign(String what, int schedules) throws Exception {
+  private AnswerFields campaign(String what, int schedules) throws Exception {
     String seeds = Sizes.firstSeed() + ".." + (Sizes.firstSeed() + schedules - 1);
     Lab.Result result =
         lab.runLong(CAMPAIGN_SECONDS_MAX, "sim", "run", what, "--seeds", seeds, "-o", "json");
 
     assertThat(result.exit()).as("seeds %s: %s%s", seeds, result.out(), result.err()).isZero();
-    Doc campaign = result.json();
+    AnswerFields campaign = result.json();
     assertThat(campaign.number("schedules")).isEqualTo(schedules);
     assertThat(campaign.number("failed")).isZero();
     assertThat(campaign.docs("failures")).isEmpty();

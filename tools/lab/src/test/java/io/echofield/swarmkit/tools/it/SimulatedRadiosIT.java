@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -49,8 +49,9 @@ class SimulatedRadiosIT extends InLab {
   @Needs.NodeJs
   void theMakersClientSetsAChannelAndSendsAPacketThatAnotherReceives() throws Exception {
     Path clients = installClients();
-    Doc a = add("a", Map.of("preset", "MEDIUM_FAST"));
-    Doc b = add("b", Map.of("preset", "MEDIUM_FAST", "firmware", "2.5.20", "hw_model", "RAK4631"));
+    AnswerFields a = add("a", Map.of("preset", "MEDIUM_FAST"));
+    AnswerFields b =
+        add("b", Map.of("preset", "MEDIUM_FAST", "firmware", "2.5.20", "hw_model", "RAK4631"));
     radios.tell("spend", "b", Map.of("percent", 5));
 
     Lab.Result run =
@@ -58,7 +59,7 @@ class SimulatedRadiosIT extends InLab {
             List.of("node", clients.toString(), "" + a.number("port"), "" + b.number("port")));
 
     assertThat(run.exit()).as(run.err()).isZero();
-    Doc seen = run.json();
+    AnswerFields seen = run.json();
     assertThat(seen.doc("sender").fields())
         .containsEntry("region", "EU_868")
         .containsEntry("preset", "MEDIUM_FAST")
@@ -89,7 +90,7 @@ class SimulatedRadiosIT extends InLab {
 
     send("a", payloadBytes, 1);
 
-    Doc heard = when("b", b -> b.number("received") == 1).docs("heard").get(0);
+    AnswerFields heard = when("b", b -> b.number("received") == 1).docs("heard").get(0);
     assertThat(heard.number("air_bytes")).isEqualTo(airBytes);
     assertThat(heard.real("air_seconds")).isCloseTo(seconds, withinPercentage(3));
   }
@@ -141,7 +142,7 @@ class SimulatedRadiosIT extends InLab {
     send("a", 10, 1);
     radios.tell("send", "a", Map.of("channel", 1, "portnum", PRIVATE_PORT, "payload", "c0ffee"));
 
-    List<Doc> heard = when("c", c -> c.number("received") > 0).docs("heard");
+    List<AnswerFields> heard = when("c", c -> c.number("received") > 0).docs("heard");
     assertThat(heard).extracting(packet -> packet.text("payload")).containsExactly("c0ffee");
     assertThat(show("b").number("filtered")).isOne();
     assertThat(show("b").docs("heard").get(1).has("payload")).isFalse();
@@ -149,7 +150,7 @@ class SimulatedRadiosIT extends InLab {
 
   @Test
   void anUnpluggedRadioHasNeitherDeviceNorPort() throws IOException {
-    Doc a = add("a", Map.of());
+    AnswerFields a = add("a", Map.of());
     Path device = Path.of(a.text("device"));
     int port = (int) a.number("port");
 
@@ -175,24 +176,24 @@ class SimulatedRadiosIT extends InLab {
   }
 
   /** Adds a radio that sends nothing of its own, so that the counters are exact. */
-  private Doc add(String radio, Map<String, Object> settings) {
+  private AnswerFields add(String radio, Map<String, Object> settings) {
     Map<String, Object> quiet = new HashMap<>(settings);
     quiet.put("announces", false);
-    return new Doc(radios.add(radio, quiet));
+    return new AnswerFields(radios.add(radio, quiet));
   }
 
   /** Returns the radio's result for the last of the packets. */
   private long send(String radio, int payloadBytes, int count) {
     Map<String, Object> packets =
         Map.of("portnum", PRIVATE_PORT, "payload", "00".repeat(payloadBytes), "count", count);
-    return new Doc(radios.tell("send", radio, packets)).number("res");
+    return new AnswerFields(radios.tell("send", radio, packets)).number("res");
   }
 
-  private Doc show(String radio) {
-    return new Doc(radios.show(radio));
+  private AnswerFields show(String radio) {
+    return new AnswerFields(radios.show(radio));
   }
 
-  private Doc when(String radio, Predicate<Doc> condition) {
+  private AnswerFields when(String radio, Predicate<AnswerFields> condition) {
     return await(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(20))
         .until(() -> show(radio), condition);

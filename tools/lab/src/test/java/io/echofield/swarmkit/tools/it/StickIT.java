@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ class StickIT extends InLab {
         .until(() -> inbox(node).text("state").equals("up"));
   }
 
-  private static Doc inbox(Lab.Node node) {
+  private static AnswerFields inbox(Lab.Node node) {
     return node.ask("link.list", Map.of()).docs("links").get(0);
   }
 

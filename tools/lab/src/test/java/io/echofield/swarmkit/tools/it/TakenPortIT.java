@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,15 +13,16 @@ import org.junit.jupiter.api.Test;
 class TakenPortIT extends InLab {
   @Test
   void theFirstProblemNamesTheProgramOnTheBrokersPort() throws Exception {
-    Mosquitto other = new Mosquitto(lab, "other");
+    LabMosquitto other = new LabMosquitto(lab, "other");
     Lab.Node base = lab.agent("base");
     String port = Integer.toString(other.port());
     Lab.Result created = lab.run("swarm", "create", "yard", "--port", port);
     assertThat(created.exit()).as("%s", created).isZero();
     assertThat(created.out()).contains("port " + port + " on 0.0.0.0 is in use");
 
-    List<Doc> problems = new Doc(base.calls().call("status", Map.of()).document()).docs("problems");
-    Doc first = base.ask("overview", Map.of()).docs("problems").get(0);
+    List<AnswerFields> problems =
+        new AnswerFields(base.calls().call("status", Map.of()).document()).docs("problems");
+    AnswerFields first = base.ask("overview", Map.of()).docs("problems").get(0);
     assertThat(first.text("code"))
         .isEqualTo("broker-port-taken")
         .isEqualTo(problems.get(0).text("code"));

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ class ResultsFileTest {
     assertThat(folder).isDirectoryNotContaining("glob:**.new");
   }
 
-  private static Doc answer(String name, double median) {
+  private static AnswerFields answer(String name, double median) {
     Map<String, Object> row =
         Map.of(
             "workload",
@@ -87,7 +87,7 @@ class ResultsFileTest {
             List.of(row),
             "targets",
             List.of(Map.of("target", "a goal", "reached", 0.94, "met", true)));
-    return new Doc(
+    return new AnswerFields(
         Map.of(
             "date",
             "2026-11-26T07:30:00Z",

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,11 +62,11 @@ class RoundsTest {
 
   @Test
   void theDocumentHasEveryRowWithTheRatioToEachBaseline() throws Exception {
-    Doc document = new Doc(run(new Toy(this::read), 3).document());
+    AnswerFields document = new AnswerFields(run(new Toy(this::read), 3).document());
     assertThat(document.text("command")).isEqualTo("echofield bench toy --rounds 3 --size 9");
     assertThat(document.docs("rows")).hasSize(2);
     assertThat(document.docs("rows").get(0).has("ours_ratio")).isFalse();
-    Doc peer = document.docs("rows").get(1);
+    AnswerFields peer = document.docs("rows").get(1);
     assertThat(peer.text("side")).isEqualTo("peer");
     assertThat(peer.real("median")).isEqualTo(6);
     assertThat(peer.real("ours_ratio")).isBetween(0.7, 0.9);

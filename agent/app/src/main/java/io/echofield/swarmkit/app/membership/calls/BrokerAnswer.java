@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.Words;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -43,7 +43,7 @@ final class BrokerAnswer {
   static void addProblem(Map<String, Object> document, BrokerHost broker) {
     broker
         .problem()
-        .map(Words::of)
+        .map(MessageCatalog::of)
         // A missing package is no problem of the node, whose machines may meet elsewhere.
         .or(() -> broker.failure().map(BrokerAnswer::reason))
         .ifPresent(problem -> document.put("broker_problem", problem));

@@ -17,9 +17,9 @@ import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
-import io.echofield.swarmkit.app.settings.KeptSettings;
-import io.echofield.swarmkit.app.settings.links.KeptLink;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -132,7 +132,7 @@ final class JoinRoutes {
     others.addAll(code.others());
     for (String text : others) {
       Path base = settings.dataDir();
-      LinkDraft draft = KeptSettings.draft(routes.sparing(text), Origin.flag("--link"), base);
+      LinkDraft draft = StoredSettings.draft(routes.sparing(text), Origin.flag("--link"), base);
       LinkSetting link = draft.make().apply(routes.unusedName(draft.proposal()));
       if (link instanceof MeshtasticLinkSetting) {
         throw new AgentException(
@@ -184,11 +184,11 @@ final class JoinRoutes {
   private String sparing(String text) {
     return typed.contains(text)
         ? text
-        : metered().map(same -> new KeptLink(text).withTariffOf(same).text()).orElse(text);
+        : metered().map(same -> new StoredLink(text).withTariffOf(same).text()).orElse(text);
   }
 
-  private Optional<KeptLink> metered() {
-    return typed.stream().map(KeptLink::new).filter(KeptLink::isMetered).findFirst();
+  private Optional<StoredLink> metered() {
+    return typed.stream().map(StoredLink::new).filter(StoredLink::isMetered).findFirst();
   }
 
   /** Adds a link that the machine does not have yet. */

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.settings.KeptSettings;
-import io.echofield.swarmkit.app.settings.links.KeptLink;
+import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.wire.EnrolMessage;
@@ -52,12 +52,12 @@ record LinkRetention(
    * @param answered the new link that received the answer
    * @param before the settings that the machine has stored
    */
-  List<String> choose(Optional<String> answered, EnrolMessage.Grant grant, KeptSettings before) {
+  List<String> choose(Optional<String> answered, EnrolMessage.Grant grant, StoredSettings before) {
     List<String> kept = new ArrayList<>();
     typed.forEach(text -> kept.add(completed(text, grant)));
     if (answered
         .filter(typed::contains)
-        .filter(text -> new KeptLink(text).isMetered())
+        .filter(text -> new StoredLink(text).isMetered())
         .isPresent()) {
       return kept;
     }
@@ -75,7 +75,7 @@ record LinkRetention(
     if (member) {
       Map<String, List<String>> kinds =
           grant.links().stream()
-              .collect(groupingBy(link -> new KeptLink(link).kind(), TreeMap::new, toList()));
+              .collect(groupingBy(link -> new StoredLink(link).kind(), TreeMap::new, toList()));
       for (List<String> ways : kinds.values()) {
         List<String> places = ways.stream().map(LinkRetention::place).toList();
         if (kept.stream().noneMatch(link -> places.contains(place(link)))) {
@@ -89,9 +89,9 @@ record LinkRetention(
 
   /** Adds its key to a typed link that leads to the inviting node: people type only the address. */
   private String completed(String text, EnrolMessage.Grant grant) {
-    KeptLink link = new KeptLink(text);
+    StoredLink link = new StoredLink(text);
     return grant.links().stream()
-        .map(KeptLink::new)
+        .map(StoredLink::new)
         .filter(known -> known.kind().equals(link.kind()))
         .filter(known -> known.place().equals(link.place()) || inviters.contains(link.place()))
         .findFirst()
@@ -101,9 +101,9 @@ record LinkRetention(
 
   /** A second address of a metered broker or hub is metered too. */
   private static String withTariff(String text, List<String> kept) {
-    KeptLink link = new KeptLink(text);
+    StoredLink link = new StoredLink(text);
     return kept.stream()
-        .map(KeptLink::new)
+        .map(StoredLink::new)
         .filter(link::hasKeyOf)
         .findFirst()
         .map(same -> link.withTariffOf(same).text())
@@ -127,9 +127,9 @@ record LinkRetention(
   }
 
   /** A link that replaces another one takes over its name. */
-  private static String named(String link, LinkName name, KeptSettings before) {
-    KeptLink newer = new KeptLink(link);
-    boolean replaces = before.links().stream().map(KeptLink::new).anyMatch(newer::replaces);
+  private static String named(String link, LinkName name, StoredSettings before) {
+    StoredLink newer = new StoredLink(link);
+    boolean replaces = before.links().stream().map(StoredLink::new).anyMatch(newer::replaces);
     return replaces ? link : newer.named(name).text();
   }
 
@@ -161,6 +161,6 @@ record LinkRetention(
   }
 
   private static String place(String link) {
-    return new KeptLink(link).place();
+    return new StoredLink(link).place();
   }
 }

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -102,11 +102,11 @@ final class MembershipFile {
     Settings configured = agent.configured();
     JoinRoutes.refuseOther("topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
     JoinRoutes.refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, membership.cell());
-    KeptSettings past = KeptSettings.read(new NodeFolders(configured.dataDir()));
+    StoredSettings past = StoredSettings.read(new NodeFolders(configured.dataDir()));
     if (SwarmLeave.isOther(before, membership.swarm().credentials().swarmId())) {
       past = SwarmLeave.withoutLinks(past, link -> false);
     }
-    KeptSettings kept = past.withName(membership.node()).withTopics(root, membership.cell());
+    StoredSettings kept = past.withName(membership.node()).withTopics(root, membership.cell());
     Settings unused = kept.over(configured); // fails now rather than at the next start
     Map<String, Object> document = Documents.of("join");
     document.put("title", membership.swarm().title());

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.membership.calls;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
-import io.echofield.swarmkit.app.membership.RecoveryMark;
+import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class OwnerAdvice {
           step(
               "this node was removed from the swarm; it can join again with a new invitation",
               "echofield join CODE"));
-    } else if (RecoveryMark.isMissing(new NodeFolders(node.settings().dataDir()).keys())) {
+    } else if (RecoveryMarker.isMissing(new NodeFolders(node.settings().dataDir()).keys())) {
       steps.add(
           step(
               "only this node can add and remove machines; keep a recovery file on another one",

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -69,11 +69,11 @@ public final class SwarmCreation {
     int port =
         (int) arguments.number("port", MqttLinkSetting.TLS_PORT_DEFAULT, 1, HostPort.PORT_MAX);
     boolean keepAuthority = !arguments.flag("no_authority");
-    KeptSettings kept = KeptSettings.read(new NodeFolders(settings.dataDir()));
-    KeptSettings known =
+    StoredSettings kept = StoredSettings.read(new NodeFolders(settings.dataDir()));
+    StoredSettings known =
         topicRoot.equals(settings.topicRoot()) ? kept : kept.withTopics(topicRoot, settings.cell());
     boolean opens = agent.brokers().isPresent() || !agent.isLive();
-    KeptSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
+    StoredSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
     NewSwarm made = make(before, topicRoot);
     SwarmMove.enter(
         agent,

@@ -52,7 +52,7 @@ public final class SwarmInvite {
   }
 
   /** Answers {@code verb} with a new invitation. */
-  Map<String, Object> invite(String verb, Optional<NodeId> name, int uses)
+  Map<String, Object> invite(String call, Optional<NodeId> name, int uses)
       throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
@@ -74,7 +74,7 @@ public final class SwarmInvite {
         node.admissions().invitations().make(name, uses, System.currentTimeMillis());
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     InviteCode code = code(node, swarm, invitation);
-    Map<String, Object> document = Documents.of(verb);
+    Map<String, Object> document = Documents.of(call);
     document.put("code", code.text());
     document.put("command", "echofield join " + code.text());
     name.ifPresent(known -> document.put("node", known.text()));

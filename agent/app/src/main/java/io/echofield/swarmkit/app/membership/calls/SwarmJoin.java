@@ -14,7 +14,7 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
@@ -84,21 +84,21 @@ public final class SwarmJoin {
     }
     Optional<SwarmId> member =
         belongs ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
-    JoinRoutes ways = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
-    JoinClient.Answer answer = ask(before, member, invitation, ways);
+    JoinRoutes routes = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
+    JoinClient.Answer answer = ask(before, member, invitation, routes);
     EnrolMessage.Grant grant = answer.grant();
     if (!grant.error().isEmpty()) {
       throw new AgentException(Exit.DENIED, grant.error(), grant.next());
     }
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    KeptSettings past = KeptSettings.read(folders).withNames(agent.configured());
+    StoredSettings past = StoredSettings.read(folders).withNames(agent.configured());
     boolean elsewhere = SwarmLeave.isOther(before, new SwarmId(grant.swarmId()));
     if (elsewhere) {
-      past = SwarmLeave.withoutLinks(past, ways.addressOf(answer.link())::equals);
+      past = SwarmLeave.withoutLinks(past, routes.addressOf(answer.link())::equals);
     }
-    LinkRetention choice = ways.toKeep(answer.links(), member.isPresent());
-    List<String> links = choice.choose(ways.fresh(answer.link()), grant, past);
-    KeptSettings kept =
+    LinkRetention choice = routes.toKeep(answer.links(), member.isPresent());
+    List<String> links = choice.choose(routes.fresh(answer.link()), grant, past);
+    StoredSettings kept =
         past.withName(new NodeId(grant.node()))
             .withTopics(grant.topicRoot(), code.cell())
             .withLinks(links);
@@ -148,9 +148,9 @@ public final class SwarmJoin {
         Optional.ofNullable(states.get(link.name()))
             .ifPresent(state -> places.put(link.address(), state));
       }
-      LinkRetention ways = new LinkRetention(false, links, List.of(), Set.of(), places, Set.of());
-      if (ways.isSettled() || System.nanoTime() - begin > CONNECT_NANOS_MAX || !pause()) {
-        return ways;
+      LinkRetention routes = new LinkRetention(false, links, List.of(), Set.of(), places, Set.of());
+      if (routes.isSettled() || System.nanoTime() - begin > CONNECT_NANOS_MAX || !pause()) {
+        return routes;
       }
     }
   }
@@ -167,22 +167,22 @@ public final class SwarmJoin {
   }
 
   private JoinClient.Answer ask(
-      AgentNode node, Optional<SwarmId> member, Invitation invitation, JoinRoutes ways)
+      AgentNode node, Optional<SwarmId> member, Invitation invitation, JoinRoutes routes)
       throws AgentException {
     JoinClient client =
         new JoinClient(
             invitation,
             node.identity().signer(),
-            ways.links(),
-            ways.preferred(),
-            () -> ways.announced(node),
-            states -> ways.toKeep(states, member.isPresent()).isSettled());
+            routes.links(),
+            routes.preferred(),
+            () -> routes.announced(node),
+            states -> routes.toKeep(states, member.isPresent()).isSettled());
     asking = Optional.of(client);
     try {
       return client.ask(node.settings().nodeId(), member, ANSWER_MILLIS_MAX, agent::isClosed);
     } finally {
       asking = Optional.empty();
-      ways.tidy();
+      routes.tidy();
     }
   }
 

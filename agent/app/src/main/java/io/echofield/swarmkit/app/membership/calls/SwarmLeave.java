@@ -11,8 +11,8 @@ import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
-import io.echofield.swarmkit.app.settings.KeptSettings;
-import io.echofield.swarmkit.app.settings.links.KeptLink;
+import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -43,9 +43,9 @@ public final class SwarmLeave {
     if (arguments.flag("dry_run")) {
       return document;
     }
-    KeptSettings past = KeptSettings.read(new NodeFolders(agent.configured().dataDir()));
-    KeptSettings kept =
-        new KeptSettings(
+    StoredSettings past = StoredSettings.read(new NodeFolders(agent.configured().dataDir()));
+    StoredSettings kept =
+        new StoredSettings(
             Optional.of(before.settings().nodeId()),
             Optional.empty(),
             Optional.empty(),
@@ -66,10 +66,10 @@ public final class SwarmLeave {
    *
    * @param stays whether a link leads to the new swarm too, by its address
    */
-  static KeptSettings withoutLinks(KeptSettings past, Predicate<String> stays) {
+  static StoredSettings withoutLinks(StoredSettings past, Predicate<String> stays) {
     List<String> links =
-        past.links().stream().filter(link -> stays.test(new KeptLink(link).place())).toList();
-    return new KeptSettings(
+        past.links().stream().filter(link -> stays.test(new StoredLink(link).place())).toList();
+    return new StoredSettings(
         past.name(), past.topicRoot(), past.cell(), past.broker(), links, past.inboxes());
   }
 

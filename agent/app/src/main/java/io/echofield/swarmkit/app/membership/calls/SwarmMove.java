@@ -6,7 +6,7 @@ import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
-import io.echofield.swarmkit.app.membership.RecoveryMark;
+import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
@@ -45,7 +45,7 @@ public final class SwarmMove {
           RosterFile.NAME,
           NewSwarm.AUTHORITY_FILE,
           Invitations.NAME,
-          RecoveryMark.NAME);
+          RecoveryMarker.NAME);
 
   private static final String PAST = "past";
 

@@ -11,11 +11,11 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
-import io.echofield.swarmkit.app.membership.RecoveryMark;
+import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RecoveryText;
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class SwarmRecovery {
     Ed25519Signer authority = node.authority().signer();
     Row document = Documents.of("swarm.backup").with("title", swarm.title());
     if (arguments.flag("written")) {
-      RecoveryMark.set(keys(node));
+      RecoveryMarker.set(keys(node));
     } else {
       RecoveryText recovery =
           new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
@@ -71,7 +71,7 @@ public final class SwarmRecovery {
       NewSwarm.keepAuthority(keys(node), recovery.authority());
     }
     node.authority().promote(node.settings().nodeId(), node.identity().signer().publicKey());
-    RecoveryMark.set(keys(node));
+    RecoveryMarker.set(keys(node));
     long version = node.driver().query(n -> n.roster().version()).join();
     if (agent.brokers().isPresent() && node.settings().broker().tls().isEmpty()) {
       // The lost node may have been the only broker of the other members.
@@ -87,7 +87,7 @@ public final class SwarmRecovery {
 
   private static Void openBroker(NodeFolders folders) throws AgentException {
     HostPort address = BrokerSetting.everywhere(MqttLinkSetting.TLS_PORT_DEFAULT);
-    KeptSettings.read(folders).withBroker(address).write(folders);
+    StoredSettings.read(folders).withBroker(address).write(folders);
     return null;
   }
 }

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.Ed25519Verifier;
@@ -74,10 +74,10 @@ public final class RosterComposer {
   }
 
   /** Reads the state that a change starts from, on the node's thread. */
-  public Base base(RosterBook roster, Ledger ledger, SwarmKeys keys) {
+  public Base base(RosterState roster, Ledger ledger, SwarmKeys keys) {
     int keyVersion = keys.keyVersion();
     for (Member member : roster.members()) {
-      for (RosterBook.KeyGrant grant : roster.keyGrants(member.author())) {
+      for (RosterState.KeyGrant grant : roster.keyGrants(member.author())) {
         keyVersion = Math.max(keyVersion, grant.keyVersion());
       }
     }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.RosterBook;
-import io.echofield.swarmkit.core.ledger.RosterBook.KeyGrant;
+import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.core.ledger.RosterState.KeyGrant;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.wire.FrameKeySource;
 import io.echofield.swarmkit.wire.FrameKeys;
@@ -93,7 +93,7 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /** Takes the keys from a restored roster, before the first frame. Later calls do nothing. */
-  public void begin(RosterBook roster) {
+  public void begin(RosterState roster) {
     if (!begun && !joined.open()) {
       follow(roster, 0);
       switchOver();
@@ -106,7 +106,7 @@ public final class SwarmKeys implements FrameKeySource {
    *
    * @return whether there was one
    */
-  public boolean follow(RosterBook roster, long nowMono) {
+  public boolean follow(RosterState roster, long nowMono) {
     List<KeyGrant> grants = roster.keyGrants(self.author());
     if (grants.equals(seen)) {
       return false;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -201,7 +201,7 @@ public final class RosterResender {
 
   private void takeRequest(
       LinkName link, EnrolMessage.KeyRequest request, SwarmNode node, long mono) {
-    RosterBook roster = node.roster();
+    RosterState roster = node.roster();
     boolean hasAsMany =
         request.rosterVersion() >= roster.version() && request.rosterItems() >= roster(node).size();
     // After two changes during a partition, both sides have equal versions but different keys.

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.membership.roster;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.AfterCommitHook;
@@ -43,7 +43,7 @@ public final class RosterWatch implements AfterCommitHook {
     return Math.min(keys.switchMono(), courier.attend(driver, node, now));
   }
 
-  private void follow(NodeDriver driver, RosterBook roster, long nowMono) {
+  private void follow(NodeDriver driver, RosterState roster, long nowMono) {
     if (keys.follow(roster, nowMono) && courier.isLate()) {
       keys.switchAtOnce();
     }
@@ -52,7 +52,7 @@ public final class RosterWatch implements AfterCommitHook {
   }
 
   /** Returns the names that no member has any more. */
-  private List<NodeId> gone(RosterBook roster) {
+  private List<NodeId> gone(RosterState roster) {
     List<NodeId> names = roster.members().stream().map(Member::name).toList();
     return members.stream().map(Member::name).filter(name -> !names.contains(name)).toList();
   }

@@ -4,12 +4,12 @@ import io.echofield.swarmkit.app.settings.SourcedValue;
 import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
-import io.echofield.swarmkit.check.host.FurtherDisk;
+import io.echofield.swarmkit.check.host.ExtraDisk;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
-import io.echofield.swarmkit.check.host.Reach;
+import io.echofield.swarmkit.check.host.ReachTargets;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.nio.file.Path;
@@ -47,8 +47,8 @@ final class SubjectForms {
 
   /** Kinds of named checks. */
   enum Kind {
-    REACH(Reach.LONGEST_SUFFIX, "write the host that it asks, like 192.0.2.1"),
-    DISK(FurtherDisk.LONGEST_SUFFIX, "write a folder on that disk, like /srv/video"),
+    REACH(ReachTargets.LONGEST_SUFFIX, "write the host that it asks, like 192.0.2.1"),
+    DISK(ExtraDisk.LONGEST_SUFFIX, "write a folder on that disk, like /srv/video"),
     PLUGIN(Plugin.LONGEST_SUFFIX, "write the program with its whole path"),
     SERVICE(LocalService.LONGEST_SUFFIX, "write what proves that it lives, or running");
 
@@ -84,7 +84,7 @@ final class SubjectForms {
       case DISK ->
           section
               .value(name, entry.value(), paths)
-              .map(path -> new FurtherDisk(path.value(), Optional.empty(), diskFree));
+              .map(path -> new ExtraDisk(path.value(), Optional.empty(), diskFree));
       case PLUGIN -> section.value(name, entry.value(), Plugin::parse).map(SourcedValue::value);
       case SERVICE -> services.brief(section, entry);
     };
@@ -100,7 +100,7 @@ final class SubjectForms {
         Limit limit = ChecksReader.limit(keys, diskFree);
         Optional<Boolean> mount = keys.flag("mount").map(SourcedValue::value);
         yield needed(keys, "path", keys.value("path", paths))
-            .map(path -> new FurtherDisk(path, mount, limit));
+            .map(path -> new ExtraDisk(path, mount, limit));
       }
       case PLUGIN ->
           needed(keys, "command", keys.value("command", Plugin::parse)).map(kept -> kept);
@@ -109,7 +109,7 @@ final class SubjectForms {
   }
 
   private static Optional<NamedCheck.Subject> reach(List<Target> targets) {
-    return targets.isEmpty() ? Optional.empty() : Optional.of(new Reach(targets));
+    return targets.isEmpty() ? Optional.empty() : Optional.of(new ReachTargets(targets));
   }
 
   private static <T> Optional<T> needed(Section keys, String key, Optional<SourcedValue<T>> value) {

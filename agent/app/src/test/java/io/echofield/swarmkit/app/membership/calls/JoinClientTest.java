@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.link.LinkBoard;
 import io.echofield.swarmkit.link.LinkStatus.State;
+import io.echofield.swarmkit.link.LinkStatusRecorder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ final class JoinClientTest {
         " | cannot reach the inviting node: base (no answer in time)"
       })
   void aRefusedCodeIsNoFaultOfTheNetwork(String denial, String said) {
-    LinkBoard base = new LinkBoard(new LinkName("inviter"), "mqtt", "base");
+    LinkStatusRecorder base = new LinkStatusRecorder(new LinkName("inviter"), "mqtt", "base");
     base.enter(State.DOWN, "no answer in time", "");
     Map<String, String> denials = denial == null ? Map.of() : Map.of("base", denial);
 
@@ -33,7 +33,7 @@ final class JoinClientTest {
 
   @Test
   void silenceOnAWorkingLinkSuggestsThatTheInviterLacksThatLink() {
-    LinkBoard hub = new LinkBoard(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
+    LinkStatusRecorder hub = new LinkStatusRecorder(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
     hub.enter(State.UP, "", "");
     AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), 90_000);
     assertThat(silence)

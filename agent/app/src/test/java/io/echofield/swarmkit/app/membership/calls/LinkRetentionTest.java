@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.settings.KeptSettings;
+import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkStatus;
@@ -31,15 +31,15 @@ class LinkRetentionTest {
   @Test
   void aNewMachineKeepsTheLinkOnWhichItWasAnswered() {
     LinkRetention ways = ways(false, List.of(), Map.of(FAR, State.DOWN, NEAR, State.UP));
-    assertThat(ways.choose(Optional.of(NEAR), grant(), KeptSettings.NONE))
+    assertThat(ways.choose(Optional.of(NEAR), grant(), StoredSettings.NONE))
         .containsExactly(NEAR + PIN + "&name=base");
   }
 
   @Test
   void aMemberKeepsALinkOfEachKindEvenIfAnsweredOverAnOldLink() {
     LinkRetention ways = ways(true, List.of(), Map.of(FAR, State.DOWN, NEAR, State.UP));
-    KeptSettings moved =
-        KeptSettings.NONE.withLinks(List.of("mqtts://10.0.0.1:8883" + PIN + "&name=old"));
+    StoredSettings moved =
+        StoredSettings.NONE.withLinks(List.of("mqtts://10.0.0.1:8883" + PIN + "&name=old"));
     List<String> kept = ways.choose(OVER_AN_OLD_LINK, grant(), moved);
     assertThat(kept).containsExactly(WEB + PIN + "&name=base", NEAR + PIN);
     assertThat(moved.withLinks(kept).links())
@@ -52,7 +52,7 @@ class LinkRetentionTest {
     String wrong = "mqtt://127.0.0.1:7";
     Map<String, State> states = Map.of(NEAR, State.UP, wrong, State.DOWN);
     LinkRetention ways = ways(false, List.of(wrong), states);
-    List<String> kept = ways.choose(Optional.of(NEAR), grant(), KeptSettings.NONE);
+    List<String> kept = ways.choose(Optional.of(NEAR), grant(), StoredSettings.NONE);
     assertThat(ways.report(kept))
         .containsExactly(
             Map.of("link", wrong, "reached", false, "reason", "nobody there"),
@@ -73,7 +73,7 @@ class LinkRetentionTest {
   void aTypedLinkToTheInvitingNodeGetsItsKeyAndIsTheOnlyOne() {
     for (String place : List.of(NEAR, PUBLIC, WEB)) {
       LinkRetention ways = ways(false, List.of(place + METERED), Map.of(place, State.UP));
-      assertThat(ways.choose(Optional.of(place), grant(), KeptSettings.NONE))
+      assertThat(ways.choose(Optional.of(place), grant(), StoredSettings.NONE))
           .containsExactly(place + METERED + PIN.replace('?', '&'));
     }
   }
@@ -82,14 +82,15 @@ class LinkRetentionTest {
   void aMemberThatWasAnsweredOnAMeteredLinkGetsNoFreeOneBesideIt() {
     String typed = "mqtt://broker.example.org" + METERED;
     LinkRetention ways = ways(true, List.of(typed), Map.of(NEAR, State.UP));
-    assertThat(ways.choose(Optional.of(typed), grant(), KeptSettings.NONE)).containsExactly(typed);
+    assertThat(ways.choose(Optional.of(typed), grant(), StoredSettings.NONE))
+        .containsExactly(typed);
   }
 
   @Test
   void ifTheTypedAddressIsNotReachedTheOtherOneOfThatBrokerIsMeteredToo() {
     String typed = PUBLIC + PIN + "&metered=true";
     LinkRetention ways = ways(false, List.of(typed), Map.of(NEAR, State.UP));
-    assertThat(ways.choose(Optional.of(NEAR), grant(), KeptSettings.NONE))
+    assertThat(ways.choose(Optional.of(NEAR), grant(), StoredSettings.NONE))
         .containsExactly(typed, NEAR + PIN + "&name=base&metered=true");
   }
 

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.core.ledger.Body.RosterItem.Member;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -79,7 +79,7 @@ class SwarmGenesisTest {
     assertThat(swarm.roster().get(0).author()).isEqualTo(verifier.author(authorityKey));
 
     SwarmHash hash = new SwarmHash(swarm.credentials().swarmId());
-    RosterBook book = new RosterBook(hash, verifier, Optional.of(authorityKey), one);
+    RosterState book = new RosterState(hash, verifier, Optional.of(authorityKey), one);
     List<StoredEntry> stored =
         swarm.roster().stream().map(entry -> new StoredEntry(entry, 1, book.valid(entry))).toList();
     assertThat(book.refold(stored)).isTrue();

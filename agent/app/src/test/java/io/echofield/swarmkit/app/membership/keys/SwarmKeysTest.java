@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.ledger.Body.RosterItem;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -42,7 +42,7 @@ class SwarmKeysTest {
   private NewSwarm swarm;
   private Ed25519Signer authority;
   private EntryCodec codec;
-  private RosterBook book;
+  private RosterState book;
 
   @BeforeEach
   void makeSwarm() throws Exception {
@@ -51,7 +51,8 @@ class SwarmKeysTest {
     SwarmHash hash = new SwarmHash(swarm.credentials().swarmId());
     codec = new EntryWire(hash);
     book =
-        new RosterBook(hash, new Ed25519Verifier(), swarm.credentials().authorityPublicKey(), base);
+        new RosterState(
+            hash, new Ed25519Verifier(), swarm.credentials().authorityPublicKey(), base);
     merge(swarm.roster());
     PrivateFiles.folder(temporary.resolve("keys"));
     swarm.keepAuthority(temporary.resolve("keys"));

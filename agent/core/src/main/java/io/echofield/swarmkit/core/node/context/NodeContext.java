@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Proofs;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.OutcomeBuilder;
@@ -24,7 +24,7 @@ public final class NodeContext {
   public final NodeParts parts;
   public final NodeSettings settings;
   public final Author self;
-  public final RosterBook roster;
+  public final RosterState roster;
   public final Ledger ledger;
   public final Proofs proofs;
   public final HybridClock clock;
@@ -49,7 +49,7 @@ public final class NodeContext {
     this.parts = parts;
     this.settings = settings;
     self = parts.signer().author();
-    roster = new RosterBook(parts.hash(), parts.verifier(), parts.authorityKey(), parts.signer());
+    roster = new RosterState(parts.hash(), parts.verifier(), parts.authorityKey(), parts.signer());
     restored.peers().forEach(peer -> roster.learn(peer.publicKey()));
     restored.logs().forEach(log -> log.signature().ifPresent(sig -> roster.learn(sig.publicKey())));
     ledger =

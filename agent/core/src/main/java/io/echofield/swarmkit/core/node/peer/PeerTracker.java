@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.node.peer;
 
 import io.echofield.swarmkit.core.health.Card;
-import io.echofield.swarmkit.core.health.Enrolled;
+import io.echofield.swarmkit.core.health.EnrolledMember;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
@@ -59,11 +59,11 @@ public final class PeerTracker {
       peerWrittenMono.remove(author);
       node.out.forget(new Write.ForgetPeer(author));
     }
-    SortedMap<Author, Enrolled> others = new TreeMap<>();
+    SortedMap<Author, EnrolledMember> others = new TreeMap<>();
     for (Member member : node.roster.members()) {
       if (!member.author().equals(node.self)) {
         long since = node.roster.memberSinceMillis(member.author());
-        others.put(member.author(), new Enrolled(member.name().text(), since));
+        others.put(member.author(), new EnrolledMember(member.name().text(), since));
       }
     }
     node.board.members(others, node.ledger::hasLogOf);

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * Answers requests on one link, and sends entries that a peer was found to lack: after a random
  * wait, and without what another member sends first.
  */
-final class AnswerPlan implements Duty {
+final class AnswerPlan implements MessageSender {
   /** Largest answer on a LAN, in bytes of uncompressed entries; the peer requests the rest. */
   static final int LAN_BYTES_MAX = 256 * 1_024;
 

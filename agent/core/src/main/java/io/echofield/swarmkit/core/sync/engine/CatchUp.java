@@ -48,7 +48,7 @@ public final class CatchUp {
   private long longestPauseMillis;
 
   // while the process runs
-  private long endedMono = -Duty.NEVER / 2;
+  private long endedMono = -MessageSender.NEVER / 2;
 
   CatchUp(LinkSession link) {
     this.link = link;
@@ -166,7 +166,7 @@ public final class CatchUp {
   /** Returns when {@link #update} ends the comparison, unless something arrives. */
   long dueMono() {
     if (!unsure()) {
-      return Duty.NEVER;
+      return MessageSender.NEVER;
     } else if (lacks() || !link.up) {
       return progressMono + giveUpMillis();
     } else if (shownAll || !meeting) {
@@ -191,7 +191,7 @@ public final class CatchUp {
       return link.delayMillis();
     }
     long rounds = heardLive ? QUIET_BEACONS * link.context.settings().beaconMillis() : 0;
-    long first = link.limits.metered() ? ListenDuty.FEED_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
+    long first = link.limits.metered() ? ListeningSender.FEED_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
     return Math.max(Math.max(first, rounds), QUIET_PAUSES * longestPauseMillis);
   }
 

@@ -136,9 +136,9 @@ public final class LinkReceiver {
 
   /** A retained beacon may be old: it prompts a HEAD, but starts no reconciliation. */
   private static void compare(
-      CompareDuty duty, Author sender, Message.Beacon beacon, boolean live, long nowMono) {
+      Reconciler reconciler, Author sender, Message.Beacon beacon, boolean live, long nowMono) {
     if (live) {
-      duty.differs(sender, beacon, nowMono);
+      reconciler.differs(sender, beacon, nowMono);
     }
   }
 

@@ -53,23 +53,23 @@ public final class LinkSession {
   final LinkName name;
   public final SyncContext context;
   private final boolean ofFeed;
-  final BeaconDuty beacon;
-  final StatusDuty status;
-  final HeadDuty head;
-  final SignatureDuty signatures;
+  final BeaconSender beacon;
+  final StatusSender status;
+  final HeadSender head;
+  final SignatureSender signatures;
   public final WantPlan wants;
-  final CompareDuty live;
-  final CompareDuty heads;
-  final ReportDuty reports;
+  final Reconciler live;
+  final Reconciler heads;
+  final ReportSender reports;
   public final AnswerPlan answers;
   public final Outbox outbox;
-  final TailDuty tail;
-  final FeedDuty feeder;
-  final ListenDuty listening;
+  final TailSender tail;
+  final FeedSender feeder;
+  final ListeningSender listening;
   final CatchUp catchUp = new CatchUp(this);
   final ClaimLink forClaims = new ClaimLink(this);
   final LinkReceiver receiver;
-  private final List<Duty> duties;
+  private final List<MessageSender> senders;
 
   // by radio: the duty that may send the next frame
   private int turn;
@@ -87,7 +87,7 @@ public final class LinkSession {
   LinkShare share = new LinkShare(limits, 0);
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
-  long lastEntryMono = -Duty.NEVER / 2;
+  long lastEntryMono = -MessageSender.NEVER / 2;
 
   public LinkSession(LinkName name, long cursor, SyncContext context) {
     this(name, cursor, context, false);
@@ -98,21 +98,21 @@ public final class LinkSession {
     this.context = context;
     this.ofFeed = ofFeed;
     this.packer = new Packer(context.codec(), limits.frameBytesMax());
-    this.beacon = new BeaconDuty(this);
-    this.status = new StatusDuty(this);
-    this.head = new HeadDuty(this);
-    this.signatures = new SignatureDuty(this);
+    this.beacon = new BeaconSender(this);
+    this.status = new StatusSender(this);
+    this.head = new HeadSender(this);
+    this.signatures = new SignatureSender(this);
     this.wants = new WantPlan(this);
-    this.live = new CompareDuty(this, Message.Ranges.Space.LIVE);
-    this.heads = new CompareDuty(this, Message.Ranges.Space.HEADS);
-    this.reports = new ReportDuty(this);
+    this.live = new Reconciler(this, Message.Ranges.Space.LIVE);
+    this.heads = new Reconciler(this, Message.Ranges.Space.HEADS);
+    this.reports = new ReportSender(this);
     this.answers = new AnswerPlan(this);
     this.outbox = new Outbox(this, cursor);
-    this.tail = new TailDuty(this);
-    this.feeder = new FeedDuty(this);
-    this.listening = new ListenDuty(this);
+    this.tail = new TailSender(this);
+    this.feeder = new FeedSender(this);
+    this.listening = new ListeningSender(this);
     this.receiver = new LinkReceiver(this);
-    this.duties =
+    this.senders =
         List.of(
             status,
             beacon,
@@ -178,7 +178,7 @@ public final class LinkSession {
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
     peers.clear();
     catchUp.linkUp(nowMono);
-    duties.forEach(duty -> duty.linkUp(nowMono));
+    senders.forEach(sender -> sender.linkUp(nowMono));
   }
 
   /** Follows a new share of the channel. */
@@ -233,9 +233,9 @@ public final class LinkSession {
     if (limits.radio()) {
       takeTurns(nowMono, storing);
     } else {
-      for (Duty duty : duties) {
-        while (isDue(duty, nowMono, storing) && maySpeak(nowMono)) {
-          duty.perform(nowMono);
+      for (MessageSender sender : senders) {
+        while (isDue(sender, nowMono, storing) && maySpeak(nowMono)) {
+          sender.perform(nowMono);
         }
       }
     }
@@ -247,33 +247,34 @@ public final class LinkSession {
       status.perform(nowMono); // a round of turns may take longer than peers wait
     }
     int idle = 0;
-    while (idle < duties.size() && maySpeak(nowMono)) {
-      Duty duty = duties.get(turn);
-      turn = (turn + 1) % duties.size();
-      if (isDue(duty, nowMono, storing)) {
-        duty.perform(nowMono);
+    while (idle < senders.size() && maySpeak(nowMono)) {
+      MessageSender sender = senders.get(turn);
+      turn = (turn + 1) % senders.size();
+      if (isDue(sender, nowMono, storing)) {
+        sender.perform(nowMono);
         idle = 0;
       } else {
         idle++;
       }
     }
     // Nothing left to send: restart the rotation at the most urgent duty.
-    turn = idle == duties.size() ? 0 : turn;
+    turn = idle == senders.size() ? 0 : turn;
   }
 
-  private boolean isDue(Duty duty, long nowMono, boolean storing) {
-    return duty.dueMono() <= nowMono && (storing || duty != wants);
+  private boolean isDue(MessageSender sender, long nowMono, boolean storing) {
+    return sender.dueMono() <= nowMono && (storing || sender != wants);
   }
 
   /** Returns when {@link #pump} has something to do. */
   long wakeMono(long nowMono, boolean storing) {
-    long due = Duty.NEVER;
-    for (Duty duty : duties) {
-      due = storing || duty != wants ? Math.min(due, duty.dueMono()) : due;
+    long due = MessageSender.NEVER;
+    for (MessageSender sender : senders) {
+      due = storing || sender != wants ? Math.min(due, sender.dueMono()) : due;
     }
-    long own = due == Duty.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
+    long own = due == MessageSender.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
     return Math.min(
-        own, feeder.feed().map(feed -> feed.wakeMono(nowMono, storing)).orElse(Duty.NEVER));
+        own,
+        feeder.feed().map(feed -> feed.wakeMono(nowMono, storing)).orElse(MessageSender.NEVER));
   }
 
   private boolean maySpeak(long nowMono) {
@@ -341,7 +342,7 @@ public final class LinkSession {
   public long silenceMillisMax() {
     long settings = context.settings().healthMaxAgeMillis();
     return limits.radio()
-        ? Math.max(settings, STATUSES_MISSED * StatusDuty.STATUS_MILLIS)
+        ? Math.max(settings, STATUSES_MISSED * StatusSender.STATUS_MILLIS)
         : settings;
   }
 
@@ -381,7 +382,7 @@ public final class LinkSession {
       case LAN -> LAN_DELAY_MILLIS;
       case FOLDER -> Math.max(FOLDER_DELAY_MILLIS, context.settings().beaconMillis());
       case METERED -> listening.isFed() ? FEED_DELAY_MILLIS : ClaimLink.METERED_DELAY_MILLIS;
-      case RADIO -> BeaconDuty.TRICKLE_MIN_MILLIS + 2 * backoffMaxMillis();
+      case RADIO -> BeaconSender.TRICKLE_MIN_MILLIS + 2 * backoffMaxMillis();
     };
   }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>A cursor into the order of arrival, without copies. An entry is delivered once a peer that is
  * reachable on the link confirms it. One thread; times are monotonic milliseconds.
  */
-final class Outbox implements Duty {
+final class Outbox implements MessageSender {
   private static final long REPLAY_DELAY_MILLIS = 1_000;
 
   /** Time until peers on the same LAN have answered; those that read a folder later have not. */

@@ -395,7 +395,7 @@ public final class SyncEngine {
     boolean ahead = otherProcess && context.sessions().otherProcess(stamp);
     if (stale || ahead) {
       // A late, older message has replaced the newest one, if the transport retains any.
-      long repaired = ownRepairedMono.getOrDefault(name, -Duty.NEVER / 2);
+      long repaired = ownRepairedMono.getOrDefault(name, -MessageSender.NEVER / 2);
       // One planned repair serves all frames that arrive before it.
       long atMono = repaired > nowMono ? repaired : Math.max(nowMono, repaired + OWN_REPAIR_MILLIS);
       ownRepairedMono.put(name, atMono);
@@ -439,7 +439,7 @@ public final class SyncEngine {
   public long wakeMono(long nowMono) {
     boolean building =
         context.ledger().liveIndex().wanted() && !context.ledger().liveIndex().ready();
-    long wake = building ? nowMono + 1 : Duty.NEVER;
+    long wake = building ? nowMono + 1 : MessageSender.NEVER;
     for (LinkSession link : links.values()) {
       wake = Math.min(wake, link.catchUp.dueMono());
       if (link.up) {
@@ -527,7 +527,7 @@ public final class SyncEngine {
   public long deafMillis(LinkName name) {
     LinkSession link = links.get(name);
     if (link != null && link.limits.onAir()) {
-      return StatusDuty.STATUS_MILLIS;
+      return StatusSender.STATUS_MILLIS;
     }
     return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
   }

@@ -14,7 +14,7 @@ import java.util.List;
  * something is still missing. While nobody answers, the pauses grow. One thread; times are
  * monotonic milliseconds.
  */
-public final class WantPlan implements Duty {
+public final class WantPlan implements MessageSender {
   private static final long JITTER_MILLIS = 50;
   private static final long NEXT_PART_MILLIS = 20;
 

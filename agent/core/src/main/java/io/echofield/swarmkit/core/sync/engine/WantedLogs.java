@@ -44,7 +44,7 @@ final class WantedLogs {
 
   private final LinkSession link;
   private final NavigableMap<LogId, Target> targets = new TreeMap<>();
-  private final WantTurns turns = new WantTurns();
+  private final WantScheduler turns = new WantScheduler();
 
   WantedLogs(LinkSession link) {
     this.link = link;

@@ -80,7 +80,7 @@ class ComparingTest {
     stranger.differs();
     swarm.run(3 * SECOND);
     Message.Heads heads = said.of(Message.Head.class).get(0).heads();
-    assertThat(heads.items()).hasSize(HeadDuty.LOGS_MAX);
+    assertThat(heads.items()).hasSize(HeadSender.LOGS_MAX);
     assertThat(heads.partial()).isTrue();
     assertThat(heads.items())
         .extracting(Message.Heads.Item::log)

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.FrameCodec;
@@ -52,7 +52,7 @@ public final class LinkSessions {
   private static LinkSession alone(LinkLimits limits, long arrivals) {
     SwarmParts parts = new SwarmParts();
     ToyKeys self = ToyKeys.of("self");
-    RosterBook roster = new RosterBook(parts.hash(), ToyKeys.VERIFIER, Optional.empty(), self);
+    RosterState roster = new RosterState(parts.hash(), ToyKeys.VERIFIER, Optional.empty(), self);
     Ledger ledger =
         new Ledger(
             parts.hash(),

@@ -45,7 +45,7 @@ class LogsWithGapsTest {
       shown(holdEverySecond(requests * WantContent.RANGES_MAX - 1, requests), 1);
     }
     int asked = 0;
-    while (link.wants.dueMono() < Duty.NEVER && asked < 1_000) {
+    while (link.wants.dueMono() < MessageSender.NEVER && asked < 1_000) {
       link.wants.ask(link.wants.dueMono());
       asked++;
     }

@@ -81,7 +81,7 @@ class ReconciliationTest {
     swarm.startAll();
     setBackBehind(swarm, whole, lacking, 10, 3, seed);
     assertThat(swarm.runUntil(swarm::converged, 30 * MINUTE)).isNotNegative();
-    assertThat(whole.core().ledger().logs()).hasSizeLessThanOrEqualTo(HeadDuty.LOGS_MAX);
+    assertThat(whole.core().ledger().logs()).hasSizeLessThanOrEqualTo(HeadSender.LOGS_MAX);
   }
 
   @Test

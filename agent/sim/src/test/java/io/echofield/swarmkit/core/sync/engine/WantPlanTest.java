@@ -49,7 +49,7 @@ class WantPlanTest {
       plan.ask(now);
       now = plan.dueMono();
     }
-    assertThat(plan.dueMono()).as("nobody answered any of it").isEqualTo(Duty.NEVER);
+    assertThat(plan.dueMono()).as("nobody answered any of it").isEqualTo(MessageSender.NEVER);
   }
 
   @Test
@@ -71,13 +71,13 @@ class WantPlanTest {
   void withoutPeersRequestsEnd() {
     reached(1);
     int requests = 0;
-    while (plan.dueMono() < Duty.NEVER && requests < 100) {
+    while (plan.dueMono() < MessageSender.NEVER && requests < 100) {
       plan.ask(plan.dueMono());
       requests++;
     }
     assertThat(requests).isBetween(3, 10);
     reached(2);
-    assertThat(plan.dueMono()).as("there is news").isLessThan(Duty.NEVER);
+    assertThat(plan.dueMono()).as("there is news").isLessThan(MessageSender.NEVER);
   }
 
   @Test
@@ -91,14 +91,14 @@ class WantPlanTest {
       assertThat(first.ranges()).as("with %d ids", ids).isNotEmpty();
       Set<Bytes> asked = new HashSet<>();
       first.items().forEach(item -> asked.add(item.id()));
-      while (radio.wants.dueMono() < Duty.NEVER) {
+      while (radio.wants.dueMono() < MessageSender.NEVER) {
         radio.wants.ask(radio.wants.dueMono()).items().forEach(item -> asked.add(item.id()));
       }
       assertThat(asked).as("all of %d had a turn", ids).hasSize(ids);
     }
     plan.lists(ids(5), 0);
     int requests = 0;
-    while (plan.dueMono() < Duty.NEVER) {
+    while (plan.dueMono() < MessageSender.NEVER) {
       plan.ask(plan.dueMono());
       requests++;
     }
@@ -155,7 +155,7 @@ class WantPlanTest {
     long now = plan.dueMono();
     for (int request = 0; request < 7; request++) {
       plan.ask(now);
-      if (plan.dueMono() == Duty.NEVER) {
+      if (plan.dueMono() == MessageSender.NEVER) {
         reached(1);
       }
       pauses.add(plan.dueMono() - now);
@@ -237,7 +237,7 @@ class WantPlanTest {
     soon.forEach(
         (link, millis) -> {
           link.wants.heard(item(1), true, 0);
-          while (link.wants.dueMono() < Duty.NEVER) {
+          while (link.wants.dueMono() < MessageSender.NEVER) {
             link.wants.ask(link.wants.dueMono());
           }
           link.wants.hurry(1_000_000);

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The files that {@link OtherDigits} set aside: journals that later starts began, because they did
- * not find the first one. {@link Salvage} adds their entries to the ledger. One thread.
+ * The files that {@link LocalisedFileNames} set aside: journals that later starts began, because
+ * they did not find the first one. {@link Salvage} adds their entries to the ledger. One thread.
  */
 public final class LaterJournals {
   static final String ENDING = ".later";

@@ -58,7 +58,7 @@ public final class Recovery {
   public Recovered recover() throws IOException, StoreException {
     boolean begun = FormatMark.isSet(folder);
     int format = begun ? FormatMark.check(folder, scrubber) : FormatMark.FIRST;
-    OtherDigits.correct(folder, entries);
+    LocalisedFileNames.correct(folder, entries);
     try {
       chain.build();
       holeBeforeJournal(begun);

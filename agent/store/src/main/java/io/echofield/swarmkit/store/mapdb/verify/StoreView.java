@@ -16,7 +16,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
 import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
-import io.echofield.swarmkit.store.mapdb.recovery.OtherDigits;
+import io.echofield.swarmkit.store.mapdb.recovery.LocalisedFileNames;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
 import io.echofield.swarmkit.store.mapdb.run.LayeredCells;
 import io.echofield.swarmkit.store.mapdb.run.Run;
@@ -182,7 +182,7 @@ public final class StoreView implements AutoCloseable {
         } else {
           faults.add(new StoreFault(folder.format().toString(), "it is missing"));
         }
-        if (OtherDigits.areIn(folder)) {
+        if (LocalisedFileNames.areIn(folder)) {
           throw new StoreException(
               StoreException.Reason.DAMAGED,
               "files in %s are named with the digits of another language; the next start of the node corrects it"

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.Folders;
+import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.ReadOnlyException;
 import io.echofield.swarmkit.store.mapdb.disk.ReadableDisk;
@@ -62,7 +62,7 @@ final class JournalTest {
   @Test
   void aTailTornAtAnyByteLosesNothingBeforeIt() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 4);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
     int[] ends = ends(written);
     for (int length = 0; length <= whole.length; length++) {
@@ -77,7 +77,7 @@ final class JournalTest {
   @Test
   void noiseAtTheEndIsTruncatedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 4);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
     byte[] noisy = Arrays.copyOf(whole, whole.length + 300);
     SplittableRandom random = new SplittableRandom(1);
@@ -92,7 +92,7 @@ final class JournalTest {
   @Test
   void anyFlippedBitIsRepairedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
     for (int at = 0; at < whole.length; at++) {
       notices.clear();
@@ -109,7 +109,7 @@ final class JournalTest {
   @Test
   void damageBeforeTheLastBatchIsRefusedWithItsPlace() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
     int[] ends = ends(written);
     int header = SegmentFormat.HEADER_BYTES;
@@ -132,7 +132,7 @@ final class JournalTest {
   @Test
   void aDamagedLastBatchIsTruncatedAndReported() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     byte[] whole = Files.readAllBytes(segment);
     for (int at = ends(written)[1]; at < whole.length - 1; at++) {
       notices.clear();
@@ -147,8 +147,8 @@ final class JournalTest {
   @Test
   void aRepairedPayloadMustBeDecodable() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 3);
-    Path segment = Folders.only(folder(), ".log");
-    Folders.flip(segment, Files.size(segment) - 1, 3);
+    Path segment = TestFolders.only(folder(), ".log");
+    TestFolders.flip(segment, Files.size(segment) - 1, 3);
     readable = payload -> false;
     open(0, ONE_SEGMENT).close();
     assertRead(written.subList(0, 2));
@@ -158,10 +158,10 @@ final class JournalTest {
   @Test
   void readingAroundDamageGivesAllIntactBatches() throws Exception {
     List<byte[]> written = write(ONE_SEGMENT, 5);
-    Path segment = Folders.only(folder(), ".log");
+    Path segment = TestFolders.only(folder(), ".log");
     int[] ends = ends(written);
-    Folders.flip(segment, ends[1] - 1, 3);
-    Folders.flip(segment, ends[1] - 2, 3);
+    TestFolders.flip(segment, ends[1] - 1, 3);
+    TestFolders.flip(segment, ends[1] - 2, 3);
     List<Long> numbers = new ArrayList<>();
     boolean holes =
         SegmentReader.readAround(
@@ -182,8 +182,8 @@ final class JournalTest {
   void damageInAnOlderSegmentIsRefusedIfItIsNeeded() throws Exception {
     List<byte[]> written = write(MANY_SEGMENTS, 20);
     Path first = segments().get(0);
-    Folders.flip(first, Files.size(first) - 1, 0);
-    Folders.flip(first, Files.size(first) - 1, 3);
+    TestFolders.flip(first, Files.size(first) - 1, 0);
+    TestFolders.flip(first, Files.size(first) - 1, 3);
     assertThatThrownBy(() -> open(0, MANY_SEGMENTS)).hasMessageContaining(first.toString());
     long second = Journal.firstBatchOf(segments().get(1));
     open(second - 1, MANY_SEGMENTS).close();
@@ -239,14 +239,14 @@ final class JournalTest {
     readOnly.setReadOnly(true);
     disk = readOnly;
     for (int round = 0; round < 2; round++) {
-      List<Path> before = Folders.files(root);
+      List<Path> before = TestFolders.files(root);
       try (Journal journal = open(0, MANY_SEGMENTS)) {
         assertRead(written);
         assertThatThrownBy(() -> append(journal, payload(20, 30)))
             .isInstanceOf(ReadOnlyException.class)
             .hasMessageContaining("read-only");
       }
-      assertThat(Folders.files(root)).isEqualTo(before);
+      assertThat(TestFolders.files(root)).isEqualTo(before);
       assertThat(last).hasBinaryContent(allocated);
       // The second time with a segment that a crash left without a header.
       Files.write(folder().resolve(StoreFolder.digits(21) + ".log"), new byte[round * 40]);
@@ -319,12 +319,12 @@ final class JournalTest {
   void spaceIsAllocatedAheadAndGivenBackOnClose() throws Exception {
     try (Journal journal = open(0, ONE_SEGMENT)) {
       append(journal, payload(0, 10));
-      Path segment = Folders.only(folder(), ".log");
+      Path segment = TestFolders.only(folder(), ".log");
       assertThat(Files.size(segment)).isEqualTo(512);
       append(journal, payload(1, 1_000));
       assertThat(Files.size(segment)).isEqualTo(1_536);
     }
-    assertThat(Files.size(Folders.only(folder(), ".log"))).isEqualTo(24 + 16 + 10 + 16 + 1_000);
+    assertThat(Files.size(TestFolders.only(folder(), ".log"))).isEqualTo(24 + 16 + 10 + 16 + 1_000);
   }
 
   @Test

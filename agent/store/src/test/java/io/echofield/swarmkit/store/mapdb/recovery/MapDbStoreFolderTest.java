@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.Folders;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
@@ -61,10 +61,10 @@ final class MapDbStoreFolderTest {
     }
     String newer = FormatMark.text(FormatMark.NEWEST + 1);
     Files.writeString(folder.resolve("format"), newer);
-    List<Path> before = Folders.files(folder);
+    List<Path> before = TestFolders.files(folder);
     assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "has format 3");
     assertThat(folder.resolve("format")).hasContent(newer);
-    assertThat(Folders.files(folder)).isEqualTo(before);
+    assertThat(TestFolders.files(folder)).isEqualTo(before);
     Files.writeString(folder.resolve("format"), "echofield-store 1\n");
     assertRefused(store(folder, "alpha"), StoreException.Reason.DAMAGED, "development versions");
     Files.writeString(folder.resolve("format"), "what?\n");

@@ -19,8 +19,8 @@ import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.CountingDisk;
-import io.echofield.swarmkit.store.mapdb.Folders;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
@@ -72,7 +72,7 @@ final class MapDbStoreCrashTest {
       for (int i = 0; i < 40; i++) {
         commit(store, source.batch(30));
         if (random.nextInt(4) == 0) {
-          Path crashed = Folders.copy(root.resolve("node"), root.resolve("crashed" + i));
+          Path crashed = TestFolders.copy(root.resolve("node"), root.resolve("crashed" + i));
           assertRecovers(crashed, source, random);
           FolderRemoval.remove(crashed);
         }
@@ -89,22 +89,22 @@ final class MapDbStoreCrashTest {
     try (MapDbStore store = store("node", NO_RUNS)) {
       store.open();
       commit(store, source.batch(30));
-      Folders.copy(root.resolve("node"), before);
+      TestFolders.copy(root.resolve("node"), before);
       store.commit(source.batch(30));
-      Folders.copy(root.resolve("node"), after);
+      TestFolders.copy(root.resolve("node"), after);
     }
-    byte[] whole = Files.readAllBytes(Folders.only(after.resolve("journal"), ".log"));
-    byte[] torn = Files.readAllBytes(Folders.only(before.resolve("journal"), ".log"));
+    byte[] whole = Files.readAllBytes(TestFolders.only(after.resolve("journal"), ".log"));
+    byte[] torn = Files.readAllBytes(TestFolders.only(before.resolve("journal"), ".log"));
     assertThat(whole).hasSameSizeAs(torn);
     int first = 0;
     while (whole[first] == torn[first]) {
       first++;
     }
     for (int i = 0; i < 8; i++) {
-      Path crashed = Folders.copy(before, root.resolve("torn" + i));
+      Path crashed = TestFolders.copy(before, root.resolve("torn" + i));
       byte[] written = torn.clone();
       System.arraycopy(whole, first, written, first, random.nextInt(1, 100));
-      Files.write(Folders.only(crashed.resolve("journal"), ".log"), written);
+      Files.write(TestFolders.only(crashed.resolve("journal"), ".log"), written);
       try (MapDbStore store = assertRecovers(crashed, source, random)) {
         assertThat(store.notices()).hasSize(1);
       }
@@ -116,7 +116,7 @@ final class MapDbStoreCrashTest {
     RandomWrites source = fill(5);
     List<Path> runs = Disk.real().list(runs(), ".db");
     for (Path run : runs.subList(runs.size() - 2, runs.size())) {
-      Path crashed = Folders.copy(root.resolve("node"), root.resolve("crashed"));
+      Path crashed = TestFolders.copy(root.resolve("node"), root.resolve("crashed"));
       damage(crashed.resolve(root.resolve("node").relativize(run)));
       try (MapDbStore store = assertRecovers(crashed, source, new SplittableRandom(5))) {
         assertThat(store.notices())
@@ -171,7 +171,7 @@ final class MapDbStoreCrashTest {
       assertThat(restored.counter(Write.Counter.Name.OWN_SEQ)).isZero();
       assertThat(restored.cursors().values()).allMatch(cursor -> cursor == 0);
     }
-    assertThat(Folders.files(node).toString()).contains(".db.corrupt-", ".seal.corrupt-");
+    assertThat(TestFolders.files(node).toString()).contains(".db.corrupt-", ".seal.corrupt-");
     try (MapDbStore store = store("node", SMALL)) {
       NodeStoreContract.assertSame(store.open(), restored);
       assertThat(store.notices()).isEmpty();
@@ -243,10 +243,10 @@ final class MapDbStoreCrashTest {
       commit(store, source.batch(2));
       commit(store, source.batch(2));
     }
-    Path segment = Folders.last(node.resolve("journal"), ".log");
+    Path segment = TestFolders.last(node.resolve("journal"), ".log");
     byte[] whole = Files.readAllBytes(segment);
-    Folders.flip(segment, 48, 2);
-    Folders.flip(segment, 49, 2);
+    TestFolders.flip(segment, 48, 2);
+    TestFolders.flip(segment, 49, 2);
     try (MapDbStore store = store("node", SMALL)) {
       assertThatThrownBy(store::open)
           .isInstanceOfSatisfying(
@@ -266,12 +266,12 @@ final class MapDbStoreCrashTest {
   void aFlippedBitNeverGivesAWrongAnswer() throws Exception {
     RandomWrites source = fill(11);
     SplittableRandom random = new SplittableRandom(11);
-    List<Path> files = Folders.files(root.resolve("node"));
+    List<Path> files = TestFolders.files(root.resolve("node"));
     for (int i = 0; i < 30; i++) {
-      Path rotten = Folders.copy(root.resolve("node"), root.resolve("rotten"));
+      Path rotten = TestFolders.copy(root.resolve("node"), root.resolve("rotten"));
       Path file = rotten.resolve(root.resolve("node").relativize(files.get(i % files.size())));
       long at = random.nextLong(Files.size(file));
-      Folders.flip(file, at, random.nextInt(8));
+      TestFolders.flip(file, at, random.nextInt(8));
       try (MapDbStore store = assertRecovers(rotten, source, random)) {
         boolean idle = file.endsWith("lock") || !needed(file);
         assertThat(store.notices()).as("%s at %d", file, at).hasSize(idle ? 0 : 1);
@@ -283,7 +283,7 @@ final class MapDbStoreCrashTest {
   /** Whether a segment is read: not if runs have all its batches. */
   private static boolean needed(Path file) throws Exception {
     Path folder = file.getParent();
-    return !folder.endsWith("journal") || file.equals(Folders.last(folder, ".log"));
+    return !folder.endsWith("journal") || file.equals(TestFolders.last(folder, ".log"));
   }
 
   @Test
@@ -295,7 +295,7 @@ final class MapDbStoreCrashTest {
       store.open();
       // What a look-up reads is not what was written.
       for (long at = 1 << 20; at < whole.length; at += 16) {
-        Folders.flip(oldest, at, 7);
+        TestFolders.flip(oldest, at, 7);
       }
       assertThatThrownBy(() -> store.reader().arrivals(0, 1_000))
           .isInstanceOf(UncheckedIOException.class);
@@ -338,8 +338,8 @@ final class MapDbStoreCrashTest {
   }
 
   private static void damage(Path file) throws IOException {
-    Folders.flip(file, Files.size(file) / 2, 3);
-    Folders.flip(file, Files.size(file) / 2 + 1, 3);
+    TestFolders.flip(file, Files.size(file) / 2, 3);
+    TestFolders.flip(file, Files.size(file) / 2 + 1, 3);
   }
 
   /** Damages a file at the position of these bytes. */
@@ -347,8 +347,8 @@ final class MapDbStoreCrashTest {
     byte[] content = Files.readAllBytes(file);
     for (int at = 0; at + where.length <= content.length; at++) {
       if (Arrays.equals(content, at, at + where.length, where, 0, where.length)) {
-        Folders.flip(file, at + 20L, 0);
-        Folders.flip(file, at + 21L, 0);
+        TestFolders.flip(file, at + 20L, 0);
+        TestFolders.flip(file, at + 21L, 0);
         return;
       }
     }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.store.mapdb.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.store.mapdb.Folders;
+import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
@@ -71,7 +71,7 @@ final class RunChecksumsTest {
     SplittableRandom random = new SplittableRandom(2);
     for (int i = 0; i < 12; i++) {
       int at = i == 0 ? 0 : i == 1 ? BYTES - 1 : random.nextInt(BYTES);
-      Folders.flip(files.data(SPAN), at, random.nextInt(8));
+      TestFolders.flip(files.data(SPAN), at, random.nextInt(8));
       assertThat(look(false))
           .isEqualTo("one flipped bit at byte " + at + "; the next start corrects it");
       assertThat(look(true)).isEmpty();
@@ -82,8 +82,8 @@ final class RunChecksumsTest {
 
   @Test
   void greaterDamageIsReportedWithItsPosition() throws Exception {
-    Folders.flip(files.data(SPAN), RunChecksums.PIECE_BYTES + 77, 0);
-    Folders.flip(files.data(SPAN), RunChecksums.PIECE_BYTES + 78, 0);
+    TestFolders.flip(files.data(SPAN), RunChecksums.PIECE_BYTES + 77, 0);
+    TestFolders.flip(files.data(SPAN), RunChecksums.PIECE_BYTES + 78, 0);
     assertThat(look(true)).isEqualTo("its content changed after byte " + RunChecksums.PIECE_BYTES);
     Files.write(files.data(SPAN), new byte[3]);
     assertThat(look(true)).isEqualTo("it has 3 bytes instead of " + BYTES);

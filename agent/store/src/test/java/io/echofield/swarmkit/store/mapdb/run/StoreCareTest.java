@@ -16,9 +16,9 @@ import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.store.mapdb.Folders;
 import io.echofield.swarmkit.store.mapdb.JournalRepair;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.store.mapdb.TestFolders;
 import io.echofield.swarmkit.store.mapdb.cell.Cell;
 import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
@@ -77,14 +77,14 @@ final class StoreCareTest {
       write(store, 200);
       expected = store.restored();
     }
-    List<Path> before = Folders.files(root);
+    List<Path> before = TestFolders.files(root);
     try (StoreView view =
         StoreView.open(root.resolve("store"), NodeStoreContract.CODEC, Progress.NONE)) {
       NodeStoreContract.assertSame(view.restored(), expected);
       assertThat(view.reader().arrivals(0, 1_000)).isEqualTo(written);
       assertThat(view.faults()).isEmpty();
     }
-    assertThat(Folders.files(root)).as("nothing was touched").isEqualTo(before);
+    assertThat(TestFolders.files(root)).as("nothing was touched").isEqualTo(before);
   }
 
   @Test
@@ -136,15 +136,15 @@ final class StoreCareTest {
     }
     Path run = Disk.real().list(root.resolve("store/runs"), ".db").get(0);
     byte[] whole = Files.readAllBytes(run);
-    Folders.flip(run, 70_000, 1);
+    TestFolders.flip(run, 70_000, 1);
     assertThat(check().faults().toString())
         .contains(run.toString(), "one flipped bit at byte 70000; the next start corrects it");
-    Folders.flip(run, 70_001, 1);
+    TestFolders.flip(run, 70_001, 1);
     assertThat(check().compared()).isFalse();
     assertThat(check().faults().toString()).contains("its content changed after byte 0");
     Files.write(run, whole);
-    Path segment = Folders.last(root.resolve("store/journal"), ".log");
-    Folders.flip(segment, 60, 1);
+    Path segment = TestFolders.last(root.resolve("store/journal"), ".log");
+    TestFolders.flip(segment, 60, 1);
     assertThat(check().faults().toString())
         .contains("found a flipped bit in " + segment + " at byte 60");
     for (Path each : Disk.real().list(root.resolve("store/journal"), ".log")) {
@@ -352,13 +352,13 @@ final class StoreCareTest {
   }
 
   private void damageInJournal(StoredEntry victim) throws IOException {
-    Path segment = Folders.only(root.resolve("store/journal"), ".log");
+    Path segment = TestFolders.only(root.resolve("store/journal"), ".log");
     byte[] content = Files.readAllBytes(segment);
     byte[] bytes = victim.entry().canonical().toArray();
     for (int at = 0; at + bytes.length <= content.length; at++) {
       if (Arrays.equals(content, at, at + bytes.length, bytes, 0, bytes.length)) {
-        Folders.flip(segment, at + 20L, 0);
-        Folders.flip(segment, at + 21L, 5);
+        TestFolders.flip(segment, at + 20L, 0);
+        TestFolders.flip(segment, at + 21L, 5);
         return;
       }
     }

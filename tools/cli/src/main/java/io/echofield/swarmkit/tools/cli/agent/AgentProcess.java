@@ -13,16 +13,16 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.Answers;
-import io.echofield.swarmkit.tools.cli.Configured;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Logging;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
+import io.echofield.swarmkit.tools.cli.RequiredSettings;
 import io.echofield.swarmkit.tools.cli.StartAdvice;
 import io.echofield.swarmkit.tools.cli.StopHook;
-import io.echofield.swarmkit.tools.cli.link.BrokerVerbs;
-import io.echofield.swarmkit.tools.show.StatusPage;
+import io.echofield.swarmkit.tools.cli.link.BrokerCommands;
+import io.echofield.swarmkit.tools.show.StatusFormatter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -48,11 +48,11 @@ final class AgentProcess {
 
   AgentProcess(Globals globals, AgentFlags flags) {
     this.globals = globals;
-    this.loaded = Configured.load(flags);
+    this.loaded = RequiredSettings.load(flags);
     Settings settings = loaded.settings();
     OwnerProcess.enter(settings.dataDir());
     Logging.setUp(globals.isVerbose() ? "debug" : settings.logLevel().word(), globals.isVerbose());
-    Configured.printNotices(globals, loaded);
+    RequiredSettings.printNotices(globals, loaded);
     if (loaded.notices().isEmpty()) {
       AgentChoice.newNodeHint(globals, loaded)
           .ifPresent(line -> globals.terminal().err().println("echofield: " + line));
@@ -105,7 +105,8 @@ final class AgentProcess {
       hook.close();
     }
     document.put("schema", "echofield.agent.once/1");
-    return Answers.print(globals, new ApiAnswer(Exit.OK, document), "", StatusPage::lines);
+    return AnswerPrinter.print(
+        globals, new ApiAnswer(Exit.OK, document), "", StatusFormatter::lines);
   }
 
   private synchronized Agent start() {
@@ -187,7 +188,7 @@ final class AgentProcess {
 
   private static void rethrow(Throwable broken) {
     if (broken instanceof BrokerException broker) {
-      throw BrokerVerbs.failure(broker);
+      throw BrokerCommands.failure(broker);
     }
     throw new Failure(
         Exit.FAILED,

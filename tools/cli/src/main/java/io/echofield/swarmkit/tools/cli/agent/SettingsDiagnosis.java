@@ -4,9 +4,9 @@ import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.core.text.ShellWord;
-import io.echofield.swarmkit.tools.cli.Configured;
+import io.echofield.swarmkit.tools.cli.RequiredSettings;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,12 +26,12 @@ final class SettingsDiagnosis {
    *
    * @param answer the agent's answer to {@code config.show}
    */
-  static Diagnosis ofRunning(Doc answer) {
+  static Diagnosis ofRunning(AnswerFields answer) {
     String file = answer.text("file");
     List<Fault> faults =
         file.isEmpty() || (Files.exists(Path.of(file)) && !Files.isReadable(Path.of(file)))
             ? List.of()
-            : Configured.read(AgentFlags.none().with(Flag.CONFIG, file))
+            : RequiredSettings.read(AgentFlags.none().with(Flag.CONFIG, file))
                 .fold(loaded -> List.of(), faulty -> faulty.faults());
     if (!faults.isEmpty()) {
       return Diagnosis.fix(
@@ -55,7 +55,7 @@ final class SettingsDiagnosis {
   }
 
   /** Returns all settings, one per line, with their origins. */
-  static String text(Doc answer) {
+  static String text(AnswerFields answer) {
     return answer.docs("settings").stream()
         .map(
             one ->

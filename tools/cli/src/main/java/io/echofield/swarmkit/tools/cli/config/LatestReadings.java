@@ -10,14 +10,14 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.settings.explain.RuleNow;
+import io.echofield.swarmkit.app.settings.explain.RuleEvaluation;
 import io.echofield.swarmkit.app.settings.shared.SharedText;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.tools.cli.status.ChecksOnce;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ import java.util.concurrent.TimeUnit;
  * @param from the node whose agent took them; empty if they were taken here
  * @param line says where they come from, or how to get some; may be empty
  */
-record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line) {
+record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, String line) {
   static final LatestReadings NONE =
       new LatestReadings(
           Optional.empty(),
@@ -63,7 +63,7 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
     Map<String, String> silent = new TreeMap<>();
     once.faults().forEach((check, why) -> silent.put(check, "failed: " + why));
     return new LatestReadings(
-        Optional.of(new RuleNow(loaded.settings().checks().named(), once.found(), silent)),
+        Optional.of(new RuleEvaluation(loaded.settings().checks().named(), once.found(), silent)),
         Optional.empty(),
         "");
   }
@@ -104,7 +104,8 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
       RunningAgent agent, SettingsResult.Loaded loaded, Question<T> question) {
     try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
       ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
-      return settings.isError() || !isSame(loaded.file(), new Doc(settings.document()).text("file"))
+      return settings.isError()
+              || !isSame(loaded.file(), new AnswerFields(settings.document()).text("file"))
           ? Optional.empty()
           : question.ask(calls, settings);
     } catch (IOException e) {
@@ -116,12 +117,12 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
   private static Optional<LatestReadings> readings(
       AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
     ApiAnswer answer = calls.call("health.show", Map.of());
-    Doc health = new Doc(answer.document());
+    AnswerFields health = new AnswerFields(answer.document());
     if (answer.isError() || !health.has("time")) {
       return Optional.empty();
     }
     SortedMap<String, String> used = new TreeMap<>();
-    new Doc(settings.document())
+    new AnswerFields(settings.document())
         .docs("settings")
         .forEach(one -> used.put(one.text("setting"), one.text("value")));
     String node = health.text("node");
@@ -132,7 +133,7 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
     return Optional.of(
         new LatestReadings(
             Optional.of(
-                new RuleNow(
+                new RuleEvaluation(
                     loaded.settings().checks().named(),
                     findings(health),
                     silent(loaded, used, health))),
@@ -171,7 +172,7 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
 
   /** Why checks of the file have no readings, or none that count. */
   private static Map<String, String> silent(
-      SettingsResult.Loaded loaded, SortedMap<String, String> used, Doc health) {
+      SettingsResult.Loaded loaded, SortedMap<String, String> used, AnswerFields health) {
     Map<String, String> silent = new LinkedHashMap<>();
     for (String fault : health.texts("faults")) {
       String[] parts = fault.replaceFirst("^check ", "").split(": ", 2);
@@ -189,10 +190,10 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
     return silent;
   }
 
-  private static Findings findings(Doc health) {
+  private static Findings findings(AnswerFields health) {
     SortedMap<String, String> reasons = new TreeMap<>();
     for (String field : List.of("readings", "details")) {
-      for (Doc row : health.docs(field)) {
+      for (AnswerFields row : health.docs(field)) {
         if (row.has("reason")) {
           reasons.put(row.text("name"), row.text("reason"));
         }
@@ -201,9 +202,9 @@ record LatestReadings(Optional<RuleNow> now, Optional<String> from, String line)
     return new Findings(readings(health, "readings"), readings(health, "details"), reasons);
   }
 
-  private static List<Reading> readings(Doc health, String field) {
+  private static List<Reading> readings(AnswerFields health, String field) {
     List<Reading> readings = new ArrayList<>();
-    for (Doc row : health.docs(field)) {
+    for (AnswerFields row : health.docs(field)) {
       long milli = Math.round(row.real("value") * 1_000);
       readings.add(new Reading(row.text("name"), milli, HealthState.OK));
     }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.settings.explain.CleaningDryRun;
-import io.echofield.swarmkit.app.settings.explain.RuleNow;
+import io.echofield.swarmkit.app.settings.explain.RuleEvaluation;
 import io.echofield.swarmkit.app.settings.explain.RuleSentences;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -51,8 +51,8 @@ final class RulesReport {
     String at = loaded.chosen().get("remediation.rules." + rule.name()).origin().text() + ": ";
     Map<String, Object> row = told.document();
     rows.add(row);
-    Optional<RuleNow.Now> now = latest.now().map(readings -> readings.of(rule));
-    Optional<Boolean> holds = now.flatMap(RuleNow.Now::holds);
+    Optional<RuleEvaluation.Now> now = latest.now().map(readings -> readings.of(rule));
+    Optional<Boolean> holds = now.flatMap(RuleEvaluation.Now::holds);
     List<String> lines = holds.orElse(false) ? acting : calm;
     lines.addAll(Paragraph.lines(told.sentence()));
     now.ifPresent(state -> lines.addAll(Paragraph.below(state.sentence())));

@@ -7,13 +7,13 @@ import io.echofield.swarmkit.app.carry.BundleFiles;
 import io.echofield.swarmkit.app.carry.BundleImporter;
 import io.echofield.swarmkit.app.carry.CarryException;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.cli.Answers;
-import io.echofield.swarmkit.tools.cli.Effort;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.show.ProgressLine;
-import io.echofield.swarmkit.tools.show.SyncPages;
+import io.echofield.swarmkit.tools.show.SyncFormatter;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -33,7 +33,8 @@ import java.util.Optional;
  */
 final class FileImport {
   /** New entries need a commit, which takes some seconds on a slow and busy card. */
-  private static final Effort EFFORT = new Effort(Duration.ofSeconds(60), false);
+  private static final AgentRequirement EFFORT =
+      new AgentRequirement(Duration.ofSeconds(60), false);
 
   private final Globals globals;
   private final AgentCalls agent;
@@ -85,10 +86,11 @@ final class FileImport {
       rows = files.inFolder ? files.folder(given) : files.volumes(given);
     }
     int exit = exit(rows.stream().map(Row::exit).toList());
-    Map<String, Object> document = Answers.document(imports ? "sync.import" : "sync.verify");
+    Map<String, Object> document = AnswerPrinter.document(imports ? "sync.import" : "sync.verify");
     document.put("good", exit == Exit.OK);
     document.put("files", rows.stream().map(Row::document).toList());
-    return Answers.print(globals, new ApiAnswer(exit, document), "files", SyncPages::taken);
+    return AnswerPrinter.print(
+        globals, new ApiAnswer(exit, document), "files", SyncFormatter::taken);
   }
 
   /**
@@ -137,7 +139,7 @@ final class FileImport {
     for (Path folder : List.of(given, given.resolve(BundleFiles.FOLDER))) {
       if (Files.isDirectory(folder)) {
         try (DirectoryStream<Path> all =
-            Files.newDirectoryStream(folder, "*" + SyncExportVerb.SUFFIX + "*")) {
+            Files.newDirectoryStream(folder, "*" + SyncExportCommand.SUFFIX + "*")) {
           all.forEach(files::add);
         } catch (IOException e) {
           throw unreadable(folder, e);

@@ -5,13 +5,13 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.cli.LiveSize;
 import io.echofield.swarmkit.tools.cli.StopHook;
-import io.echofield.swarmkit.tools.show.Doc;
-import io.echofield.swarmkit.tools.show.Drawing;
+import io.echofield.swarmkit.tools.cli.TerminalSize;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.TerminalRedraw;
 import io.echofield.swarmkit.tools.show.TimeText;
 import io.echofield.swarmkit.tools.show.WatchFrames;
 import io.echofield.swarmkit.tools.show.WatchFrames.View;
@@ -40,13 +40,13 @@ final class WatchScreen {
   // fixed
   private final Globals globals;
   private final PrintStream out;
-  private final Drawing drawing;
+  private final TerminalRedraw drawing;
   private final WatchFrames frames;
 
   // current content
   private View view = View.FLEET;
-  private Doc overview = new Doc(Map.of());
-  private Doc tasks = new Doc(Map.of());
+  private AnswerFields overview = new AnswerFields(Map.of());
+  private AnswerFields tasks = new AnswerFields(Map.of());
   private long answeredNanos = System.nanoTime();
   private Optional<AgentCalls> agent = Optional.empty();
   private boolean closed;
@@ -54,8 +54,8 @@ final class WatchScreen {
   WatchScreen(Globals globals) {
     this.globals = globals;
     this.out = globals.terminal().out();
-    this.drawing = new Drawing(out, new LiveSize());
-    this.frames = new WatchFrames(globals.paint());
+    this.drawing = new TerminalRedraw(out, new TerminalSize());
+    this.frames = new WatchFrames(globals.colours());
   }
 
   int run() throws IOException, InterruptedException {
@@ -132,17 +132,17 @@ final class WatchScreen {
     ApiAnswer answer = agent.get().call("overview", Map.of());
     if (answer.isError()) {
       if (!overview.has("headline")) {
-        Answers.check(answer);
+        AnswerPrinter.check(answer);
       }
       agent.get().close();
       agent = Optional.empty();
       return;
     }
-    overview = new Doc(answer.document());
+    overview = new AnswerFields(answer.document());
     answeredNanos = System.nanoTime();
     if (view == View.TASKS) {
       tasks =
-          new Doc(
+          new AnswerFields(
               agent
                   .get()
                   .call("task.list", Map.of("limit", TASKS_MAX, "hide_internal", true))

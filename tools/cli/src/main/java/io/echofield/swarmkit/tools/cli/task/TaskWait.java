@@ -5,11 +5,11 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.cli.Notes;
-import io.echofield.swarmkit.tools.show.Doc;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
@@ -43,20 +43,20 @@ final class TaskWait {
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       ApiAnswer answer = ask("task.show");
-      Doc task = new Doc(answer.document()).doc("task");
+      AnswerFields task = new AnswerFields(answer.document()).doc("task");
       if (isOver(task)) {
         return print(answer, task);
       }
       // A task that ends within a second needs no word about its steps.
       if (pause == PAUSE_MILLIS_MAX && !task.text("why").equals(told)) {
         told = task.text("why");
-        Notes.print(globals, List.of(told));
+        HintPrinter.print(globals, List.of(told));
       }
       sleep(pause);
     }
   }
 
-  private static boolean isOver(Doc task) {
+  private static boolean isOver(AnswerFields task) {
     return switch (task.text("status")) {
       case "done", "cancelled" -> true;
       case "failed" -> !task.text("code").equals("task-retries");
@@ -67,7 +67,7 @@ final class TaskWait {
   private ApiAnswer ask(String call) {
     ApiAnswer answer = agent.call(call, Map.of("id", id));
     if (answer.exit() == Exit.UNAVAILABLE) {
-      Notes.print(globals, List.of("The agent does not answer; waiting for it."));
+      HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
     }
     long end = System.nanoTime() + RESTART_NANOS_MAX;
     while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
@@ -88,21 +88,21 @@ final class TaskWait {
     return new Failure(exit, why, "the task stays: echofield task show " + id);
   }
 
-  private int print(ApiAnswer answer, Doc task) {
+  private int print(ApiAnswer answer, AnswerFields task) {
     boolean done = task.text("status").equals("done");
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
-    int exit = Answers.print(globals, shown, "", (doc, paint, now) -> result(task));
+    int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result(task));
     if (!done) {
-      Doc why = new Doc(ask("why.task").document());
+      AnswerFields why = new AnswerFields(ask("why.task").document());
       globals.terminal().err().println("echofield: " + Table.printable(task.text("why")));
       if (!why.flag("nothing_to_do")) {
-        Notes.print(globals, Paragraph.lines("Next: " + why.text("next") + "."));
+        HintPrinter.print(globals, Paragraph.lines("Next: " + why.text("next") + "."));
       }
     }
     return exit;
   }
 
-  private static List<String> result(Doc task) {
+  private static List<String> result(AnswerFields task) {
     return task.docs("remarks").stream()
         .filter(remark -> remark.text("kind").equals("result"))
         .reduce((earlier, later) -> later)

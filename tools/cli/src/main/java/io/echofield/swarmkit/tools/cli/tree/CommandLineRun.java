@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli.tree;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.cli.Answers;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -73,11 +73,11 @@ public final class CommandLineRun {
   }
 
   private static int run(String[] arguments, Globals globals) {
-    List<String> words = CheckVerb.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
+    List<String> words = CheckCommand.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
     // picocli would warn about a text with one quote in it, which it then reads correctly.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     CommandLine root = new CommandLine(globals);
-    Verbs.register(root, globals, words);
+    CommandTree.register(root, globals, words);
     // This setting reaches only commands that are registered already.
     root.setCaseInsensitiveEnumValuesAllowed(true);
     // A text that begins with @ is no file of further arguments.
@@ -88,7 +88,7 @@ public final class CommandLineRun {
     root.registerConverter(SizeArgument.class, SizeArgument::convert);
     root.setParameterExceptionHandler((thrown, typed) -> refuse(globals, thrown));
     root.setExecutionExceptionHandler(
-        (thrown, line, parsed) -> Answers.failed(globals, arguments, thrown));
+        (thrown, line, parsed) -> AnswerPrinter.failed(globals, arguments, thrown));
     root.setExecutionStrategy(
         parsed -> help(globals.terminal(), parsed).orElseGet(() -> execute(parsed)));
     return root.execute(words.toArray(String[]::new));
@@ -104,7 +104,7 @@ public final class CommandLineRun {
     if (first.equals("help")) {
       words.remove(0);
       words.add("--help");
-    } else if (words.contains("--version") && Verbs.words(words).isEmpty()) {
+    } else if (words.contains("--version") && CommandTree.words(words).isEmpty()) {
       words.set(words.indexOf("--version"), "version");
     }
     return words;
@@ -132,20 +132,21 @@ public final class CommandLineRun {
     return Optional.of(Exit.OK);
   }
 
-  static void usage(CommandLine verb, PrintStream stream) {
-    UsageMessageSpec usage = verb.getCommandSpec().usageMessage();
+  static void usage(CommandLine command, PrintStream stream) {
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     usage.width(USAGE_COLUMNS);
     usage.description(paragraphs(usage.description()));
     usage.descriptionHeading("%n");
     usage.commandListHeading("%n");
-    if (!verb.getCommandSpec().positionalParameters().isEmpty()) {
+    if (!command.getCommandSpec().positionalParameters().isEmpty()) {
       usage.parameterListHeading("%n");
-    } else if (!own(verb.getCommandSpec()).isEmpty()) {
+    } else if (!own(command.getCommandSpec()).isEmpty()) {
       usage.optionListHeading("%n");
     }
-    verb.getHelpSectionMap()
+    command
+        .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandLineRun::ownOptions);
-    verb.usage(stream);
+    command.usage(stream);
     stream.println();
     stream.println("Options of every command, and exit codes: echofield help");
   }
@@ -189,10 +190,11 @@ public final class CommandLineRun {
             : thrown instanceof MissingParameterException missing && !missing.getMissing().isEmpty()
                 ? missing(spec, missing)
                 : plain(thrown.getMessage());
-    if (spec.userObject() instanceof CheckVerb) {
-      return CheckVerb.unknown(globals, line + "; see echofield check --help");
+    if (spec.userObject() instanceof CheckCommand) {
+      return CheckCommand.unknown(globals, line + "; see echofield check --help");
     }
-    return Answers.print(globals, new Failure(Exit.USAGE, line, "see " + name + " --help", thrown));
+    return AnswerPrinter.print(
+        globals, new Failure(Exit.USAGE, line, "see " + name + " --help", thrown));
   }
 
   private static String unmatched(CommandSpec spec, UnmatchedArgumentException thrown) {

@@ -157,10 +157,10 @@ class CarryCommandsTest {
 
   @Test
   void aReadOnlyDiskIsNotReportedAsFull() {
-    SyncExportVerb.requireWritable(stick);
+    SyncExportCommand.requireWritable(stick);
     Path readOnly = Path.of(URI.create("jrt:/"));
     assertThatExceptionOfType(Failure.class)
-        .isThrownBy(() -> SyncExportVerb.requireWritable(readOnly))
+        .isThrownBy(() -> SyncExportCommand.requireWritable(readOnly))
         .withMessageContaining("it is mounted read-only")
         .satisfies(refused -> assertThat(refused.next()).startsWith("mount it writable"));
   }

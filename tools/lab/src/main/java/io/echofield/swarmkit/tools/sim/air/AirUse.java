@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.sim.air;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.Counted;
+import io.echofield.swarmkit.tools.show.Plural;
 import java.util.List;
 
 /**
@@ -28,7 +28,7 @@ public record AirUse(
     String refused =
         overDutyCycle == 0
             ? "none reached a duty cycle"
-            : Counted.of(overDutyCycle, "packet") + " over the duty cycle";
+            : Plural.of(overDutyCycle, "packet") + " over the duty cycle";
     return List.of(
         Texts.format(
             "channel  %.1f %% busy on average, %.1f %% in its busiest minute",

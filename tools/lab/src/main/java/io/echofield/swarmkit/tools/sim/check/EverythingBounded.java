@@ -56,7 +56,7 @@ final class EverythingBounded extends Checker {
   /** Entries written by a node that no other node is known to have stored yet. */
   private final Map<EntryId, Integer> alone = new HashMap<>();
 
-  private final Composed composed = new Composed();
+  private final ComposedEntries composed = new ComposedEntries();
   private final Set<EntryId> written = new HashSet<>();
   private final Map<Integer, Map<LinkName, Long>> cursors = new HashMap<>();
   private final RadioShares shares = new RadioShares();

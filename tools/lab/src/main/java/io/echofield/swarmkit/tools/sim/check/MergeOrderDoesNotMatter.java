@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.sim.check;
 
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
-import io.echofield.swarmkit.core.ledger.RosterBook;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
@@ -32,9 +32,10 @@ final class MergeOrderDoesNotMatter extends Checker {
 
   private void mergeAnew(VirtualNode node) {
     SwarmParts parts = simulation().swarm().parts();
-    RosterBook book = parts.book(node.keys());
+    RosterState roster = parts.roster(node.keys());
     Ledger anew =
-        new Ledger(parts.hash(), book, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
+        new Ledger(
+            parts.hash(), roster, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
     List<StoredEntry> entries =
         new ArrayList<>(node.store().reader().arrivals(0, Integer.MAX_VALUE));
     SplittableRandom random = new SplittableRandom(simulation().swarm().settings().seed());

@@ -22,7 +22,7 @@ final class NoDoubleSeq extends Checker {
 
   private final Map<Place, EntryId> written = new HashMap<>();
   private final Map<Integer, Integer> incarnations = new HashMap<>();
-  private final Composed composed = new Composed();
+  private final ComposedEntries composed = new ComposedEntries();
   private final Set<EntryId> durable = new HashSet<>();
 
   @Override

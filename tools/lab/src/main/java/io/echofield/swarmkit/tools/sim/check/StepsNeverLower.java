@@ -67,7 +67,7 @@ final class StepsNeverLower extends Checker {
   /** Whether this author may change the task. */
   private boolean mayEdit(Author author, Optional<TaskView> view) {
     return view.filter(task -> task.create().author().equals(author)).isPresent()
-        || new Truth(simulation()).operator(author);
+        || new GroundTruth(simulation()).operator(author);
   }
 
   /** Whether this is a valid next step from the task's state; a refusal is one. */

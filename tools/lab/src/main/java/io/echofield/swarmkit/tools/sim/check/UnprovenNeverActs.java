@@ -23,7 +23,7 @@ final class UnprovenNeverActs extends Checker {
 
   @Override
   public void started(VirtualNode node, Job.RunRemedy job) {
-    Truth truth = new Truth(simulation());
+    GroundTruth truth = new GroundTruth(simulation());
     Optional<StoredEntry> create =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream().findFirst();
     boolean sound =
@@ -47,7 +47,7 @@ final class UnprovenNeverActs extends Checker {
 
   private void compare(VirtualNode node) {
     TaskFold fold = new TaskFold(simulation().swarm().parts().hash());
-    Truth truth = new Truth(simulation());
+    GroundTruth truth = new GroundTruth(simulation());
     LedgerReader all = node.store().reader();
     for (TaskKey key : WrittenTasks.of(all)) {
       Optional<TaskView> seen = node.core().ledger().task(key);

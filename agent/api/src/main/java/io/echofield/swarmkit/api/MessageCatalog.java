@@ -1,0 +1,161 @@
+package io.echofield.swarmkit.api;
+
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.time.Spans;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns reasons into sentences, by the files {@code *.properties} beside this class. Any thread.
+ *
+ * <p>A key is a code, or a code, a dot and a part such as {@code next}. In a text, <code>{name}
+ * </code> is a field, <code>{name|one|many}</code> depends on its number or length, and {@code [ ]}
+ * encloses words that are left out if one of their fields is missing. A field's value stays text,
+ * whatever it contains; if it ends a sentence itself, no second full stop follows.
+ */
+public final class MessageCatalog {
+  /**
+   * With {@code ECHOFIELD_WORDS=codes} all sentences are replaced by their keys and fields, so that
+   * tests show whether any code depends on words.
+   */
+  private static final boolean SHOWS_CODES = "codes".equals(System.getenv("ECHOFIELD_WORDS"));
+
+  /** The part that people copy; it is no sentence. */
+  public static final String COMMAND = "command";
+
+  private static final int NAMES_MAX = 12;
+  private static final Pattern FIELD = Pattern.compile("\\{(\\w+)(?:\\|([^|}]*)\\|([^|}]*))?}");
+  private static final Pattern PLACE = Pattern.compile("(?:" + FIELD + "|\\[([^]]*)])(\\.)?");
+  private static final Pattern ENDED = Pattern.compile("[.!?]\\z");
+  private static final Properties TEXTS = load("problems", "reasons");
+
+  private MessageCatalog() {}
+
+  /** Returns what a reason says. */
+  public static String of(Reason reason) {
+    return text(reason, reason.code().word(), SHOWS_CODES)
+        .orElseThrow(() -> new IllegalStateException("no words for " + reason.code().word()));
+  }
+
+  /** Returns a further part of a reason's words, such as {@code next}; empty if it has none. */
+  public static String of(Reason reason, String part) {
+    boolean asCode = SHOWS_CODES && !part.equals(COMMAND);
+    return text(reason, reason.code().word() + "." + part, asCode).orElse("");
+  }
+
+  /** Returns the fields for JSON: times as in ISO 8601, spans in seconds. */
+  public static Map<String, Object> fields(Reason reason) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    reason.fields().forEach((name, value) -> fields.put(name, field(value)));
+    return fields;
+  }
+
+  private static Object field(Object value) {
+    if (value instanceof Reason cause) {
+      Map<String, Object> nested = new LinkedHashMap<>(Map.of("code", cause.code().word()));
+      nested.putAll(fields(cause));
+      return nested;
+    } else if (value instanceof Reason.Time time) {
+      return Documents.time(time.wallMillis());
+    }
+    return value instanceof Reason.Span span ? (Object) (span.millis() / 1_000) : value;
+  }
+
+  /** Fills the text also if the code is shown, so that a missing field is noticed. */
+  private static Optional<String> text(Reason reason, String key, boolean asCode) {
+    return Optional.ofNullable(TEXTS.getProperty(key))
+        .map(form -> filled(form, reason).strip())
+        .map(text -> asCode && !text.isEmpty() ? "<" + key + " " + fields(reason) + ">" : text);
+  }
+
+  private static String filled(String form, Reason reason) {
+    return PLACE
+        .matcher(form)
+        .replaceAll(
+            place -> {
+              String optional = place.group(4);
+              String text = optional == null ? value(place, reason) : ifKnown(optional, reason);
+              boolean stops = place.group(5) != null && !ENDED.matcher(text).find();
+              return Matcher.quoteReplacement(stops ? text + "." : text);
+            });
+  }
+
+  private static String ifKnown(String form, Reason reason) {
+    boolean isKnown =
+        FIELD.matcher(form).results().allMatch(one -> reason.fields().containsKey(one.group(1)));
+    return isKnown ? filled(form, reason) : "";
+  }
+
+  private static String value(MatchResult field, Reason reason) {
+    Object value = reason.fields().get(field.group(1));
+    if (value == null) {
+      throw new IllegalStateException(reason + " lacks " + field.group(1));
+    }
+    return field.group(2) == null
+        ? worded(field.group(1), shown(value))
+        : field.group(isOne(value) ? 2 : 3);
+  }
+
+  /** Words the readings in fields that come from the ledger. JSON has such fields as stored. */
+  private static String worded(String field, String value) {
+    return switch (field) {
+      case "seen" -> RepairNote.plainSeen(value);
+      case "text", "cause" -> RepairNote.plain(value);
+      default -> value;
+    };
+  }
+
+  private static boolean isOne(Object value) {
+    return value instanceof List<?> list ? list.size() == 1 : value.equals(1L);
+  }
+
+  private static String shown(Object value) {
+    if (value instanceof Reason cause) {
+      return of(cause);
+    } else if (value instanceof Reason.Span span) {
+      return Spans.about(span.millis());
+    } else if (value instanceof Reason.Time time) {
+      return ReturnTimeFormat.text(
+          Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());
+    }
+    return value instanceof List<?> list
+        ? names(list.stream().map(String::valueOf).toList())
+        : value.toString();
+  }
+
+  /** Returns {@code a, b and c}; of many names the first ones and {@code and 28 more}. */
+  public static String names(List<String> names) {
+    int last = Math.min(names.size() - 1, NAMES_MAX - 1);
+    String end = names.size() > NAMES_MAX ? (names.size() - last) + " more" : names.get(last);
+    return last == 0 ? end : String.join(", ", names.subList(0, last)) + " and " + end;
+  }
+
+  private static Properties load(String... files) {
+    Properties texts = new Properties();
+    for (String file : files) {
+      try (Reader in =
+          new InputStreamReader(
+              MessageCatalog.class.getResourceAsStream(file + ".properties"),
+              StandardCharsets.UTF_8)) {
+        texts.load(in);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return texts;
+  }
+}

@@ -1,0 +1,207 @@
+package io.echofield.swarmkit.api.node;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.problem.FleetHistory;
+import io.echofield.swarmkit.api.problem.NodeSnapshot;
+import io.echofield.swarmkit.api.problem.Problem;
+import io.echofield.swarmkit.api.problem.Problems;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+
+/**
+ * Answers {@code ack}, which records that problems are {@link Acknowledgement}, and ends such
+ * records about this node when their problems are over. Any thread but the node's own.
+ */
+final class AckCalls {
+  /** A problem that is missing at two looks this far apart is over. */
+  private static final long LOOK_NANOS = 30_000_000_000L;
+
+  /** Runs a function with the list of problems, on the node's thread. */
+  interface Source {
+    <T> T with(BiFunction<NodeSnapshot, List<Problem>, T> answer);
+  }
+
+  /** The records to write, and the answer after that. */
+  private record Plan(List<Command> records, ApiAnswer answer) {}
+
+  /** One thing that is wrong with one machine. */
+  private record Mark(Problem part, Problem.Machine machine, String about) {
+    boolean isCalled(String word) {
+      return word.equals(about)
+          || (word.equals(part.reason.code().word()) && about.equals(part.about()));
+    }
+  }
+
+  private final NodeClient client;
+  private final FleetHistory memory;
+  private final Source problems;
+
+  // of the thread that calls endWhatIsOver
+  private long lookedNanos = System.nanoTime();
+  private List<String> missed = List.of();
+
+  AckCalls(NodeClient client, FleetHistory memory, Source problems) {
+    this.client = client;
+    this.memory = memory;
+    this.problems = problems;
+  }
+
+  /** Takes back what is known about this node and over, so that its return is news. One thread. */
+  void endWhatIsOver() {
+    if (System.nanoTime() - lookedNanos < LOOK_NANOS) {
+      return;
+    }
+    lookedNanos = System.nanoTime();
+    boolean any = client.ask(node -> memory.alarmIndex().follow(node) && !own(node).isEmpty());
+    List<String> over = any ? problems.with(this::over) : List.of();
+    for (String about : over.stream().filter(missed::contains).toList()) {
+      Author self = client.ask(SwarmNode::self);
+      ApiAnswer unused =
+          client.command(AlarmTasks.known(self, about, HealthState.OK, 0, ""), "ack");
+    }
+    missed = over;
+  }
+
+  private List<String> own(SwarmNode node) {
+    return memory.alarmIndex().known(node.self(), System.currentTimeMillis()).stream()
+        .map(Acknowledgement::about)
+        .filter(about -> !about.equals(Acknowledgement.MISSING))
+        .toList();
+  }
+
+  private List<String> over(NodeSnapshot snapshot, List<Problem> all) {
+    List<String> over = new ArrayList<>(own(snapshot.node()));
+    all.stream()
+        .filter(problem -> problem.machines.contains(snapshot.self()))
+        .flatMap(problem -> problem.parts().stream())
+        .forEach(part -> over.removeAll(part.marks.keySet()));
+    return over;
+  }
+
+  ApiAnswer ack(Arguments arguments) {
+    boolean undo = arguments.flag("undo");
+    // The ledger has whole seconds.
+    long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
+    if (!undo && until <= System.currentTimeMillis()) {
+      throw new IllegalArgumentException(
+          ReturnTimeFormat.exact(Instant.ofEpochMilli(until), ZoneId.systemDefault())
+              + " has passed");
+    }
+    Plan plan = problems.with((snapshot, all) -> plan(snapshot, all, arguments, until));
+    for (Command record : plan.records()) {
+      ApiAnswer written = client.command(record, "ack");
+      if (written.isError()) {
+        return written;
+      }
+    }
+    return plan.answer();
+  }
+
+  private static Plan plan(
+      NodeSnapshot snapshot, List<Problem> all, Arguments arguments, long untilMillis) {
+    Problem.Machine machine = machine(snapshot, arguments.text("node"));
+    Optional<String> about = arguments.optionalText("about");
+    String note = arguments.optionalText("reason").orElse("");
+    List<Command> records = new ArrayList<>();
+    List<Problem> chosen = new ArrayList<>();
+    SortedSet<String> left = new TreeSet<>();
+    for (Problem problem : all) {
+      boolean its = problem.machines.stream().anyMatch(one -> one.id().equals(machine.id()));
+      for (Mark mark : its ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
+        if (about.filter(word -> !mark.isCalled(word)).isPresent()) {
+          left.add(mark.about());
+          continue;
+        }
+        Author id = mark.machine().id();
+        AbsenceCalls.requireRight(snapshot.node(), id, "that a problem of %s is known");
+        HealthState level = mark.part().marks.get(mark.about());
+        records.add(AlarmTasks.known(id, mark.about(), level, untilMillis, note));
+        chosen.add(problem);
+      }
+    }
+    if (records.isEmpty()) {
+      return new Plan(records, nothing(snapshot, machine, about, List.copyOf(left), untilMillis));
+    }
+    Row document = Documents.of("ack").with("node", machine.name());
+    if (untilMillis > 0) {
+      document.put("until", Documents.time(untilMillis));
+      String named = about.map(" "::concat).orElse("");
+      document.put("undo", "echofield ack " + machine.typed() + named + " --undo");
+    }
+    document.put("left_out", List.copyOf(left));
+    document.put(
+        "problems", Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis()));
+    return new Plan(records, document.ok());
+  }
+
+  /** Returns the marks that are known; with {@code orOpen} also those that need a person. */
+  private static List<Mark> marks(NodeSnapshot snapshot, Problem problem, boolean orOpen) {
+    List<Mark> marks = new ArrayList<>();
+    for (Problem part : problem.parts()) {
+      for (Problem.Machine each : part.machines) {
+        part.marks.keySet().stream()
+            .filter(
+                about ->
+                    (orOpen && part.needsPerson())
+                        || snapshot.known(each, about, HealthState.OK).isPresent())
+            .forEach(about -> marks.add(new Mark(part, each, about)));
+      }
+    }
+    return marks;
+  }
+
+  /** A node that only the configuration names has no key to look up. */
+  private static Problem.Machine machine(NodeSnapshot snapshot, String typed) {
+    return snapshot.peers().stream()
+        .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(typed))
+        .findFirst()
+        .map(snapshot::machine)
+        .orElseGet(
+            () ->
+                snapshot.machine(new Lookup(snapshot.node()).node(typed, snapshot.info().node())));
+  }
+
+  private static ApiAnswer nothing(
+      NodeSnapshot snapshot,
+      Problem.Machine machine,
+      Optional<String> about,
+      List<String> others,
+      long untilMillis) {
+    if (!snapshot.info().live()) {
+      return ApiAnswer.error(
+          Exit.UNAVAILABLE,
+          snapshot.self().name() + " is not running, so it does not know what is wrong now",
+          "start it: echofield agent run");
+    }
+    return ApiAnswer.error(
+        Exit.FAILED,
+        machine.name()
+            + " has no problem"
+            + about.map(word -> " \"" + word + "\"").orElse("")
+            + (untilMillis > 0 ? " that needs a person" : " that is known"),
+        others.isEmpty()
+            ? "see all problems: echofield status; for a long absence: echofield node away "
+                + machine.typed()
+            : "it has " + MessageCatalog.names(others));
+  }
+}

@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.app.membership.HubLogin;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.link.http.HubAuthenticator;
+import io.echofield.swarmkit.link.http.HubCredentials.Proof;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import java.security.MessageDigest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Admits members, and machines with an invitation, to the node's hub.
+ *
+ * <p>A member proves that it knows the newest key of the swarm, or that its own key is in the
+ * roster: either node may have missed the newest key.
+ */
+final class HubAccessControl implements HubAuthenticator {
+  private final Verifier verifier = new Ed25519Verifier();
+  private final Bytes swarmId;
+  private final Supplier<Bytes> swarmKey;
+  private final Supplier<List<Bytes>> guestKeys;
+  private volatile Fellows fellows;
+
+  /** Members and former members of the swarm, from the roster. */
+  record Fellows(Set<Author> members, Set<Author> removed) {
+    static Fellows of(SwarmNode node) {
+      Set<Author> members = new HashSet<>();
+      node.roster().members().stream().map(Member::author).forEach(members::add);
+      return new Fellows(members, new HashSet<>(node.roster().revoked().keySet()));
+    }
+  }
+
+  /**
+   * Guards the hub of a node in this swarm.
+   *
+   * @param swarmKey the newest; in an open swarm its account key
+   * @param guestKeys the account keys of the open invitations
+   */
+  HubAccessControl(
+      Bytes swarmId, Supplier<Bytes> swarmKey, Supplier<List<Bytes>> guestKeys, Fellows fellows) {
+    this.swarmId = swarmId;
+    this.swarmKey = swarmKey;
+    this.guestKeys = guestKeys;
+    this.fellows = fellows;
+  }
+
+  void rosterIs(Fellows now) {
+    fellows = now;
+  }
+
+  @Override
+  public Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof) {
+    Bytes covered = HubLogin.covered(swarmId, statement);
+    boolean known =
+        isMac(swarmKey.get(), covered, proof)
+            || fellows.members().contains(verifier.author(publicKey));
+    if (known
+        && mayStay(publicKey, Rank.MEMBER)
+        && verifier.verify(publicKey, covered, proof.signature())) {
+      return Optional.of(Rank.MEMBER);
+    }
+    Bytes asGuest = HubLogin.covered(Bytes.EMPTY, statement);
+    boolean invited = guestKeys.get().stream().anyMatch(key -> isMac(key, asGuest, proof));
+    return invited && verifier.verify(publicKey, asGuest, proof.signature())
+        ? Optional.of(Rank.GUEST)
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean mayStay(Bytes publicKey, Rank rank) {
+    Author author = verifier.author(publicKey);
+    return switch (rank) {
+      case GUEST -> !guestKeys.get().isEmpty();
+      case MEMBER -> fellows.members().contains(author) || !fellows.removed().contains(author);
+    };
+  }
+
+  private static boolean isMac(Bytes secret, Bytes covered, Proof proof) {
+    return MessageDigest.isEqual(HubLogin.mac(secret, covered).toArray(), proof.mac().toArray());
+  }
+}

@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.FileErrors;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/** Marks in a keys folder that the swarm's recovery file was written. */
+public final class RecoveryMarker {
+  public static final String NAME = "recovery.written";
+
+  private RecoveryMarker() {}
+
+  public static void set(Path keys) throws AgentException {
+    Path file = keys.resolve(NAME);
+    try {
+      PrivateText.write(file, Instant.now() + "\n");
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot write " + file + ": " + FileErrors.of(e),
+          FileErrors.advice(file, e),
+          e);
+    }
+  }
+
+  /** Returns whether only this node can change the roster and no recovery file exists. */
+  public static boolean isMissing(Path keys) {
+    return Files.exists(keys.resolve(NewSwarm.AUTHORITY_FILE))
+        && Files.notExists(keys.resolve(NAME));
+  }
+}

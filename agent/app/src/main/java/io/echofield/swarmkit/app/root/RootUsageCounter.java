@@ -1,0 +1,119 @@
+package io.echofield.swarmkit.app.root;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.UnixPermissions;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Counts how often each action ran with root's rights, in a folder that only root can change. The
+ * agent observes the same limits, but it may have been taken over.
+ */
+public final class RootUsageCounter {
+  /** Where the counts are, below the machine's root folder. */
+  public static final String FOLDER = "var/lib/echofield-root";
+
+  /** More than any limit needs within a day. */
+  private static final int KEPT_MAX = 1_000;
+
+  private final Path folder;
+  private final InstantSource clock;
+
+  public RootUsageCounter(Path folder, InstantSource clock) {
+    this.folder = folder;
+    this.clock = clock;
+  }
+
+  /**
+   * Counts one more use, on the disk before the action begins, so that a reboot counts too.
+   *
+   * @return the limit that forbids the use, which is then not counted
+   */
+  Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
+    PrivateText.folder(folder);
+    // No action has this name, and only root can open it: a reader's lock would hold root up.
+    Path mutex = folder.resolve(".lock");
+    try (FileChannel lock =
+        FileChannel.open(
+            mutex, Set.of(CREATE, WRITE), UnixPermissions.forNew(mutex, "rw-------"))) {
+      FileLock unused = lock.lock(); // until the channel closes
+      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+      Path file = folder.resolve(action.text());
+      List<Long> uses = uses(file);
+      long now = clock.millis();
+      Optional<Allowance> reached = reached(uses, limits, now);
+      if (reached.isEmpty()) {
+        uses.add(now);
+        PrivateText.write(
+            file,
+            fresh -> {
+              Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
+              return uses.stream()
+                  .skip(Math.max(0, uses.size() - KEPT_MAX))
+                  .map(use -> use + "\n")
+                  .collect(Collectors.joining());
+            });
+      }
+      return reached;
+    }
+  }
+
+  /**
+   * Returns the limit that will forbid a use after a delay. Any user may call it. Empty if the
+   * counts cannot be read.
+   */
+  public Optional<Allowance> reachedAfter(
+      long delayMillis, ActionName action, List<Allowance> limits) {
+    try {
+      return reached(uses(folder.resolve(action.text())), limits, clock.millis() + delayMillis);
+    } catch (IOException e) {
+      return Optional.empty(); // root's process decides when it is asked
+    }
+  }
+
+  /**
+   * Returns why an action is refused. The ledger stores this text, so its wording never changes.
+   */
+  public static String refusal(ActionName action, Allowance limit) {
+    return "refused: the limit of " + action + " is " + limit.text();
+  }
+
+  private static Optional<Allowance> reached(List<Long> uses, List<Allowance> limits, long millis) {
+    // A clock without a battery jumps back, so an earlier use may lie ahead.
+    return limits.stream()
+        .filter(
+            limit ->
+                uses.stream().filter(use -> Math.abs(millis - use) < limit.millis()).count()
+                    >= limit.times())
+        .findFirst();
+  }
+
+  private static List<Long> uses(Path file) throws IOException {
+    List<Long> uses = new ArrayList<>();
+    if (Files.exists(file)) {
+      for (String line : Files.readAllLines(file, ISO_8859_1)) {
+        // A power failure may have left anything.
+        if (line.matches("[0-9]{1,18}")) {
+          uses.add(Long.parseLong(line));
+        }
+      }
+    }
+    return uses;
+  }
+}

@@ -1,0 +1,162 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Comparison;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.Reading;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Says whether the conditions of rules are true by the latest readings. Pure. */
+public final class RuleEvaluation {
+  /** Details that a check gives in place of its other readings. */
+  private static final Map<String, String> IDLE =
+      Map.of(
+          "_stopped", "was stopped, so rules leave it alone",
+          "_starting", "is starting",
+          "_slow", "is slow, because this machine is busy",
+          "_pause", "is paused",
+          "_waits", "is not judged now");
+
+  /** Thousandths that people do not need. */
+  private static final long ROUNDED_MILLI = 100;
+
+  /** Value of {@code NAME_up} while all is well. */
+  private static final long UP_MILLI = 1_000;
+
+  private final List<String> checks;
+  private final SortedMap<String, Reading> readings = new TreeMap<>();
+  private final SortedMap<String, String> reasons;
+  private final Map<String, String> silent;
+
+  /**
+   * Uses these readings.
+   *
+   * @param checks that the configuration names
+   * @param silent why checks gave no readings, by their names: {@code failed: no such program}
+   */
+  public RuleEvaluation(List<NamedCheck> checks, Findings found, Map<String, String> silent) {
+    this.checks = checks.stream().map(NamedCheck::name).toList();
+    found.details().forEach(reading -> readings.put(reading.name(), reading));
+    found.readings().forEach(reading -> readings.put(reading.name(), reading));
+    this.reasons = found.reasons();
+    this.silent = Map.copyOf(silent);
+  }
+
+  /**
+   * A condition now, without how long it must hold.
+   *
+   * @param holds empty if a reading is missing that decides
+   * @param text the readings that decide: {@code web is up}
+   */
+  public record Now(Optional<Boolean> holds, String text) {
+    /** Returns the whole sentence: {@code Not true now: web is up.} */
+    public String sentence() {
+      String start =
+          holds.map(is -> is ? "True now: " : "Not true now: ").orElse("Not known now: ");
+      return start + text + ".";
+    }
+  }
+
+  public Now of(Rule rule) {
+    List<String> against = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    List<String> all = new ArrayList<>();
+    for (Term term : rule.terms()) {
+      Reading reading = readings.get(term.reading());
+      if (reading == null || owner(term).filter(silent::containsKey).isPresent()) {
+        unknown.add(missing(term));
+      } else if (holds(term, reading.milli())) {
+        all.add(value(term, reading));
+      } else {
+        against.add(value(term, reading) + distance(term, reading));
+      }
+    }
+    if (!against.isEmpty()) {
+      return new Now(Optional.of(false), String.join(" and ", against));
+    }
+    return unknown.isEmpty()
+        ? new Now(Optional.of(true), String.join(" and ", all))
+        : new Now(Optional.empty(), String.join(" and ", unknown));
+  }
+
+  private static boolean holds(Term term, long milli) {
+    return term.comparison().holds(milli, term.thresholdMilli());
+  }
+
+  private static boolean isOfCheck(Term term) {
+    return term.reading().endsWith(Term.UP)
+        && (term.text().endsWith(" down") || term.text().endsWith(" up"));
+  }
+
+  private static String check(Term term) {
+    return term.reading().substring(0, term.reading().length() - Term.UP.length());
+  }
+
+  /** {@code web is down (no process)}, {@code disk_free_pct is 7}. */
+  private String value(Term term, Reading reading) {
+    if (!isOfCheck(term)) {
+      return term.reading() + " is " + shown(term, reading.milli());
+    }
+    String reason = Optional.ofNullable(reasons.get(reading.name())).orElse("");
+    String state = reading.milli() >= UP_MILLI ? " is up" : " is down";
+    return check(term) + state + (reason.isEmpty() ? "" : " (" + reason + ")");
+  }
+
+  /** How far a number is from making the term true. */
+  private static String distance(Term term, Reading reading) {
+    if (isOfCheck(term)) {
+      return "";
+    }
+    long far = Math.abs(reading.milli() - term.thresholdMilli());
+    boolean mustFall =
+        term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
+    return far == 0
+        ? ", just at the limit"
+        : ", " + Reading.decimal(rounded(far)) + (mustFall ? " above" : " below") + " the limit";
+  }
+
+  /** A number without needless decimals, unless they decide. */
+  private static String shown(Term term, long milli) {
+    long rounded = rounded(milli);
+    return Reading.decimal(holds(term, rounded) == holds(term, milli) ? rounded : milli);
+  }
+
+  private static long rounded(long milli) {
+    return Math.abs(milli) < 10 * ROUNDED_MILLI
+        ? milli
+        : Math.round((double) milli / ROUNDED_MILLI) * ROUNDED_MILLI;
+  }
+
+  /** Returns the check that gives a reading; empty if it is a built-in one. */
+  private Optional<String> owner(Term term) {
+    return checks.stream()
+        .filter(name -> term.reading().startsWith(name + "_"))
+        .max(Comparator.comparingInt(String::length));
+  }
+
+  /** Says why a reading is missing. */
+  private String missing(Term term) {
+    return owner(term)
+        .flatMap(check -> failed(check).or(() -> idle(check)))
+        .orElse("there is no reading " + term.reading());
+  }
+
+  private Optional<String> failed(String check) {
+    return Optional.ofNullable(silent.get(check)).map(why -> "the check " + check + " " + why);
+  }
+
+  private Optional<String> idle(String check) {
+    return IDLE.entrySet().stream()
+        .filter(idle -> readings.containsKey(check + idle.getKey()))
+        .map(idle -> check + " " + idle.getValue())
+        .findFirst();
+  }
+}

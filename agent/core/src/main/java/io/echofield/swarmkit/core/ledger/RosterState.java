@@ -1,0 +1,276 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The roster in force, computed from the authority's entries, and the known public keys.
+ *
+ * <p>In a swarm with an authority, a version takes effect once all its items and all lower versions
+ * are here with valid signatures. The result depends only on the set of roster entries. The key of
+ * a revoked member stays known, because all nodes must judge its signatures alike, whenever they
+ * receive them. An open swarm has no roster. There a node learns keys from any peer, which is safe
+ * because a key ID is the hash of its key. One thread.
+ */
+public final class RosterState implements Roster {
+  /**
+   * Keys learned in an open swarm; when full, further ones are ignored, and entries of their
+   * authors stay unverified.
+   */
+  static final int HEARSAY_KEYS_MAX = 4_096;
+
+  // fixed
+  private final SwarmHash hash;
+  private final Verifier verifier;
+  private final Optional<Bytes> authorityKey;
+  private final Optional<Author> authority;
+  // folded
+  private long version;
+  private final SortedMap<Author, Member> members = new TreeMap<>();
+  private final SortedMap<Author, Long> since = new TreeMap<>();
+  private final SortedMap<Author, Bytes> named = new TreeMap<>();
+  private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
+  private final SortedMap<Author, Member> former = new TreeMap<>();
+  private final SortedMap<Author, List<KeyGrant>> grants = new TreeMap<>();
+  private int pauseVersion;
+  private boolean paused;
+  // learned
+  private final SortedMap<Author, Bytes> hearsay = new TreeMap<>();
+  private final SortedMap<Author, Bytes> own = new TreeMap<>();
+
+  /**
+   * A swarm key for one member, from the roster in force. Two authorities may issue the same
+   * version at the same time: all members then use the key of the greater epoch.
+   *
+   * @param epoch of the authority's log, as an unsigned number
+   */
+  public record KeyGrant(int keyVersion, long epoch, Bytes wrapped)
+      implements Comparable<KeyGrant> {
+    @Override
+    public int compareTo(KeyGrant other) {
+      int byVersion = Integer.compare(keyVersion, other.keyVersion);
+      return byVersion != 0 ? byVersion : Long.compare(epoch, other.epoch);
+    }
+  }
+
+  /** {@code authorityKey} is empty in an open swarm. */
+  public RosterState(SwarmHash hash, Verifier verifier, Optional<Bytes> authorityKey, Signer self) {
+    this.hash = hash;
+    this.verifier = verifier;
+    this.authorityKey = authorityKey;
+    this.authority = authorityKey.map(verifier::author);
+    own.put(self.author(), self.publicKey());
+  }
+
+  @Override
+  public long version() {
+    return version;
+  }
+
+  @Override
+  public boolean open() {
+    return authority.isEmpty();
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The pause item with the greatest version applies; of two with the same version, the one that
+   * pauses.
+   */
+  @Override
+  public boolean paused() {
+    return paused;
+  }
+
+  /** Returns the version of the newest pause item; 0 if there is none. */
+  public int pauseVersion() {
+    return pauseVersion;
+  }
+
+  @Override
+  public List<Member> members() {
+    return new ArrayList<>(members.values());
+  }
+
+  @Override
+  public Optional<Member> member(Author author) {
+    return Optional.ofNullable(members.get(author));
+  }
+
+  /** Returns when a member became one, by the authority's clock; 0 if it is none. */
+  public long memberSinceMillis(Author author) {
+    return since.getOrDefault(author, 0L);
+  }
+
+  @Override
+  public Optional<Bytes> publicKey(Author author) {
+    if (authority.isPresent() && authority.get().equals(author)) {
+      return authorityKey;
+    }
+    Bytes key = named.getOrDefault(author, own.get(author));
+    return Optional.ofNullable(key != null ? key : hearsay.get(author));
+  }
+
+  /**
+   * Returns whether every node with this roster can verify the author's signatures: it is or was a
+   * member, it is the authority, or the swarm is open, where signatures come with their key.
+   */
+  public boolean vouchesFor(Author author) {
+    return open() || authority.get().equals(author) || named.containsKey(author);
+  }
+
+  /** Returns the swarm keys for a member in the roster in force, the newest last. */
+  public List<KeyGrant> keyGrants(Author member) {
+    return grants.getOrDefault(member, List.of()).stream().sorted().toList();
+  }
+
+  /** Returns the revoked authors with the ends of the prefixes that stay accepted. */
+  public SortedMap<Author, List<Body.RosterItem.Head>> revoked() {
+    return Collections.unmodifiableSortedMap(revoked);
+  }
+
+  /**
+   * Returns a revoked author as the member that it was; empty if it is a member or never was one.
+   */
+  public Optional<Member> formerMember(Author author) {
+    return Optional.ofNullable(former.get(author));
+  }
+
+  /** Learns a key that a peer sent, only in an open swarm; returns whether it is new. */
+  public boolean learn(Bytes publicKey) {
+    if (!open() || publicKey.size() != 32 || hearsay.size() >= HEARSAY_KEYS_MAX) {
+      return false;
+    }
+    Author author = verifier.author(publicKey);
+    return !own.containsKey(author) && hearsay.putIfAbsent(author, publicKey) == null;
+  }
+
+  /** Returns the beginning of a hash over the authority and the authors of learned keys. */
+  long keySum() {
+    MessageDigest digest = SwarmHash.sha256();
+    authority.ifPresent(author -> author.bytes().into(digest));
+    hearsay.keySet().forEach(author -> author.bytes().into(digest));
+    return Bytes.copyOf(digest.digest()).longAt(0);
+  }
+
+  /** Recomputes the roster from all its entries; returns whether the roster in force changed. */
+  public boolean refold(List<StoredEntry> rosterEntries) {
+    SortedMap<Integer, List<Entry>> versions = new TreeMap<>();
+    for (StoredEntry stored : rosterEntries) {
+      if (authoritative(stored)) {
+        versions
+            .computeIfAbsent(item(stored.entry()).version(), v -> new ArrayList<>())
+            .add(stored.entry());
+      }
+    }
+    long before = version;
+    boolean pausedBefore = paused;
+    List<Member> membersBefore = members();
+    SortedMap<Author, List<Body.RosterItem.Head>> revokedBefore = new TreeMap<>(revoked);
+    version = 0;
+    members.clear();
+    since.clear();
+    named.clear();
+    revoked.clear();
+    former.clear();
+    grants.clear();
+    pauseVersion = 0;
+    paused = false;
+    while (versions.containsKey((int) version + 1) && complete(versions.get((int) version + 1))) {
+      version++;
+      versions.get((int) version).forEach(this::enforce);
+    }
+    return version != before
+        || paused != pausedBefore
+        || !members().equals(membersBefore)
+        || !revoked.equals(revokedBefore);
+  }
+
+  /**
+   * Returns whether an entry is an item signed by the authority of this swarm. The authority's key
+   * never changes, so the result from the entry's arrival remains correct.
+   */
+  private boolean authoritative(StoredEntry stored) {
+    Entry entry = stored.entry();
+    return entry.body() instanceof Body.RosterItem
+        && authority.filter(entry.author()::equals).isPresent()
+        && stored.proven();
+  }
+
+  /**
+   * Returns whether the entry's own signature is valid under its author's key; false if no key is
+   * known.
+   */
+  public boolean valid(Entry entry) {
+    return entry.signed() && publicKey(entry.author()).filter(key -> valid(entry, key)).isPresent();
+  }
+
+  /** Announces that {@link #valid} will be asked of these entries, in their order. */
+  void expect(List<Entry> entries) {
+    List<Verifier.Expected> checks = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.signed()) {
+        Bytes message = hash.entrySignInput(entry.unsignedPart());
+        publicKey(entry.author())
+            .ifPresent(key -> checks.add(new Verifier.Expected(key, message, entry.signature())));
+      }
+    }
+    verifier.expect(checks);
+  }
+
+  private boolean valid(Entry entry, Bytes publicKey) {
+    return verifier.verify(publicKey, hash.entrySignInput(entry.unsignedPart()), entry.signature());
+  }
+
+  private static Body.RosterItem item(Entry entry) {
+    return (Body.RosterItem) entry.body();
+  }
+
+  private static boolean complete(List<Entry> items) {
+    return items.size() >= item(items.get(0)).items();
+  }
+
+  private void enforce(Entry entry) {
+    Body.RosterItem.Item item = item(entry).item();
+    if (item instanceof Body.RosterItem.Member member) {
+      Author author = verifier.author(member.publicKey());
+      named.put(author, member.publicKey());
+      revoked.remove(author);
+      former.remove(author);
+      since.putIfAbsent(author, entry.hlc().wallMillis());
+      members.put(
+          author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
+    } else if (item instanceof Body.RosterItem.Revoke revoke) {
+      revoke(revoke);
+    } else if (item instanceof Body.RosterItem.WrappedKey key) {
+      long epoch = Integer.toUnsignedLong(entry.log().epoch());
+      grants
+          .computeIfAbsent(key.member(), m -> new ArrayList<>())
+          .add(new KeyGrant(key.keyVersion(), epoch, key.wrapped()));
+    } else if (item instanceof Body.RosterItem.Pause pause && pause.version() >= pauseVersion) {
+      paused = pause.paused() || (paused && pause.version() == pauseVersion);
+      pauseVersion = pause.version();
+    }
+  }
+
+  /** Heads of several revokes add up: an author may have more logs than one revoke can name. */
+  private void revoke(Body.RosterItem.Revoke revoke) {
+    Author author = revoke.author();
+    Member member = members.remove(author);
+    since.remove(author);
+    if (member != null) {
+      former.put(author, member);
+    }
+    List<Body.RosterItem.Head> heads = new ArrayList<>(revoked.getOrDefault(author, List.of()));
+    heads.addAll(revoke.heads());
+    revoked.put(author, heads.stream().distinct().toList());
+  }
+}

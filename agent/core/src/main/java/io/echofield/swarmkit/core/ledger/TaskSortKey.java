@@ -1,0 +1,94 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Place of a task in a list: tasks that are not settled come first, then the newest.
+ *
+ * <p>Tasks change while a client reads the list page by page. One that is no longer settled may now
+ * belong before the current page. It then appears a second time, in the place that it would have if
+ * it were settled, so that none is missing.
+ *
+ * @param created hybrid time
+ * @param key the task's, as a number
+ * @param since arrival number when the first page was read
+ */
+public record TaskSortKey(boolean unsettled, long created, long key, long since)
+    implements Comparable<TaskSortKey> {
+  private static final Pattern TEXT = Pattern.compile("([os])([\\w-]{26})");
+
+  /** 48 bits of time, the key, and 40 bits of an arrival. */
+  private static final int TEXT_BYTES = 6 + TaskKey.BYTES + 5;
+
+  @Override
+  public int compareTo(TaskSortKey other) {
+    int byState = Boolean.compare(other.unsettled, unsettled);
+    int byTime = byState != 0 ? byState : Long.compare(other.created, created);
+    return byTime != 0 ? byTime : Long.compareUnsigned(key, other.key);
+  }
+
+  /** Before all tasks. */
+  static TaskSortKey start(long arrivals) {
+    return new TaskSortKey(true, Long.MAX_VALUE, 0, arrivals);
+  }
+
+  /** Returns the key of the task at this place. */
+  public TaskKey task() {
+    byte[] bytes = ByteBuffer.allocate(TaskKey.BYTES).putLong(key).array();
+    return new TaskKey(Bytes.copyOf(bytes));
+  }
+
+  /** Returns whether a row certainly comes after this place. Cheaper than {@link #next}. */
+  boolean isBefore(TaskRows rows, int row) {
+    return unsettled == rows.unsettled(row) ? created > rows.created(row) : unsettled;
+  }
+
+  /** Returns the place of a row after this one; empty if it came before. */
+  Optional<TaskSortKey> next(TaskRows rows, int row) {
+    TaskSortKey place = of(rows, row, since);
+    if (place.unsettled && place.compareTo(this) <= 0 && rows.changed(row) > since) {
+      place = new TaskSortKey(false, place.created, place.key, since);
+    }
+    return place.compareTo(this) > 0 ? Optional.of(place) : Optional.empty();
+  }
+
+  static TaskSortKey of(TaskRows rows, int row, long since) {
+    return new TaskSortKey(rows.unsettled(row), rows.created(row), rows.key(row), since);
+  }
+
+  /** Returns a text for {@link #parse}, short enough for a line of a terminal. */
+  @Override
+  public String toString() {
+    byte[] bytes =
+        ByteBuffer.allocate(TEXT_BYTES)
+            .putShort((short) (created >>> Integer.SIZE))
+            .putInt((int) created)
+            .putLong(key)
+            .put((byte) (since >>> Integer.SIZE))
+            .putInt((int) since)
+            .array();
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    return (unsettled ? "o" : "s") + text;
+  }
+
+  /** Parses a text of {@link #toString}; empty if it is none. */
+  public static Optional<TaskSortKey> parse(String text) {
+    Matcher matcher = TEXT.matcher(text);
+    if (!matcher.matches()) {
+      return Optional.empty();
+    }
+    ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(matcher.group(2)));
+    long created = (long) Short.toUnsignedInt(bytes.getShort()) << Integer.SIZE;
+    created |= Integer.toUnsignedLong(bytes.getInt());
+    long key = bytes.getLong();
+    long since = (long) Byte.toUnsignedInt(bytes.get()) << Integer.SIZE;
+    since |= Integer.toUnsignedLong(bytes.getInt());
+    return Optional.of(new TaskSortKey(matcher.group(1).equals("o"), created, key, since));
+  }
+}

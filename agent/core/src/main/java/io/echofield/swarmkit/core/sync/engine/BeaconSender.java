@@ -1,0 +1,371 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.LinkLimits.Medium;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SyncHost;
+import io.echofield.swarmkit.core.sync.pace.Trickle;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Sends beacons: by radio as often as Trickle allows, elsewhere after pauses that {@link
+ * BeaconTimes} decides, and soon after a change.
+ *
+ * <p>In a large group not every member repeats what all know. After a change that came over this
+ * link, a node waits for others and drops its beacon when {@value #SAME_MAX} of them have sent an
+ * equal one.
+ *
+ * <p>Most beacons have only digests. The rest is sent when it has news, and every few minutes.
+ */
+final class BeaconSender implements MessageSender {
+  /** Equal beacons of other members after which this node's early one is dropped. */
+  static final int SAME_MAX = 2;
+
+  /** Shortest Trickle interval by radio. */
+  static final long TRICKLE_MIN_MILLIS = 60_000;
+
+  /** Doublings of that interval: up to 64 minutes. */
+  static final int TRICKLE_DOUBLINGS = 6;
+
+  /** Equal digests of other members that replace this node's own in an interval (Trickle's k). */
+  static final int TRICKLE_REDUNDANCY = 2;
+
+  /**
+   * Smallest frame that has room for all leases and readings; a smaller one gets the most urgent.
+   */
+  static final int WHOLE_BYTES = 4_096;
+
+  /**
+   * A periodic beacon comes up to this part of the pause early, so that nodes do not send together.
+   */
+  private static final int JITTER_PARTS = 10;
+
+  private static final long LARGE_GROUP_MILLIS = 3_000;
+
+  /** Usual intervals in which complete beacons have the card after a peer may have missed it. */
+  static final int CARD_INTERVALS = 4;
+
+  /** Otherwise one complete beacon in this many has it. */
+  static final int CARD_EVERY = 20;
+
+  /** Beacons within the age at which peers take a node for silent. */
+  private static final int SIGNS_A_MAX_AGE = 3;
+
+  /** Beacons with news in {@link BeaconTimes#newsMillis}. */
+  private static final int NEWS_MAX = 10;
+
+  /** Periodic beacons with shorter pauses after an early one. */
+  private static final int QUICK = 2;
+
+  /** Several nodes often change together. */
+  private static final long STATE_GATHER_MILLIS = 2_000;
+
+  private static final long SECOND_MILLIS = 1_000;
+
+  private final LinkSession link;
+  private final BeaconTimes times;
+  // while the link is up
+  private Optional<Trickle> trickle = Optional.empty();
+  private long periodicMono = NEVER;
+  private int quick;
+  private final Deque<Long> newsMono = new ArrayDeque<>();
+  private long repairMono = NEVER;
+  private int vain;
+  private long soonMono = NEVER;
+  private long stateDueMono = NEVER;
+  private long stateSentMono = -NEVER / 2;
+  private boolean spareable;
+  private int same;
+  private long lastMono = -NEVER / 2;
+  private Message.Stamp stamp = new Message.Stamp(0, 0);
+  private long cardUntilMono;
+  private int withoutCard;
+
+  /** The newest complete beacon, if every peer received it. */
+  private Optional<Message.Beacon> complete = Optional.empty();
+
+  private long completeMono = -NEVER / 2;
+
+  BeaconSender(LinkSession link) {
+    this.link = link;
+    this.times = new BeaconTimes(link);
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    // By radio a status follows immediately, and it has the digests too.
+    soonMono = link.limits.radio() ? NEVER : nowMono;
+    spareable = false;
+    periodicMono = NEVER;
+    repairMono = NEVER;
+    stateDueMono = NEVER;
+    stamp = new Message.Stamp(link.context.sessions().session(), 0);
+    complete = Optional.empty();
+    completeMono = -NEVER / 2;
+    introduce(nowMono);
+    trickle =
+        link.limits.radio()
+            ? Optional.of(
+                new Trickle(
+                    link.context.random(),
+                    TRICKLE_MIN_MILLIS,
+                    TRICKLE_DOUBLINGS,
+                    TRICKLE_REDUNDANCY,
+                    nowMono))
+            : Optional.empty();
+  }
+
+  /** Returns the stamp of the beacon that the transport retains. */
+  Message.Stamp stamp() {
+    return stamp;
+  }
+
+  /** Returns the time until the next periodic beacon. */
+  long pauseMillis() {
+    return times.pauseMillis();
+  }
+
+  /** Returns the shortest time between two health documents for people. */
+  long documentMillis(boolean news) {
+    return times.documentMillis(news);
+  }
+
+  /** Sends a complete beacon now. */
+  void now(long nowMono) {
+    soonMono = Math.min(soonMono, nowMono);
+    spareable = false;
+    complete = Optional.empty();
+  }
+
+  /**
+   * Sends a complete beacon: now, or where a node whose state keeps changing would spend too much,
+   * later.
+   */
+  void news(long nowMono) {
+    if (complete.isEmpty() && soonMono != NEVER) {
+      return; // one is planned
+    }
+    long first = newsMono.size() < NEWS_MAX ? -NEVER / 2 : newsMono.getFirst();
+    long at = Math.max(nowMono, first + times.newsMillis());
+    newsMono.addLast(at);
+    if (newsMono.size() > NEWS_MAX) {
+      newsMono.removeFirst();
+    }
+    now(at);
+  }
+
+  /**
+   * Sends a beacon soon where each costs money: a node became degraded or recovered. This has its
+   * own rate limit, so that it never delays {@link #news}.
+   */
+  void stateChanged(long nowMono) {
+    long allowed = stateSentMono + times.stateMillis();
+    stateDueMono = Math.min(stateDueMono, Math.max(nowMono + STATE_GATHER_MILLIS, allowed));
+  }
+
+  /** Adds the card to the next complete beacons: a peer may not have it. */
+  void introduce(long nowMono) {
+    cardUntilMono = nowMono + CARD_INTERVALS * link.context.settings().beaconMillis();
+  }
+
+  /**
+   * Sends changed readings early only if the next beacon is so far that peers would take this node
+   * for silent. Otherwise that beacon has them.
+   */
+  void newHealth(long nowMono) {
+    if (!link.limits.metered()
+        && nowMono - lastMono >= link.context.settings().healthMaxAgeMillis() / SIGNS_A_MAX_AGE) {
+      now(nowMono);
+    }
+  }
+
+  /** Sends a complete beacon soon: a new peer may have missed the last one. */
+  void peerJoined(long nowMono) {
+    introduce(nowMono);
+    complete = Optional.empty();
+    changed(true, nowMono);
+  }
+
+  /**
+   * Sends a beacon soon: the digests changed. {@code learnedHere}: by entries that came over this
+   * link.
+   */
+  void changed(boolean learnedHere, long nowMono) {
+    if (trickle.isPresent()) {
+      trickle.get().inconsistent(nowMono);
+    } else {
+      boolean wait = learnedHere && !link.small();
+      long delay = wait ? link.spreadMillis(LARGE_GROUP_MILLIS) : times.gatherMillis();
+      long at = Math.max(nowMono + delay, lastMono + times.changeMillis());
+      if (soonMono == NEVER || at < soonMono) {
+        spareable = wait && (spareable || soonMono == NEVER);
+        soonMono = at;
+        same = 0;
+      }
+    }
+  }
+
+  /** Notes the beacon of another member. */
+  void heard(boolean equal, long nowMono) {
+    if (trickle.isPresent() && equal) {
+      trickle.get().consistent();
+    } else if (trickle.isPresent()) {
+      trickle.get().inconsistent(nowMono);
+    } else if (equal) {
+      repairMono = NEVER;
+      vain = 0;
+      if (spareable && ++same >= SAME_MAX) {
+        soonMono = NEVER;
+        spareable = false;
+      }
+    } else {
+      long wait = link.small() ? 0 : link.spreadMillis(LARGE_GROUP_MILLIS);
+      repairMono =
+          Math.min(repairMono, Math.max(nowMono, lastMono + times.repairMillis(vain)) + wait);
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    if (trickle.isPresent()) {
+      return Math.min(trickle.get().dueMono(), soonMono);
+    }
+    long renewal =
+        link.up && link.context.host().holdsLeases() ? lastMono + times.leaseMillis() : NEVER;
+    return Math.min(Math.min(periodicMono, repairMono), Math.min(renewal, earlyMono()));
+  }
+
+  private long earlyMono() {
+    return Math.min(soonMono, stateDueMono);
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    boolean radio = trickle.isPresent();
+    boolean trickled =
+        trickle.filter(t -> t.dueMono() <= nowMono).filter(t -> t.fire(nowMono)).isPresent()
+            && !link.live.talking(nowMono)
+            && !link.heads.talking(nowMono);
+    // Nodes of earlier releases expect the next message after six usual pauses, of which they know
+    // the last three.
+    quick = earlyMono() <= nowMono ? QUICK : Math.max(0, quick - 1);
+    stateSentMono = stateDueMono == NEVER ? stateSentMono : nowMono;
+    stateDueMono = NEVER;
+    long pause = quick > 0 ? times.quickMillis() : times.pauseMillis();
+    if (!radio || soonMono <= nowMono || trickled) {
+      say(form(nowMono), pause, nowMono);
+    }
+    soonMono = soonMono <= nowMono ? NEVER : soonMono;
+    spareable = spareable && soonMono != NEVER;
+    vain = repairMono == NEVER ? 0 : vain + 1;
+    repairMono = repairMono == NEVER ? NEVER : nowMono + times.repairMillis(vain);
+    long jitter = link.context.random().nextLong(Math.max(1, pause / JITTER_PARTS));
+    periodicMono = radio ? NEVER : nowMono + pause - jitter;
+  }
+
+  /** Sends the last beacon of a feed: its readers hear of this node through another one now. */
+  void last(long nowMono) {
+    Message.Stamp next = link.context.sessions().next();
+    Message.Beacon digests = link.beacon(next, SyncHost.BeaconForm.DIGEST);
+    link.send(Channel.PULSE, 0, digests, nowMono);
+  }
+
+  private SyncHost.BeaconForm form(long nowMono) {
+    if (trickle.isPresent()) {
+      return SyncHost.BeaconForm.DIGEST;
+    } else if (link.limits.frameBytesMax() < WHOLE_BYTES) {
+      return SyncHost.BeaconForm.STATUS;
+    }
+    boolean again = withoutCard >= CARD_EVERY - 1 && !link.limits.metered();
+    // A folder may be read so seldom that the beacons with the card are replaced by then.
+    return nowMono < cardUntilMono || again || link.limits.medium() == Medium.FOLDER
+        ? SyncHost.BeaconForm.WITH_CARD
+        : SyncHost.BeaconForm.WHOLE;
+  }
+
+  private void say(SyncHost.BeaconForm form, long pauseMillis, long nowMono) {
+    Message.Stamp next = link.context.sessions().next();
+    Message.Beacon.Manner manner =
+        link.limits.radio()
+            ? Message.Beacon.Manner.NONE
+            : new Message.Beacon.Manner(
+                (int) ((pauseMillis + SECOND_MILLIS - 1) / SECOND_MILLIS),
+                link.feeding(),
+                link.context.host().traits(link.name));
+    Message.Beacon beacon = link.beacon(next, form).with(manner);
+    link.began(next);
+    lastMono = nowMono;
+    if (isKnown(beacon, nowMono)) {
+      Message.Beacon digests = link.beacon(next, SyncHost.BeaconForm.DIGEST).with(manner);
+      link.send(Channel.PULSE, 0, digests, nowMono);
+      return;
+    }
+    stamp = next;
+    complete = Optional.of(beacon);
+    completeMono = nowMono;
+    withoutCard = form == SyncHost.BeaconForm.WITH_CARD ? 0 : withoutCard + 1;
+    link.sendBeacon(beacon, signed(form, beacon), nowMono);
+  }
+
+  /** A reader checks the signature only for parts that a frame on an expensive link may lack. */
+  private boolean signed(SyncHost.BeaconForm form, Message.Beacon beacon) {
+    boolean needed =
+        beacon.goodbye()
+            || !beacon.leases().isEmpty()
+            || beacon.card().isPresent()
+            || beacon.far().stream().anyMatch(Message.Beacon.Far::goodbye);
+    return needed || (form != SyncHost.BeaconForm.DIGEST && !link.limits.metered());
+  }
+
+  /** Returns whether every peer has a complete beacon without any difference that matters. */
+  private boolean isKnown(Message.Beacon beacon, long nowMono) {
+    boolean kept =
+        link.limits.metered() || (link.limits.medium() == Medium.LAN && link.limits.retained());
+    return kept
+        && beacon.leases().isEmpty()
+        && beacon.far().isEmpty()
+        && !beacon.goodbye()
+        && nowMono - completeMono < times.completeMillis()
+        && complete.filter(last -> saysAsMuch(last, beacon)).isPresent();
+  }
+
+  private boolean saysAsMuch(Message.Beacon last, Message.Beacon beacon) {
+    // A metered link does not show whether there are any.
+    boolean earlier = link.peers.anyEarlier() || (link.limits.metered() && !link.isFeed());
+    return Gist.of(last, earlier).equals(Gist.of(beacon, earlier))
+        && (beacon.card().isEmpty() || beacon.card().equals(last.card()));
+  }
+
+  /**
+   * The part of a beacon whose changes are sent immediately.
+   *
+   * @param ledger for nodes of earlier releases, which compare it: they take equal digests for
+   *     nothing else
+   */
+  private record Gist(
+      long rosterVersion,
+      long pauseVersion,
+      boolean liveOnly,
+      Optional<HealthState> state,
+      String name,
+      Bytes publicKey,
+      String version,
+      long ledger) {
+    static Gist of(Message.Beacon beacon, boolean withLedger) {
+      return new Gist(
+          beacon.rosterVersion(),
+          beacon.pauseVersion(),
+          beacon.liveOnly(),
+          beacon.health().map(HealthReport::state),
+          beacon.name(),
+          beacon.publicKey(),
+          beacon.version(),
+          withLedger ? beacon.health().map(HealthReport::ledgerPrefix).orElse(0L) : 0);
+    }
+  }
+}

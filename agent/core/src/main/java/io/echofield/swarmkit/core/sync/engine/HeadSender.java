@@ -1,0 +1,219 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.HeadsIndex;
+import io.echofield.swarmkit.core.sync.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Publishes HEAD: what this node holds of its own logs and of those that changed last, with its own
+ * signatures, in one frame that the transport retains. It names all logs if there are few.
+ */
+public final class HeadSender implements MessageSender {
+  /** Logs in one HEAD: those that changed last. RANGES find the others. */
+  static final int LOGS_MAX = 16;
+
+  private static final int SIGNATURES_MAX = 4;
+  private static final long CHANGE_MILLIS = 500;
+
+  /** Half of the time for which a claim settles in any case. */
+  private static final long RECEIPT_MILLIS = 250;
+
+  private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
+  private static final int LARGE_GROUP_WAITS = 10;
+  private static final long PROMPT_MILLIS = 2_000;
+  private static final int SIGNATURE_BYTES = 160;
+  private static final long NOTHING = -1;
+
+  private final LinkSession link;
+  private long dueMono = NEVER;
+  private boolean prompted;
+  private long lastMono = -NEVER / 2;
+  private Message.Stamp stamp = new Message.Stamp(0, 0);
+  // while the process lives: the changes of logs when a reachable peer held the same
+  private long agreedChanges = NOTHING;
+  private long briefedChanges = NOTHING;
+
+  HeadSender(LinkSession link) {
+    this.link = link;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    dueMono = silent() || onlyIfAsked() ? NEVER : nowMono;
+    prompted = false;
+    stamp = new Message.Stamp(link.context.sessions().session(), 0);
+  }
+
+  /** By radio HEADS messages report single logs, where they differ. */
+  private boolean silent() {
+    return link.limits.radio() || link.context.settings().liveOnly();
+  }
+
+  /** On a metered link the digests of the feed show every change. */
+  private boolean onlyIfAsked() {
+    return link.limits.metered() && !link.retains();
+  }
+
+  /** Returns whether one HEAD names every log stored here. */
+  boolean namesAll() {
+    return !silent() && link.context.ledger().logs().size() <= logsMax();
+  }
+
+  /** Returns how many logs one HEAD can name: fewer where frames are small. */
+  int logsMax() {
+    return Math.min(LOGS_MAX, ReportSender.room(link) / ReportSender.ITEM_BYTES);
+  }
+
+  /** Returns the stamp of the HEAD that the transport retains. */
+  Message.Stamp stamp() {
+    return stamp;
+  }
+
+  void now(long nowMono) {
+    if (!silent()) {
+      dueMono = Math.min(dueMono, nowMono);
+      prompted = false;
+    }
+  }
+
+  /**
+   * Publishes a HEAD soon: the logs changed. {@code learnedHere}: by entries that came over this
+   * link.
+   */
+  void changed(boolean learnedHere, long nowMono) {
+    if (!silent() && !onlyIfAsked()) {
+      boolean lazy = learnedHere && !link.small();
+      // In a large group all members learned it together: let few of them report it, and later.
+      long pause = lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS;
+      long wait = lazy ? LARGE_GROUP_WAITS * link.backoffMillis() : 0;
+      soon(Math.max(nowMono, lastMono + pause) + wait, lazy);
+    }
+  }
+
+  /** Publishes a HEAD soon: a peer waits for the sign that its claim has arrived here. */
+  void receipt(long nowMono) {
+    now(Math.max(nowMono, lastMono + RECEIPT_MILLIS));
+  }
+
+  /** Publishes all logs: a peer lacks something. */
+  void promptAll(long nowMono) {
+    briefedChanges = link.context.heads().changes();
+    prompt(nowMono);
+  }
+
+  /** Publishes a HEAD: a peer holds something else. */
+  void prompt(long nowMono) {
+    if (!silent()) {
+      long wait =
+          link.small()
+              ? link.context.random().nextLong(CHANGE_MILLIS)
+              : CHANGE_MILLIS + link.backoffMillis();
+      soon(Math.max(nowMono + wait, lastMono + PROMPT_MILLIS), true);
+    }
+  }
+
+  private void soon(long atMono, boolean becausePrompted) {
+    prompted = becausePrompted && (prompted || dueMono == NEVER);
+    dueMono = Math.min(dueMono, atMono);
+  }
+
+  /** Notes that a reachable peer holds the same. */
+  void agreed() {
+    agreedChanges = link.context.heads().changes();
+    briefedChanges = NOTHING;
+  }
+
+  /** Drops a HEAD that was prompted if another member has reported as much. */
+  void overheard(Message.Heads heads) {
+    if (prompted && !link.small()) {
+      SortedSet<LogId> missing = new TreeSet<>();
+      chosen().forEach(state -> missing.add(state.log()));
+      for (Message.Heads.Item item : heads.items()) {
+        if (item.count() >= link.context.ledger().log(item.log()).count()) {
+          missing.remove(item.log());
+        }
+      }
+      dueMono = missing.isEmpty() ? NEVER : dueMono;
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    return dueMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    if (nothingNew()) {
+      // The peer that differs has news, not this node. If that does not help, the next HEAD names
+      // all.
+      briefedChanges = agreedChanges;
+      dueMono = NEVER;
+      prompted = false;
+      return;
+    }
+    List<LogState> logs = chosen();
+    briefedChanges = mayBeBrief() ? link.context.heads().changes() : briefedChanges;
+    List<Message.Heads.Item> items = new ArrayList<>();
+    List<HeadSig> signatures = new ArrayList<>();
+    int signaturesMax =
+        Math.min(
+            SIGNATURES_MAX,
+            (ReportSender.room(link) - logs.size() * ReportSender.ITEM_BYTES) / SIGNATURE_BYTES);
+    for (LogState state : logs) {
+      items.add(HeadsIndex.item(state));
+      if (state.log().author().equals(link.context.self()) && signatures.size() < signaturesMax) {
+        state.signature().ifPresent(signatures::add);
+      }
+    }
+    boolean partial = logs.size() < link.context.ledger().logs().size();
+    stamp = link.context.sessions().next();
+    Message.Heads heads = new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, partial);
+    link.send(Channel.HEAD, 0, new Message.Head(heads, signatures), nowMono);
+    lastMono = nowMono;
+    dueMono = NEVER;
+    prompted = false;
+  }
+
+  /**
+   * Returns the logs that changed since peers held the same, if that suffices; otherwise all, or
+   * those that changed last.
+   */
+  private List<LogState> chosen() {
+    List<LogState> news = mayBeBrief() ? newsSinceAgreed() : List.of();
+    return news.isEmpty() ? link.context.heads().newest(logsMax()) : news;
+  }
+
+  /**
+   * Returns whether a HEAD would be useless: the transport does not retain it, and nothing changed
+   * since peers held the same. Also if not all logs fit, since RANGES find what differs.
+   */
+  private boolean nothingNew() {
+    boolean unchanged = link.context.heads().changes() == Math.max(0, agreedChanges);
+    return !link.retains() && unchanged && (mayBeBrief() || !namesAll());
+  }
+
+  /**
+   * Returns whether the changed logs suffice: the transport does not retain the HEAD, a peer held
+   * the same before, and this state was not reported in vain. A peer that still differs gets all
+   * logs.
+   */
+  private boolean mayBeBrief() {
+    return !link.retains()
+        && link.small()
+        && agreedChanges != NOTHING
+        && briefedChanges != link.context.heads().changes();
+  }
+
+  private List<LogState> newsSinceAgreed() {
+    return link.context.heads().changedSince(agreedChanges, logsMax());
+  }
+}

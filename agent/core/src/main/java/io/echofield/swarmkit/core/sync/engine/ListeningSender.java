@@ -1,0 +1,171 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.sync.Listening;
+
+/**
+ * Decides what a metered link receives.
+ *
+ * <p>Normally only the feed. If no node sends one, because all others are of an earlier release or
+ * have metered links too, the retained tails bring new entries, and from time to time the node
+ * listens to everything until it has caught up. One thread.
+ */
+final class ListeningSender implements MessageSender {
+  /** A node that sends the feed answers a new member within about 2 s, a slow line later. */
+  static final long FEED_MILLIS = 15_000;
+
+  /** Wait for the answer to a beacon with news. */
+  static final long ANSWER_MILLIS = 4_000;
+
+  /** The feed comes over a connection that loses nothing, so its next message is hardly late. */
+  private static final long LATE_MILLIS = 20_000;
+
+  /** Time without new entries after which the node has caught up, once a member holds the same. */
+  static final long CAUGHT_UP_MILLIS = 5_000;
+
+  /** Time to listen to everything if no member ever holds the same. */
+  static final long ALL_MILLIS_MAX = 120_000;
+
+  private final LinkSession link;
+  // while the link is up
+  private Listening listening = Listening.FEED;
+  private long sinceMono;
+  private boolean agreed;
+  private boolean fed;
+  private long dueMono = NEVER;
+  private long leftFeedMono;
+  private long feedBeaconMono = -NEVER;
+
+  ListeningSender(LinkSession link) {
+    this.link = link;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    listening = Listening.FEED;
+    sinceMono = nowMono;
+    fed = false;
+    boolean metered = link.limits.metered() && !link.isFeed();
+    dueMono = metered ? nowMono + FEED_MILLIS : NEVER;
+    if (metered) {
+      link.context.host().listen(link.name, listening); // revokes what the last connection was told
+    }
+  }
+
+  /** Whether nothing of a feed has come since the link came up. */
+  boolean begins() {
+    return !fed;
+  }
+
+  /** Whether a node sends a feed here. */
+  boolean isFed() {
+    return fed && listening == Listening.FEED;
+  }
+
+  /** Whether no node sends a feed here. */
+  boolean unfed() {
+    return listening != Listening.FEED;
+  }
+
+  /**
+   * Notes a message of the feed.
+   *
+   * @param pauseMillis time until the next one, as far as the message says; otherwise 0
+   * @return whether the link heard others until now
+   */
+  boolean fed(long pauseMillis, long nowMono) {
+    boolean turns = listening != Listening.FEED;
+    if (dueMono != NEVER) {
+      fed = true;
+      feedBeaconMono = pauseMillis > 0 ? nowMono : feedBeaconMono;
+      turn(Listening.FEED, nowMono);
+      dueMono = Math.max(dueMono, nowMono + Math.max(FEED_MILLIS, pauseMillis + LATE_MILLIS));
+    }
+    return turns;
+  }
+
+  /** Notes that a member holds the same. */
+  void agreed(long nowMono) {
+    agreed = true;
+    if (listening == Listening.ALL) {
+      dueMono = Math.min(dueMono, Math.max(nowMono, link.lastEntryMono + CAUGHT_UP_MILLIS));
+    }
+  }
+
+  /**
+   * Makes sure that announcements of others arrive in the next seconds: listens to everything for a
+   * while, unless the node that sends the feed answers the beacon that is sent now.
+   */
+  void attend(long nowMono) {
+    attend(ANSWER_MILLIS, nowMono);
+  }
+
+  /** Listens to everything unless the feed shows soon that it works. */
+  void expectFeed(long nowMono) {
+    if (listening == Listening.FEED) {
+      attend(FEED_MILLIS, nowMono);
+    }
+  }
+
+  /**
+   * Whether what others wrote before a time has arrived or was announced. A feed may have ended.
+   */
+  boolean heardUpTo(long mono, long nowMono) {
+    return listening == Listening.FEED
+        ? feedBeaconMono > mono
+        : nowMono - leftFeedMono >= FEED_MILLIS;
+  }
+
+  /** Notes that the node that sent the feed is gone: another one takes its place soon, if any. */
+  void unfed(long nowMono) {
+    attend(FEED_MILLIS, nowMono);
+  }
+
+  private void attend(long waitMillis, long nowMono) {
+    if (listening == Listening.FEED) {
+      dueMono = Math.min(dueMono, nowMono + waitMillis);
+    } else if (listening == Listening.TAILS) {
+      dueMono = nowMono;
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    return dueMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    boolean receives = nowMono - link.lastEntryMono < CAUGHT_UP_MILLIS;
+    boolean patient = !agreed && nowMono - sinceMono < ALL_MILLIS_MAX;
+    if (listening != Listening.ALL) {
+      turn(Listening.ALL, nowMono);
+      agreed = false;
+      dueMono = nowMono + ALL_MILLIS_MAX;
+    } else if (receives || patient) {
+      dueMono = nowMono + CAUGHT_UP_MILLIS;
+    } else {
+      turn(Listening.TAILS, nowMono);
+      dueMono = nowMono + pauseMillis();
+    }
+  }
+
+  /** Returns the time between two looks at everything where no node sends a feed. */
+  long pauseMillis() {
+    return link.context.settings().healthMaxAgeMillis() / 2;
+  }
+
+  private void turn(Listening to, long nowMono) {
+    if (listening != to) {
+      boolean alone = listening == Listening.FEED;
+      listening = to;
+      sinceMono = nowMono;
+      link.context.host().listen(link.name, to);
+      if (alone) {
+        leftFeedMono = nowMono;
+        // What the broker retains is now all that others may get of this node.
+        link.head.now(nowMono);
+        link.tail.now(nowMono);
+      }
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+/** One kind of message that a node sends on one link. One thread; monotonic milliseconds. */
+public interface MessageSender {
+  long NEVER = Long.MAX_VALUE;
+
+  /** Starts again: the link came up. */
+  void linkUp(long nowMono);
+
+  /** Returns when there is something to send, or {@link #NEVER}. */
+  long dueMono();
+
+  /**
+   * Sends what is due, as much as the link takes now: on a LAN all of it, by radio one frame.
+   * Called only when it is due and the link's share allows a frame. Afterwards {@link #dueMono} is
+   * later or less is left to send.
+   */
+  void perform(long nowMono);
+}

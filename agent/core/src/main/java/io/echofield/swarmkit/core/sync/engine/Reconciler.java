@@ -1,0 +1,346 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Digests;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.Message.Ranges.Range;
+import io.echofield.swarmkit.core.sync.Message.Ranges.Space;
+import io.echofield.swarmkit.core.sync.Recent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reconciles one space with the peers on a link, by RANGES messages: starts when a beacon keeps
+ * differing, and answers the summaries of peers.
+ *
+ * <p>Nothing depends on an answer: after a loss the next beacon starts again. One thread; times are
+ * monotonic milliseconds.
+ */
+final class Reconciler implements MessageSender {
+  /** Frames of one answer on a LAN; the next beacon starts again with what does not fit. */
+  private static final int LAN_FRAMES_MAX = 4;
+
+  /** The same by radio. */
+  private static final int RADIO_FRAMES_MAX = 2;
+
+  /** Ranges in one frame; readers refuse more than twice as many. */
+  private static final int FRAME_RANGES_MAX = 2_048;
+
+  /** Reconciliations remembered as this node's own, because of its beacon or its answer. */
+  private static final int SPOKEN_MAX = 64;
+
+  /** Beacons of other members remembered by their salt, which the answers to them have too. */
+  private static final int OTHERS_MAX = 1_024;
+
+  /** A difference may disappear without a reconciliation while entries are on their way. */
+  private static final long QUIET_MILLIS = 300;
+
+  private static final long PATIENCE_MILLIS = 1_500;
+  private static final long PATIENCE_JITTER_MILLIS = 250;
+  private static final long BUILDING_MILLIS = 20;
+
+  /** Longest wait for a moment without new entries. */
+  private static final long QUIET_WAIT_MILLIS_MAX = 5_000;
+
+  /**
+   * By radio a reconciliation holds others back for at most this many times the longest random
+   * wait.
+   */
+  private static final long TALK_WAITS_MAX = 10;
+
+  /**
+   * On the air a backlog lasts for hours; this long after the last comparison the next may begin.
+   */
+  private static final long AIR_TALK_MILLIS_MAX = 3_600_000;
+
+  /** A beacon that differs from what this node holds. */
+  private record Differing(Author sender, long salt, Digests.Digest digest) {}
+
+  // fixed
+  private final LinkSession link;
+  private final Space space;
+  // while the link is up
+  private final Recent<Long> begun = new Recent<>(SPOKEN_MAX);
+  private final Recent<Long> joined = new Recent<>(SPOKEN_MAX);
+  private final Recent<Long> others = new Recent<>(OTHERS_MAX);
+  private Optional<Differing> differing = Optional.empty();
+  private long openMono = NEVER;
+  private long openMonoMax = NEVER;
+  private final Deque<List<Range>> outgoing = new ArrayDeque<>();
+  private long outgoingSalt;
+  private long sendMono = NEVER;
+  // the last and the first message of the current reconciliation
+  private long talkMono = -NEVER / 2;
+  private long talkFromMono = -NEVER / 2;
+  // the last RANGES or equal digest
+  private long comparedMono;
+  // came before the index was built; a later one takes its place
+  private Optional<Message.Ranges> unread = Optional.empty();
+  private long readMono = NEVER;
+
+  Reconciler(LinkSession link, Space space) {
+    this.link = link;
+    this.space = space;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    comparedMono = nowMono;
+    begun.clear();
+    joined.clear();
+    others.clear();
+    forget();
+    outgoing.clear();
+    sendMono = NEVER;
+    unread = Optional.empty();
+    readMono = NEVER;
+  }
+
+  private void forget() {
+    differing = Optional.empty();
+    openMono = NEVER;
+    openMonoMax = NEVER;
+  }
+
+  /** Notes a beacon of this node: answers to it have this salt. */
+  void began(long salt) {
+    begun.add(salt);
+  }
+
+  /** Notes a beacon of another member: answers to it have this salt. */
+  void otherBegan(long salt) {
+    others.add(salt);
+  }
+
+  /**
+   * Returns whether a summary with this salt is for this node. Beacons of several members can have
+   * the same counter. In a large group only the sole one counts as meant, or many would answer
+   * together.
+   */
+  private boolean mine(long salt) {
+    return joined.contains(salt)
+        || (begun.contains(salt) && (link.small() || !others.contains(salt)));
+  }
+
+  /** Returns whether a beacon's digest of this space equals this node's. */
+  boolean equal(Message.Beacon beacon) {
+    return equal(beacon.stamp().counter(), beacon.digests().of(space));
+  }
+
+  private boolean equal(long salt, Digests.Digest digest) {
+    return digest.equals(link.context.digest(space, salt));
+  }
+
+  /** Drops a planned reconciliation with a member that now holds the same. */
+  void agrees(Author sender, long nowMono) {
+    comparedMono = nowMono;
+    if (differing.filter(d -> d.sender().equals(sender)).isPresent()) {
+      forget();
+    }
+  }
+
+  /**
+   * Plans a reconciliation with a member that holds something else, unless the difference
+   * disappears.
+   */
+  void differs(Author sender, Message.Beacon beacon, long nowMono) {
+    boolean other = differing.filter(d -> !d.sender().equals(sender)).isPresent();
+    if (!other && !talking(nowMono)) {
+      differing =
+          Optional.of(new Differing(sender, beacon.stamp().counter(), beacon.digests().of(space)));
+      openMono = Math.min(openMono, nowMono + patienceMillis() + link.backoffMillis());
+      openMonoMax = Math.min(openMonoMax, openMono + QUIET_WAIT_MILLIS_MAX);
+    }
+  }
+
+  /** Random, so that two nodes that hear each other do not both start. */
+  private long patienceMillis() {
+    return link.limits.radio()
+        ? 0
+        : PATIENCE_MILLIS + link.context.random().nextLong(PATIENCE_JITTER_MILLIS);
+  }
+
+  /**
+   * Returns whether a reconciliation is under way by radio. Then entries that differ are arriving,
+   * and the next beacon shows the rest. Never for long: where new entries arrive all the time, the
+   * next one must start meanwhile.
+   */
+  boolean talking(long nowMono) {
+    long waitMillis = link.backoffMaxMillis();
+    if (link.limits.onAir()) {
+      boolean busy =
+          link.answers.busy() || link.outbox.hasNews() || link.reports.dueMono() != NEVER;
+      return (busy || nowMono - talkMono < waitMillis)
+          && nowMono - comparedMono < AIR_TALK_MILLIS_MAX;
+    }
+    return link.limits.radio()
+        && (link.answers.busy() || nowMono - talkMono < waitMillis)
+        && nowMono - talkFromMono < TALK_WAITS_MAX * waitMillis;
+  }
+
+  /** Notes a message of a reconciliation, or entries. */
+  void talks(long nowMono) {
+    if (nowMono - talkMono >= link.backoffMaxMillis()) {
+      talkFromMono = nowMono;
+    }
+    talkMono = nowMono;
+  }
+
+  /** Takes the summary of a peer. */
+  void heard(Message.Ranges theirs, long nowMono) {
+    if (!ready()) {
+      unread = Optional.of(theirs);
+      readMono = nowMono + BUILDING_MILLIS;
+      return;
+    }
+    unread = Optional.empty();
+    readMono = NEVER;
+    forget();
+    talks(nowMono);
+    comparedMono = nowMono;
+    boolean mine = mine(theirs.salt());
+    boolean perhaps = mine || begun.contains(theirs.salt());
+    if (!outgoing.isEmpty() && outgoingSalt == theirs.salt() && !perhaps) {
+      // Another member is answering already.
+      outgoing.clear();
+      sendMono = NEVER;
+      return;
+    }
+    RangesAnswer answer = RangesAnswer.to(link.context, theirs, tree(), fanout());
+    link.wants.lists(answer.wants(), nowMono);
+    link.answers.push(answer.pushes(), mine, nowMono);
+    answer.reports().forEach(span -> link.reports.report(span, nowMono));
+    send(answer.ranges(), theirs.salt(), nowMono + (mine ? 0 : link.backoffMillis()));
+  }
+
+  private void send(List<Range> ranges, long salt, long atMono) {
+    outgoing.clear();
+    sendMono = NEVER;
+    if (!ranges.isEmpty()) {
+      outgoing.addAll(frames(ranges));
+      outgoingSalt = salt;
+      sendMono = atMono;
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    return Math.min(readMono, Math.min(openMono, sendMono));
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    if (sendMono <= nowMono) {
+      sendNext(nowMono);
+    } else if (readMono <= nowMono) {
+      heard(unread.orElseThrow(), nowMono);
+    } else if (nowMono - link.lastEntryMono < QUIET_MILLIS && nowMono < openMonoMax) {
+      openMono = Math.min(link.lastEntryMono + QUIET_MILLIS, openMonoMax);
+    } else if (!ready()) {
+      openMono = nowMono + BUILDING_MILLIS;
+    } else {
+      open(nowMono);
+    }
+  }
+
+  private void sendNext(long nowMono) {
+    List<Range> ranges = outgoing.removeFirst();
+    Message.Stamp stamp = link.context.sessions().next();
+    joined.add(outgoingSalt);
+    comparedMono = nowMono;
+    talks(nowMono);
+    link.send(Channel.SYNC, 0, new Message.Ranges(space, stamp, outgoingSalt, ranges), nowMono);
+    sendMono = outgoing.isEmpty() ? NEVER : nowMono;
+  }
+
+  private void open(long nowMono) {
+    Differing theirs = differing.orElseThrow();
+    forget();
+    if (!equal(theirs.salt(), theirs.digest())) {
+      RangesAnswer opening =
+          RangesAnswer.opening(link.context, space, tree(), theirs.salt(), fanout());
+      opening.reports().forEach(span -> link.reports.report(span, nowMono));
+      send(opening.ranges(), theirs.salt(), nowMono);
+    }
+  }
+
+  /** Returns whether the index of the space is built; if not, orders it. */
+  private boolean ready() {
+    if (space == Space.HEADS) {
+      return true;
+    }
+    link.context.ledger().liveIndex().want();
+    return link.context.ledger().liveIndex().ready();
+  }
+
+  private FingerprintTree tree() {
+    return space == Space.HEADS
+        ? link.context.heads().tree()
+        : link.context.ledger().liveIndex().tree();
+  }
+
+  private int fanout() {
+    return link.limits.radio() ? RangesAnswer.RADIO_FANOUT : RangesAnswer.LAN_FANOUT;
+  }
+
+  /**
+   * Splits a summary into frames, each of which skips the ranges of those before. If they are more
+   * than one answer may have, sends the newest ones or, as often, any consecutive ones: old
+   * differences that cannot be settled then neither hold back the others nor wait for ever.
+   */
+  private List<List<Range>> frames(List<Range> ranges) {
+    int room = link.limits.frameBytesMax() - link.context.codec().rangesOverheadBytes();
+    int framesMax = link.limits.radio() ? RADIO_FRAMES_MAX : LAN_FRAMES_MAX;
+    List<List<Range>> frames = new ArrayList<>();
+    List<Range> frame = new ArrayList<>();
+    int bytes = 0;
+    Bytes before = Bytes.EMPTY;
+    for (Range range : ranges) {
+      int cost = link.context.codec().rangeBytes(before, range);
+      boolean full =
+          bytes + cost > room
+              || frame.size() >= FRAME_RANGES_MAX
+              || otherIds(frame, range.content());
+      if (full && describes(frame)) {
+        frames.add(frame);
+        frame = new ArrayList<>();
+        Range skipped = new Range(before, new Message.Ranges.Content.Skip());
+        frame.add(skipped);
+        bytes = link.context.codec().rangeBytes(Bytes.EMPTY, skipped);
+      }
+      frame.add(range);
+      bytes += cost;
+      before = range.upper();
+    }
+    frames.add(frame);
+    frames.removeIf(part -> !describes(part));
+    int from = Math.max(0, frames.size() - framesMax);
+    from =
+        from > 0 && link.context.random().nextBoolean()
+            ? link.context.random().nextInt(from + 1)
+            : from;
+    return frames.subList(from, Math.min(from + framesMax, frames.size()));
+  }
+
+  /** Returns whether IDs in one frame would differ in length, which readers refuse. */
+  private static boolean otherIds(List<Range> frame, Message.Ranges.Content content) {
+    return frame.stream()
+        .anyMatch(
+            range ->
+                range.content() instanceof Message.Ranges.Content.Items before
+                    && content instanceof Message.Ranges.Content.Items after
+                    && !before.ids().isEmpty()
+                    && !after.hasIdsOf(before.ids().get(0).size()));
+  }
+
+  private static boolean describes(List<Range> frame) {
+    return frame.stream()
+        .anyMatch(range -> !(range.content() instanceof Message.Ranges.Content.Skip));
+  }
+}

@@ -1,0 +1,262 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.HeadsIndex;
+import io.echofield.swarmkit.core.sync.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reports logs of which a peer holds less than this node, and parts of HEADS that differ by their
+ * fingerprint. The peers then request what they lack.
+ *
+ * <p>One thread; times are monotonic milliseconds.
+ */
+final class ReportSender implements MessageSender {
+  /** Largest size of one item in a frame. */
+  static final int ITEM_BYTES = 70;
+
+  /** Bytes of HEADS beside the items: stamp, bounds of up to 10 bytes, list tag. */
+  private static final int HEADS_BYTES = 44;
+
+  /** Logs still to be reported; the next reconciliation finds further ones again. */
+  static final int LOGS_MAX = 4_096;
+
+  /** Parts still to be reported; the next reconciliation finds further ones again. */
+  static final int SPANS_MAX = 64;
+
+  /** Frames in a row on one link; the next reconciliation brings the rest. */
+  static final int FRAMES_MAX = 8;
+
+  /** Shortest time until the same state of a log is reported again. */
+  private static final long AGAIN_MILLIS = 2_000;
+
+  private record Reported(long mono, long count, long signedSeq) {}
+
+  private final LinkSession link;
+  private final SortedSet<LogId> logs = new TreeSet<>();
+  private final Deque<RangesAnswer.Span> spans = new ArrayDeque<>();
+  private final SortedMap<LogId, Reported> reported = new TreeMap<>();
+  private long dueMono = NEVER;
+  private int framesLeft;
+
+  ReportSender(LinkSession link) {
+    this.link = link;
+  }
+
+  /** Returns the bytes that a frame of this link has for items. */
+  static int room(LinkSession link) {
+    return link.limits.frameBytesMax() - link.context.codec().overheadBytes() - HEADS_BYTES;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    logs.clear();
+    spans.clear();
+    reported.clear();
+    dueMono = NEVER;
+  }
+
+  /**
+   * Reports the logs of which a peer holds less than this node. A HEAD does it if it names all
+   * logs.
+   */
+  void heard(Message.Heads heads, long nowMono) {
+    List<LogId> more = more(heads);
+    if (!more.isEmpty() && link.head.namesAll()) {
+      link.head.promptAll(nowMono);
+    } else {
+      more.forEach(log -> add(log, nowMono));
+    }
+  }
+
+  private List<LogId> more(Message.Heads heads) {
+    List<LogId> more = new ArrayList<>();
+    SortedSet<LogId> named = new TreeSet<>();
+    for (Message.Heads.Item item : heads.items()) {
+      named.add(item.log());
+      if (more(link.context.ledger().log(item.log()), item)) {
+        more.add(item.log());
+      }
+    }
+    if (!heads.partial()) {
+      for (LogState state : link.context.heads().logs(heads.lower(), heads.upper())) {
+        if (!named.contains(state.log())) {
+          more.add(state.log());
+        }
+      }
+    }
+    return more;
+  }
+
+  private static boolean more(LogState own, Message.Heads.Item item) {
+    return own.count() > item.count()
+        || own.maxSeq() > item.maxSeq()
+        || own.signedSeq() > item.signedSeq()
+        || (own.count() == item.count() && own.count() > 0 && !own.sum().equals(item.sum()));
+  }
+
+  private void add(LogId log, long nowMono) {
+    LogState state = link.context.ledger().log(log);
+    Reported before = reported.get(log);
+    boolean same =
+        before != null
+            && nowMono - before.mono() < AGAIN_MILLIS
+            && before.count() == state.count()
+            && before.signedSeq() == state.signedSeq();
+    if (!same && logs.size() < LOGS_MAX && logs.add(log)) {
+      plan(nowMono);
+    }
+  }
+
+  /** Reports a part that differs and is small, or of which the peer holds nothing. */
+  void report(RangesAnswer.Span span, long nowMono) {
+    if (spans.size() < SPANS_MAX && !spans.contains(span)) {
+      spans.add(span);
+      plan(nowMono);
+    }
+  }
+
+  private void plan(long nowMono) {
+    if (dueMono == NEVER) {
+      dueMono = nowMono + link.backoffMillis();
+      framesLeft = FRAMES_MAX;
+    }
+  }
+
+  /** Drops what another member reported as fully. */
+  void overheard(Message.Heads heads, long nowMono) {
+    for (Message.Heads.Item item : heads.items()) {
+      if (logs.contains(item.log()) && !more(link.context.ledger().log(item.log()), item)) {
+        logs.remove(item.log());
+      }
+    }
+    if (trim(heads)) {
+      if (--framesLeft <= 0) {
+        logs.clear();
+        spans.clear();
+      }
+      // Wait for the rest of that member's report, for a random time, so that not all resume
+      // together.
+      dueMono = Math.max(dueMono, nowMono + link.backoffMaxMillis() + link.backoffMillis());
+    }
+    forgetIfDone();
+  }
+
+  /**
+   * Removes from the beginning of each part what a message reports; returns whether any part
+   * changed.
+   */
+  private boolean trim(Message.Heads heads) {
+    List<RangesAnswer.Span> left = new ArrayList<>();
+    for (RangesAnswer.Span span : spans) {
+      Bytes upper = earlier(heads.upper(), span.upper());
+      if (!reports(span.lower(), upper, heads)) {
+        left.add(span);
+      } else if (!upper.equals(span.upper())) {
+        left.add(new RangesAnswer.Span(upper, span.upper()));
+      }
+    }
+    boolean trimmed = !left.equals(List.copyOf(spans));
+    spans.clear();
+    spans.addAll(left);
+    return trimmed;
+  }
+
+  /** Returns the lower of two upper bounds; an empty one is the end. */
+  private static Bytes earlier(Bytes one, Bytes other) {
+    boolean first = other.isEmpty() || (!one.isEmpty() && one.compareTo(other) < 0);
+    return first ? one : other;
+  }
+
+  /** Returns whether a message reports every log between two bounds as fully as this node would. */
+  private boolean reports(Bytes lower, Bytes upper, Message.Heads heads) {
+    boolean covered =
+        !heads.partial()
+            && heads.lower().compareTo(lower) <= 0
+            && (upper.isEmpty() || lower.compareTo(upper) < 0);
+    if (!covered) {
+      return false;
+    }
+    SortedMap<LogId, Message.Heads.Item> items = new TreeMap<>();
+    heads.items().forEach(item -> items.put(item.log(), item));
+    for (LogState own : link.context.heads().logs(lower, upper)) {
+      Message.Heads.Item item = items.get(own.log());
+      if (item == null || more(own, item)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public long dueMono() {
+    return dueMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    int perFrame = Math.max(1, room(link) / ITEM_BYTES);
+    if (!spans.isEmpty()) {
+      reportPart(spans.removeFirst(), perFrame, nowMono);
+    } else {
+      reportLogs(perFrame, nowMono);
+    }
+    if (--framesLeft <= 0) {
+      logs.clear();
+      spans.clear();
+    }
+    forgetIfDone();
+  }
+
+  private void forgetIfDone() {
+    dueMono = logs.isEmpty() && spans.isEmpty() ? NEVER : dueMono;
+  }
+
+  /** Sends one frame of a part; what does not fit becomes a part of its own. */
+  private void reportPart(RangesAnswer.Span span, int perFrame, long nowMono) {
+    List<LogState> states = link.context.heads().logs(span.lower(), span.upper());
+    Bytes upper = span.upper();
+    if (states.size() > perFrame) {
+      upper = states.get(perFrame).log().key();
+      spans.addFirst(new RangesAnswer.Span(upper, span.upper()));
+      states = states.subList(0, perFrame);
+    }
+    send(states, span.lower(), upper, false, nowMono);
+  }
+
+  private void reportLogs(int perFrame, long nowMono) {
+    List<LogState> states = new ArrayList<>();
+    while (states.size() < perFrame && !logs.isEmpty()) {
+      LogId log = logs.first();
+      logs.remove(log);
+      states.add(link.context.ledger().log(log));
+    }
+    if (!states.isEmpty()) {
+      send(states, Bytes.EMPTY, Bytes.EMPTY, true, nowMono);
+    }
+  }
+
+  private void send(
+      List<LogState> states, Bytes lower, Bytes upper, boolean partial, long nowMono) {
+    List<Message.Heads.Item> items = new ArrayList<>();
+    if (reported.size() > LOGS_MAX) {
+      reported.clear();
+    }
+    for (LogState state : states) {
+      items.add(HeadsIndex.item(state));
+      reported.put(state.log(), new Reported(nowMono, state.count(), state.signedSeq()));
+    }
+    Message.Stamp stamp = link.context.sessions().next();
+    link.send(Channel.SYNC, 0, new Message.Heads(items, stamp, lower, upper, partial), nowMono);
+  }
+}

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SyncHost;
+
+/**
+ * Sends health and leases by radio, on a timer of its own and whatever other members send. One
+ * thread.
+ */
+final class StatusSender implements MessageSender {
+  /** Time between two statuses without a change; leases must last four times as long. */
+  static final long STATUS_MILLIS = 900_000;
+
+  /** Shortest time between two statuses after a change. */
+  static final long CHANGE_MILLIS = 60_000;
+
+  /** Time for which a new process waits for its first health report: the next status is far. */
+  static final long FIRST_HEALTH_MILLIS = 10_000;
+
+  private final LinkSession link;
+  private long dueMono = NEVER;
+  private long lastMono = -NEVER / 2;
+
+  StatusSender(LinkSession link) {
+    this.link = link;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    long wait = link.context.host().knowsHealth() ? 0 : FIRST_HEALTH_MILLIS;
+    dueMono = link.limits.radio() ? nowMono + wait : NEVER;
+  }
+
+  /** Sends a status soon: health changed, a member disappeared, or a peer is new. */
+  void changed(long nowMono) {
+    if (link.limits.radio()) {
+      dueMono = Math.min(dueMono, Math.max(nowMono, lastMono + CHANGE_MILLIS));
+    }
+  }
+
+  /** Sends a status now. */
+  void now(long nowMono) {
+    if (link.limits.radio()) {
+      dueMono = nowMono;
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    return dueMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    Message.Stamp stamp = link.context.sessions().next();
+    Message.Beacon status =
+        link.beacon(stamp, SyncHost.BeaconForm.STATUS)
+            .with(
+                new Message.Beacon.Manner(
+                    0, Message.Beacon.Feeding.NONE, link.context.host().traits(link.name)));
+    link.began(stamp);
+    boolean signed = status.goodbye() || !status.leases().isEmpty();
+    link.sendBeacon(status, signed, nowMono);
+    lastMono = nowMono;
+    // On the air, nodes that start together would otherwise collide again and again.
+    long early = link.limits.onAir() ? link.context.random().nextLong(CHANGE_MILLIS) : 0;
+    dueMono = nowMono + STATUS_MILLIS - early;
+  }
+}

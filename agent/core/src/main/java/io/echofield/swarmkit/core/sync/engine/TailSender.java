@@ -1,0 +1,133 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.frames.TailRing;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Renews the retained tail of a link. One thread.
+ *
+ * <p>The tail is for nodes that come when no other node is there. Each reachable peer receives
+ * every segment that is renewed, though it has the entries or gets them anyway. While there are
+ * peers, the tail is therefore renewed only when changes pause, now and then if they never do, and
+ * when the node stops.
+ */
+final class TailSender implements MessageSender {
+  /** Wait after a change that did not come over this link, if no other follows. */
+  private static final long CHANGE_MILLIS = 2_000;
+
+  /** Longest such wait while changes continue and there are peers. */
+  private static final long CHANGE_MILLIS_MAX = 10_000;
+
+  /** Wait after a change that came over this link, if no other follows. */
+  private static final long HEARD_MILLIS = 10_000;
+
+  /** Longest such wait while changes continue. */
+  private static final long HEARD_MILLIS_MAX = 120_000;
+
+  /** Entries that one event packs and compresses, about; the next event goes on. */
+  private static final int SLICE_ENTRIES = 768;
+
+  private final LinkSession link;
+  // while the process lives: entries that came over this link, by arrival number
+  private SeqRanges heard = SeqRanges.NONE;
+  // while the link is up
+  private TailRing ring;
+  private final Deque<TailRing.Segment> unsent = new ArrayDeque<>();
+  private long sliceMono = NEVER;
+
+  /** The node may stop after this event. */
+  private boolean urgent;
+
+  private long dueMono = NEVER;
+  private long latestMono = NEVER;
+
+  TailSender(LinkSession link) {
+    this.link = link;
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    SyncContext context = link.context;
+    ring =
+        new TailRing(
+            link.packer,
+            link.limits.frameBytesMax(),
+            context.codec().overheadBytes(),
+            context.ledger().arrivals());
+    dueMono = NEVER;
+    latestMono = NEVER;
+    unsent.clear();
+    sliceMono = NEVER;
+    renew(nowMono + CHANGE_MILLIS, NEVER);
+  }
+
+  /** Notes an entry that came over this link. */
+  void heard(long arrival) {
+    if (link.retains()) {
+      heard = heard.plus(arrival);
+    }
+  }
+
+  /**
+   * Renews the tail later: stored or pending entries changed, or a peer is new.
+   *
+   * @param heardHere because of a message on this link, which shows that there is a peer
+   */
+  void changed(boolean heardHere, long nowMono) {
+    if (heardHere) {
+      renew(nowMono + HEARD_MILLIS, nowMono + HEARD_MILLIS_MAX);
+    } else if (link.peers.count() > 0) {
+      renew(nowMono + CHANGE_MILLIS, nowMono + CHANGE_MILLIS_MAX);
+    } else {
+      renew(Math.min(dueMono, nowMono + CHANGE_MILLIS), NEVER);
+    }
+  }
+
+  /** Renews the tail now, for nodes that come after this one has stopped. */
+  void now(long nowMono) {
+    urgent = true;
+    renew(nowMono, nowMono);
+  }
+
+  private void renew(long atMono, long mostMono) {
+    if (link.retains()) {
+      latestMono = Math.min(latestMono, mostMono);
+      dueMono = Math.min(atMono, latestMono);
+    }
+  }
+
+  @Override
+  public long dueMono() {
+    return sliceMono == NEVER || urgent ? Math.min(dueMono, sliceMono) : sliceMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    if (unsent.isEmpty()) {
+      refresh();
+    }
+    int entries = 0;
+    while (entries < SLICE_ENTRIES && !unsent.isEmpty()) {
+      TailRing.Segment segment = unsent.removeFirst();
+      TailRing.message(segment)
+          .ifPresent(message -> link.send(Channel.TAIL, segment.slot(), message, nowMono));
+      entries += segment.entries().size();
+    }
+    boolean more = !unsent.isEmpty() || ring.isUnfinished();
+    sliceMono = more ? nowMono + (urgent ? 0 : 1) : NEVER;
+    urgent &= more || dueMono <= nowMono;
+  }
+
+  private void refresh() {
+    dueMono = NEVER;
+    latestMono = NEVER;
+    Ledger ledger = link.context.ledger();
+    long cursor = link.outbox.cursor();
+    unsent.addAll(ring.refresh(ledger.reader(), ledger.arrivals(), cursor, heard));
+    heard = heard.above(Math.min(cursor, ring.from()));
+  }
+}

@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Reading;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A disk other than the one with the node's data.
+ *
+ * @param folder absolute
+ * @param mount whether the folder is a mount point; if empty, the check finds out
+ */
+public record ExtraDisk(Path folder, Optional<Boolean> mount, Limit freePct)
+    implements NamedCheck.Subject {
+  public static final String LONGEST_SUFFIX = "_inodes_free_pct";
+
+  static final Path FSTAB = Path.of("/etc/fstab");
+
+  private static final long TIMEOUT_MILLIS = 5_000;
+
+  @Override
+  public String kind() {
+    return "disk";
+  }
+
+  @Override
+  public String text() {
+    return folder
+        + mount.map(is -> is ? ", a mount" : ", no mount").orElse("")
+        + ", degraded "
+        + Reading.decimal(freePct.degradedMilli())
+        + ", critical "
+        + Reading.decimal(freePct.criticalMilli());
+  }
+
+  @Override
+  public long usualTimeoutMillis(long cycleMillis) {
+    return TIMEOUT_MILLIS;
+  }
+
+  @Override
+  public HealthCheck check(String name) {
+    MountWatch watch = new MountWatch(Path.of("/proc"), FSTAB, mount);
+    return new DiskCheck(name, folder, false, freePct, watch);
+  }
+}

@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.check.HealthCheck;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Targets of which at least one must answer over the network. */
+public record ReachTargets(List<Target> targets) implements NamedCheck.Subject {
+  public static final String LONGEST_SUFFIX = "_waits";
+
+  private static final long TIMEOUT_MILLIS_MIN = 100;
+  private static final long TIMEOUT_MILLIS_MAX = 5_000;
+
+  public ReachTargets {
+    targets = List.copyOf(targets);
+  }
+
+  @Override
+  public String kind() {
+    return "reach";
+  }
+
+  @Override
+  public String text() {
+    return targets.stream().map(Target::text).collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public long usualTimeoutMillis(long cycleMillis) {
+    // Sending through one interface needs programs, which take time to start.
+    boolean needsPrograms = targets.stream().anyMatch(target -> target.via().isPresent());
+    return needsPrograms ? TIMEOUT_MILLIS_MAX : networkTimeoutMillis(cycleMillis);
+  }
+
+  /**
+   * Returns half a cycle, so that a silent target does not delay the next check, and at most 5 s.
+   */
+  static long networkTimeoutMillis(long cycleMillis) {
+    return Math.max(TIMEOUT_MILLIS_MIN, Math.min(TIMEOUT_MILLIS_MAX, cycleMillis / 2));
+  }
+
+  @Override
+  public HealthCheck check(String name) {
+    return new ReachCheck(name, targets);
+  }
+}

@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.core.time.Spans;
+
+/** Arithmetic of readings. */
+final class ReadingMath {
+  private ReadingMath() {}
+
+  /**
+   * Returns {@code part} of {@code whole} in thousandths of a percent, rounded to tenths of a
+   * percent.
+   */
+  static long percentMilli(long part, long whole) {
+    return Math.round(1_000.0 * part / whole) * 100;
+  }
+
+  /** Returns a time span for people, rounded to tenths of a second: {@code 1 s}, {@code 0.5 s}. */
+  static String span(long nanos) {
+    return Spans.exact(Math.round(nanos / 1e8) * 100);
+  }
+}

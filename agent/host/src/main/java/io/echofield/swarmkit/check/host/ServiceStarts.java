@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.machine.service.Service;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/** Remembers when a service was started, as far as this process noticed. */
+final class ServiceStarts {
+  private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  /** More starts are counted as this many. */
+  private static final int STARTS_MAX = 1_000;
+
+  private final Deque<Long> beganNanos = new ArrayDeque<>();
+  private long mainPid;
+  private boolean proven;
+
+  void seen(Service service, long nowNanos) {
+    long pid = service.pids().isEmpty() ? 0 : service.pids().get(0);
+    if (pid != 0 && pid != mainPid) {
+      mainPid = pid;
+      proven = false;
+      beganNanos.add(nowNanos - TimeUnit.MILLISECONDS.toNanos(service.ageMillis()));
+      if (beganNanos.size() > STARTS_MAX) {
+        beganNanos.remove();
+      }
+    }
+  }
+
+  /** Reports that the service did its work since its last start. */
+  void proven() {
+    proven = true;
+  }
+
+  boolean isProven() {
+    return proven;
+  }
+
+  int inLastHour(long nowNanos) {
+    beganNanos.removeIf(began -> nowNanos - began > HOUR_NANOS);
+    return beganNanos.size();
+  }
+}

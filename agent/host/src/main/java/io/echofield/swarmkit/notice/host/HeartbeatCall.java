@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.link.proxy.ClientProxies;
+import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Destination;
+import java.util.Map;
+
+/**
+ * Calls the URL of a service that raises an alarm when the calls end, such as a push monitor of
+ * Uptime Kuma or a check of healthchecks.io. Any thread.
+ */
+public final class HeartbeatCall {
+  private final WebClient web;
+
+  /** {@code proxies}: may stand between this machine and the service. */
+  public HeartbeatCall(Proxies proxies) {
+    this.web = new WebClient(Tls.system(), new ClientProxies(proxies));
+  }
+
+  /** Returns the service's display name, without any secret. */
+  public static String name(String url) {
+    try {
+      return AddressSender.address(url).name();
+    } catch (DeliveryException e) {
+      return Destination.of(Destination.Kind.URL, url).name();
+    }
+  }
+
+  /**
+   * Calls once.
+   *
+   * @param url as in the configuration, so it may be {@code file:PATH}
+   * @param deadlineNanos the {@link System#nanoTime} by which the method must return
+   * @return what the service answered, in a few words without secrets
+   * @throws DeliveryException if the service did not accept the call; without the URL
+   */
+  public String call(String url, long deadlineNanos) throws DeliveryException {
+    Address to = AddressSender.address(url);
+    return CallDeadline.call(
+        to.name(),
+        deadlineNanos,
+        () -> web.call(to, WebhookSender.target(to, Template.EMPTY), "GET", Map.of(), ""));
+  }
+}

@@ -1,0 +1,95 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.link.proxy.ClientProxies;
+import io.echofield.swarmkit.link.proxy.ProxyException;
+import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.link.proxy.Tunnel;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.web.LoginPage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/** Checks whether a server can be reached, and why not. */
+final class ServerProbe {
+  /** Enough for a satellite link, or a modem that has to wake up. */
+  static final int CONNECT_MILLIS_MAX = 30_000;
+
+  private ServerProbe() {}
+
+  /** Connects, and sends the server nothing. */
+  static boolean is(Address address, ClientProxies proxies) {
+    if (address.service() != Address.Service.MAIL) {
+      try {
+        Optional<ProxyServer> proxy = proxies.find(URI.create(address.origin()));
+        if (proxy.isPresent()) {
+          boolean open = isBy(proxy.get(), address);
+          if (open || proxy.get().isConfigured()) {
+            return open;
+          }
+        }
+      } catch (ProxyException e) {
+        if (e.isOnlyWay()) {
+          return false;
+        }
+      }
+    }
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS_MAX);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean isBy(ProxyServer proxy, Address address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), CONNECT_MILLIS_MAX);
+      if (address.tls()) { // for others, few proxies allow a tunnel
+        Tunnel.open(socket, proxy, address.host(), address.port(), CONNECT_MILLIS_MAX);
+      }
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns why there was no answer, in one line without the address. */
+  static String reason(Throwable e, Address service) {
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+        return "the network does not know the host of " + service.name();
+      } else if (cause instanceof SocketTimeoutException) {
+        return service.name() + " did not answer in time";
+      } else if (cause instanceof NoRouteToHostException) {
+        return "there is no route to " + service.name();
+      } else if (cause instanceof SSLException) {
+        String why = last(cause);
+        if (why.contains("plaintext connection") && service.service() == Address.Service.NTFY) {
+          // In Apprise, ntfy:// means plain HTTP.
+          return service.name() + " answers without TLS; for such a server write ntfy+http://";
+        }
+        return why.contains("certification path")
+            ? "this machine does not trust the certificate of " + service.name() + LoginPage.MAYBE
+            : "no secure connection to " + service.name() + ": " + why;
+      }
+    }
+    return "no connection to " + service.name() + ": " + last(e);
+  }
+
+  /** The innermost message tells most. Some exceptions have none. */
+  private static String last(Throwable e) {
+    String message = "";
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      message = cause.getMessage() == null ? message : cause.getMessage();
+    }
+    return message.isEmpty() ? "refused" : message.lines().findFirst().orElse("refused");
+  }
+}

@@ -1,0 +1,285 @@
+package io.echofield.swarmkit.notice.host;
+
+import io.echofield.swarmkit.link.proxy.ClientProxies;
+import io.echofield.swarmkit.link.proxy.ProxyException;
+import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.web.LoginPage;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Calls web services. Any thread. */
+final class WebClient {
+  private static final Duration CONNECT_MAX = Duration.ofMillis(ServerProbe.CONNECT_MILLIS_MAX);
+
+  /** HTTP sets no timeout. Gateways answer when they have sent the message, as mail servers do. */
+  private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
+
+  private static final int WORDS_CHARACTERS_MAX = 110;
+
+  /** A proxy passed the request on and got no answer in time; 524 is Cloudflare's status. */
+  private static final Set<Integer> UNANSWERED = Set.of(504, 524);
+
+  /** Transient errors: request timeout and rate limit. */
+  private static final Set<Integer> PASSING = Set.of(408, 425, 429);
+
+  private final Tls tls;
+  private final ClientProxies proxies;
+
+  // Created when they are first needed, because they have threads of their own.
+  private HttpClient direct;
+  private HttpClient proxied;
+  private ProxyServer proxy;
+
+  WebClient(Tls tls, ClientProxies proxies) {
+    this.tls = tls;
+    this.proxies = proxies;
+  }
+
+  /** The header for a user with a password. */
+  static String basic(String user, String password) {
+    return "Basic "
+        + Base64.getEncoder()
+            .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Makes a request, and follows no redirect.
+   *
+   * @param service whose name stands in all messages
+   * @param body empty: none
+   * @return the status and a few words
+   * @throws DeliveryException if the response is no success
+   */
+  String call(Address service, URI target, String method, Map<String, String> headers, String body)
+      throws DeliveryException {
+    String name = service.name();
+    HttpRequest request;
+    try {
+      HttpRequest.Builder builder =
+          HttpRequest.newBuilder(target)
+              .timeout(ANSWER_MAX)
+              .method(
+                  method,
+                  body.isEmpty()
+                      ? HttpRequest.BodyPublishers.noBody()
+                      : HttpRequest.BodyPublishers.ofString(body));
+      headers.forEach(builder::setHeader);
+      closeAfterwards(builder);
+      request = builder.build();
+    } catch (IllegalArgumentException e) {
+      // The exception shows the URL or the header.
+      throw new DeliveryException("the address of " + name + " is none", true, null);
+    }
+    HttpResponse<String> answer;
+    try {
+      answer = send(request);
+    } catch (ProxyException e) {
+      throw new DeliveryException("no way to " + name + ": " + e.getMessage() + "; " + e.next(), e);
+    } catch (IOException e) {
+      throw failed(e, service);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw DeliveryException.unknown(name + " did not answer in time", e);
+    }
+    int status = answer.statusCode();
+    Optional<LoginPage> login =
+        LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
+    if (login.isPresent()) {
+      // The destination works again after the login. The page's path may have secrets.
+      throw new DeliveryException(
+          LoginPage.REASON
+              + " and does not let this node through to "
+              + name
+              + "; open "
+              + login.get().site()
+              + " in a browser",
+          null);
+    } else if (status >= 300 && status < 400) {
+      throw new DeliveryException(
+          name
+              + " redirects to "
+              + host(answer)
+              + "; no redirect is followed, so write the new address",
+          true,
+          null);
+    }
+    return judged(answer, service, new SecretRedactor(service, headers.values()));
+  }
+
+  /** Routers forget an idle connection, and a request on it would wait for the whole timeout. */
+  private static void closeAfterwards(HttpRequest.Builder request) {
+    try {
+      request.setHeader("Connection", "close");
+    } catch (IllegalArgumentException e) {
+      // A program that embeds the agent used the JDK's client before ClientProxies allowed this.
+      return;
+    }
+  }
+
+  /** Returns the status and a few words of a successful response. */
+  private static String judged(HttpResponse<String> answer, Address service, SecretRedactor secrets)
+      throws DeliveryException {
+    int status = answer.statusCode();
+    AnswerBody body = new AnswerBody(answer.body());
+    String words = secrets.hide(body.reason(), WORDS_CHARACTERS_MAX);
+    String rest = words.isEmpty() ? "" : ": " + words;
+    String answered = service.name() + " answered " + status;
+    if (UNANSWERED.contains(status) && retryAfter(answer, body).isZero()) {
+      throw DeliveryException.unknown(answered + rest, null);
+    } else if (status >= 400) {
+      throw refused(
+          answered + rest, status < 500 && !PASSING.contains(status), retryAfter(answer, body));
+    } else if (body.isError()) {
+      String code =
+          body.code()
+              .map(each -> "error " + secrets.hide(each, WORDS_CHARACTERS_MAX))
+              .orElse("an error");
+      throw refused(answered + " with " + code + rest, !body.isPassing(), retryAfter(answer, body));
+    } else if (body.isUptimeKuma()) {
+      throw new DeliveryException(
+          answered + " with the dashboard of Uptime Kuma; write the URL of a push monitor",
+          true,
+          null);
+    } else if (body.isPage() && service.service() != Address.Service.WEBHOOK) {
+      throw new DeliveryException(
+          answered + " with a web page; check the host, and whether this network asks for a login",
+          null);
+    }
+    return "answered " + status + rest;
+  }
+
+  private static Duration retryAfter(HttpResponse<?> answer, AnswerBody body) {
+    return Collections.max(
+        List.of(RetryAfter.of(answer.headers(), Instant.now()), body.retryAfter()));
+  }
+
+  private static DeliveryException refused(String message, boolean lasting, Duration retryAfter) {
+    long seconds = retryAfter.toSeconds();
+    String time = seconds < 120 ? seconds + " s" : retryAfter.toMinutes() + " min";
+    return retryAfter.isZero()
+        ? new DeliveryException(message, lasting, null)
+        : DeliveryException.busy(message + "; it asked to wait " + time, retryAfter);
+  }
+
+  /** Sends a request through the proxy, and directly if one of the environment does not help. */
+  private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
+    URI target = request.uri();
+    ProxyException refusal;
+    AtomicInteger said = new AtomicInteger(); // also if the response breaks off after its status
+    try {
+      Optional<ProxyServer> by = proxies.find(target);
+      if (by.isEmpty()) {
+        return direct().send(request, info -> new TruncatedBody());
+      }
+      HttpRequest.Builder withLogin = HttpRequest.newBuilder(request, (name, value) -> true);
+      ClientProxies.login(by.get(), withLogin);
+      HttpResponse<String> answer =
+          proxied(by.get())
+              .send(
+                  withLogin.build(),
+                  info -> {
+                    said.set(info.statusCode());
+                    return new TruncatedBody();
+                  });
+      int status = answer.statusCode();
+      Optional<ProxyException> refused = proxies.refusalBy(target, status);
+      if (refused.isEmpty()
+          || (refused.get().isOnlyWay() && status != ClientProxies.LOGIN_WANTED)) {
+        return answer; // perhaps with words of the service
+      }
+      refusal = refused.get();
+    } catch (ProxyException e) {
+      refusal = e;
+    } catch (IOException e) {
+      refusal =
+          proxies
+              .refusal(target, e)
+              .or(() -> proxies.refusalBy(target, said.get()))
+              .orElseThrow(() -> e);
+    }
+    if (refusal.isOnlyWay()) {
+      throw refusal;
+    }
+    try {
+      return direct().send(request, info -> new TruncatedBody());
+    } catch (IOException e) {
+      throw refusal.orDirectly(e);
+    }
+  }
+
+  private synchronized HttpClient direct() throws IOException {
+    if (direct == null) {
+      direct = builder().build();
+    }
+    return direct;
+  }
+
+  private synchronized HttpClient proxied(ProxyServer by) throws IOException {
+    if (!by.equals(proxy)) {
+      HttpClient.Builder builder = builder();
+      ClientProxies.use(by, builder);
+      proxied = builder.build();
+      proxy = by;
+    }
+    return proxied;
+  }
+
+  private HttpClient.Builder builder() throws IOException {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .followRedirects(HttpClient.Redirect.NEVER)
+        .connectTimeout(CONNECT_MAX)
+        .sslContext(tls.context());
+  }
+
+  /** Where a redirect leads, without its path. */
+  private static String host(HttpResponse<?> answer) {
+    try {
+      URI target = answer.uri().resolve(answer.headers().firstValue("Location").orElse(""));
+      String port = target.getPort() < 0 ? "" : ":" + target.getPort();
+      return target.getHost() == null
+          ? "nowhere"
+          : target.getScheme() + "://" + target.getHost() + port;
+    } catch (IllegalArgumentException e) {
+      return "nowhere";
+    }
+  }
+
+  private static DeliveryException failed(IOException e, Address service) {
+    String name = service.name();
+    if (e instanceof HttpConnectTimeoutException) {
+      return new DeliveryException(
+          "no connection to " + name + " within " + CONNECT_MAX.toSeconds() + " s", e);
+    } else if (e instanceof HttpTimeoutException) {
+      return DeliveryException.unknown(
+          name + " did not answer within " + ANSWER_MAX.toMinutes() + " min", e);
+    }
+    String reason = ServerProbe.reason(e, service);
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ConnectException || cause instanceof SSLHandshakeException) {
+        return new DeliveryException(reason, e); // before the request was sent
+      }
+    }
+    return DeliveryException.unknown(reason, e);
+  }
+}

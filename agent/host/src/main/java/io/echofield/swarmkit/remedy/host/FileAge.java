@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.remedy.host;
+
+import io.echofield.swarmkit.machine.process.FileClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Finds how long a file has been in its place.
+ *
+ * <p>A copy can keep the date of its original ({@code cp -p}, rsync, tar), so the last change of
+ * the file or its entry counts as well. A numbered log is judged by its creation instead, because
+ * log rotation renames each of them every day.
+ */
+final class FileAge {
+  private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]{1,4}(\\.(gz|xz|bz2|zst))?");
+
+  private FileAge() {}
+
+  /**
+   * Returns the later of the file's date and its arrival.
+   *
+   * @param attributes as read through the open folder
+   * @param clock corrects both
+   * @throws IOException if another file has replaced it
+   */
+  static long millis(Path path, BasicFileAttributes attributes, FileClock clock)
+      throws IOException {
+    Map<String, Object> now =
+        Files.readAttributes(path, "unix:ctime,fileKey", LinkOption.NOFOLLOW_LINKS);
+    if (!attributes.fileKey().equals(now.get("fileKey"))) {
+      throw new IOException(path + " was swapped while it was looked at");
+    }
+    FileTime modified = attributes.lastModifiedTime();
+    FileTime born = attributes.creationTime();
+    // If the creation time is unknown, the JDK returns the date instead.
+    boolean byBirth =
+        NUMBERED.matcher(path.getFileName().toString()).matches() && !born.equals(modified);
+    FileTime arrived = byBirth ? born : (FileTime) now.get("ctime");
+    return Math.max(clock.correct(modified.toMillis()), clock.correct(arrived.toMillis()));
+  }
+}

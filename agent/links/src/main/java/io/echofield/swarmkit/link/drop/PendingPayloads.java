@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.link.drop;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Payloads that wait to be written: frames in order, and the newest payload of each retained place.
+ * Holds at most {@value #FRAMES_MAX} payloads and {@value #BYTES_MAX} bytes, and accepts no more.
+ * Any thread.
+ */
+final class PendingPayloads {
+  static final int FRAMES_MAX = 4_096;
+  static final int BYTES_MAX = 2 * 1024 * 1024;
+
+  private final List<FrameFile.Frame> frames = new ArrayList<>();
+  private final Map<Kept, Bytes> kept = new LinkedHashMap<>();
+  private long bytes;
+
+  synchronized boolean offer(FrameFile.Frame frame) {
+    if (!fits(frame.payload(), 0)) {
+      return false;
+    }
+    bytes += frame.payload().size();
+    return frames.add(frame);
+  }
+
+  synchronized boolean offer(Kept place, Bytes payload) {
+    Bytes older = kept.getOrDefault(place, Bytes.EMPTY);
+    if (!fits(payload, older.size())) {
+      return false;
+    }
+    bytes += payload.size() - older.size();
+    kept.put(place, payload);
+    return true;
+  }
+
+  /** Returns the next frames that fit into one file, without removing them. */
+  synchronized List<FrameFile.Frame> nextBatch() {
+    int size = FrameFile.MAGIC_BYTES;
+    int count = 0;
+    for (FrameFile.Frame frame : frames) {
+      size += frame.fileBytes();
+      if (size > FrameFile.FILE_BYTES_MAX) {
+        break;
+      }
+      count++;
+    }
+    return List.copyOf(frames.subList(0, count));
+  }
+
+  /** Removes the first frames after they were written. */
+  synchronized void written(List<FrameFile.Frame> batch) {
+    batch.forEach(frame -> bytes -= frame.payload().size());
+    frames.subList(0, batch.size()).clear();
+  }
+
+  synchronized Map<Kept, Bytes> kept() {
+    return new LinkedHashMap<>(kept);
+  }
+
+  /** Removes a payload after it was written, unless a newer one has replaced it. */
+  synchronized void written(Kept place, Bytes payload) {
+    if (kept.remove(place, payload)) {
+      bytes -= payload.size();
+    }
+  }
+
+  /** Drops the frames because the folder is gone. The node resends what no peer has confirmed. */
+  synchronized int dropFrames() {
+    int count = frames.size();
+    frames.forEach(frame -> bytes -= frame.payload().size());
+    frames.clear();
+    return count;
+  }
+
+  synchronized boolean isEmpty() {
+    return frames.isEmpty() && kept.isEmpty();
+  }
+
+  private boolean fits(Bytes payload, int freed) {
+    return frames.size() + kept.size() < FRAMES_MAX && bytes - freed + payload.size() <= BYTES_MAX;
+  }
+}

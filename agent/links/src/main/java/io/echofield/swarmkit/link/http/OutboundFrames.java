@@ -1,0 +1,174 @@
+package io.echofield.swarmkit.link.http;
+
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.sync.Channel;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Frames for one other side, numbered from 1 and kept until it acknowledges them.
+ *
+ * <p>They are sent in order, except that a retained payload replaces an older one for the same
+ * place that still waits. Holds at most {@value #FRAMES_MAX} frames and {@value #BYTES_MAX} bytes,
+ * including those under way, and accepts no more. Any thread.
+ */
+final class OutboundFrames {
+  static final int FRAMES_MAX = 8_192;
+  static final int BYTES_MAX = 4 * 1024 * 1024;
+
+  private final Deque<HttpFrame> underWay = new ArrayDeque<>();
+
+  /** Frames that already have numbers and must be sent again before the waiting ones. */
+  private final Deque<HttpFrame> again = new ArrayDeque<>();
+
+  /** Keyed by the place of a retained payload, or by a new object. */
+  private final Map<Object, HttpFrame> waiting = new LinkedHashMap<>();
+
+  private long acknowledged;
+  private long bytes;
+
+  /** Where a newer payload replaces an older one. */
+  private record Place(Optional<NodeId> writer, Channel channel, int slot) {}
+
+  /** Frames for one call. */
+  record Batch(long first, List<HttpFrame> frames) {
+    int size() {
+      return frames.stream().mapToInt(HttpFrame::size).sum();
+    }
+
+    /** Returns the number of the last frame; 0 if there is none. */
+    long last() {
+      return frames.isEmpty() ? 0 : first + frames.size() - 1;
+    }
+  }
+
+  boolean offer(HttpFrame frame) {
+    return offer(frame, BYTES_MAX);
+  }
+
+  /** Accepts a frame; returns false if it would exceed this limit. */
+  synchronized boolean offer(HttpFrame frame, int bytesMax) {
+    Object key =
+        frame.channel().retained()
+            ? new Place(frame.writer(), frame.channel(), frame.slot())
+            : new Object();
+    HttpFrame older = waiting.get(key);
+    long freed = older == null ? 0 : older.size();
+    int count = underWay.size() + again.size() + waiting.size();
+    if (count >= FRAMES_MAX || bytes - freed + frame.size() > bytesMax) {
+      return false;
+    }
+    bytes += frame.size() - freed;
+    waiting.put(key, frame);
+    return true;
+  }
+
+  /** Drops the waiting frames of all other channels. Those under way keep their numbers. */
+  synchronized void keepOnly(Predicate<Channel> wanted) {
+    waiting.values().removeIf(frame -> !wanted.test(frame.channel()));
+    bytes =
+        Stream.of(underWay, again, waiting.values())
+            .flatMap(Collection::stream)
+            .mapToLong(HttpFrame::size)
+            .sum();
+  }
+
+  /** Whether {@link #next} would return frames. */
+  synchronized boolean hasMore() {
+    return !again.isEmpty() || !waiting.isEmpty();
+  }
+
+  synchronized boolean isEmpty() {
+    return underWay.isEmpty() && !hasMore();
+  }
+
+  /** Returns the size of all frames that {@link #next} could return. */
+  synchronized long waitingBytes() {
+    return bytes - underWay.stream().mapToLong(HttpFrame::size).sum();
+  }
+
+  /** Returns an empty batch, for a call without frames. */
+  synchronized Batch none() {
+    return new Batch(acknowledged + underWay.size() + 1, List.of());
+  }
+
+  /** Returns the next frames and marks them as under way: at least one, and more while they fit. */
+  synchronized Batch next(int bytesMax) {
+    long first = acknowledged + underWay.size() + 1;
+    List<HttpFrame> batch = new ArrayList<>();
+    int size = 0;
+    while (hasMore()) {
+      boolean repeated = !again.isEmpty();
+      HttpFrame frame = repeated ? again.getFirst() : waiting.values().iterator().next();
+      size += frame.size();
+      if (!batch.isEmpty() && size > bytesMax) {
+        break;
+      }
+      batch.add(frame);
+      underWay.add(frame);
+      if (repeated) {
+        again.removeFirst();
+      } else {
+        Iterator<HttpFrame> oldest = waiting.values().iterator();
+        oldest.next();
+        oldest.remove();
+      }
+    }
+    return new Batch(first, batch);
+  }
+
+  /**
+   * Reports that the other side has all frames up to this number; returns those that it confirms
+   * for the first time.
+   */
+  synchronized List<HttpFrame> acknowledged(long number) {
+    List<HttpFrame> there = new ArrayList<>();
+    while (acknowledged < number && !(underWay.isEmpty() && again.isEmpty())) {
+      HttpFrame frame = underWay.isEmpty() ? again.removeFirst() : underWay.removeFirst();
+      bytes -= frame.size();
+      acknowledged++;
+      there.add(frame);
+    }
+    return there;
+  }
+
+  /** Schedules all unacknowledged frames to be sent again. */
+  synchronized void rewind() {
+    while (!underWay.isEmpty()) {
+      again.addFirst(underWay.removeLast());
+    }
+  }
+
+  /**
+   * Resets the numbers, which the other side has forgotten. Retained payloads up to this size wait
+   * again; all other frames are dropped.
+   *
+   * @return how many were dropped
+   */
+  synchronized int connectionLost(int payloadBytesMax) {
+    List<HttpFrame> all = new ArrayList<>(underWay);
+    all.addAll(again);
+    all.addAll(waiting.values());
+    underWay.clear();
+    again.clear();
+    waiting.clear();
+    acknowledged = 0;
+    bytes = 0;
+    List<HttpFrame> kept =
+        all.stream()
+            .filter(frame -> frame.channel().retained())
+            .filter(frame -> frame.payload().size() <= payloadBytesMax)
+            .toList();
+    kept.forEach(this::offer);
+    return all.size() - kept.size();
+  }
+}

@@ -1,0 +1,125 @@
+package io.echofield.swarmkit.driver;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkEvents;
+import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/** Turns the events of a link into items of the inbox. Any thread. */
+final class LinkEventAdapter implements LinkEvents {
+  // fixed
+  private final Link link;
+  private final Inbox inbox;
+  private final Enrolment enrolment;
+
+  /** The links that are up; the node's thread only. */
+  private final SortedMap<LinkName, LinkLimits> up;
+
+  private final HealthText healthText;
+  private final FrameInterceptor scout;
+
+  LinkEventAdapter(
+      Link link,
+      Inbox inbox,
+      Enrolment enrolment,
+      SortedMap<LinkName, LinkLimits> up,
+      HealthText healthText,
+      FrameInterceptor scout) {
+    this.link = link;
+    this.inbox = inbox;
+    this.enrolment = enrolment;
+    this.up = up;
+    this.healthText = healthText;
+    this.scout = scout;
+  }
+
+  @Override
+  public void up() {
+    LinkLimits limits = link.limits();
+    inbox.putAfterFrames(
+        loop -> {
+          up.put(link.name(), limits);
+          loop.apply(now -> new Event.LinkUp(now, link.name(), limits));
+        });
+  }
+
+  @Override
+  public void paced() {
+    LinkLimits limits = link.limits();
+    inbox.putAfterFrames(
+        loop -> {
+          up.replace(link.name(), limits);
+          loop.apply(now -> new Event.LinkPaced(now, link.name(), limits));
+        });
+  }
+
+  @Override
+  public void down(String reason) {
+    inbox.putAfterFrames(
+        loop -> {
+          up.remove(link.name());
+          loop.apply(now -> new Event.LinkDown(now, link.name(), reason));
+        });
+  }
+
+  @Override
+  public boolean received(Incoming incoming) {
+    if (incoming.channel() == Channel.SYNC && EnrolWire.isEnrolment(incoming.payload())) {
+      enrolment.received(link.name(), incoming.payload());
+      // Wakes the loop, so that the companion notices what the message changed.
+      return inbox.offerFrame(loop -> {}, 0);
+    }
+    scout.coming(link.name(), incoming);
+    return offer(
+        now ->
+            new Event.FrameReceived(
+                now,
+                link.name(),
+                incoming.channel(),
+                incoming.writer(),
+                incoming.retained(),
+                incoming.payload()),
+        incoming.payload().size());
+  }
+
+  @Override
+  public boolean awaitsEnrolment() {
+    return enrolment.isAwaited();
+  }
+
+  @Override
+  public void vanished(NodeId peer, long session) {
+    // Anyone can publish this, so it is bounded like frames. A refused one was only a hint.
+    boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);
+  }
+
+  @Override
+  public void published(NodeId node, boolean retained, Bytes health) {
+    Optional<HealthText.Shown> shown =
+        healthText.readFar(health).filter(far -> far.node().equals(node));
+    if (shown.isPresent()) {
+      HealthText.Shown far = shown.get();
+      boolean unused =
+          offer(
+              now ->
+                  new Event.NodeShown(
+                      now, link.name(), node, far.via(), far.wallMillis(), far.offline(), retained),
+              health.size());
+    }
+  }
+
+  /** Queues an event for the core; returns false if too many frames wait. */
+  private boolean offer(Function<Now, Event> event, int bytes) {
+    return inbox.offerFrame(loop -> loop.apply(event), bytes);
+  }
+}

@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.link;
+
+/**
+ * Sums amounts over the last hour, with a resolution of one minute. Any thread; the given times
+ * must not decrease.
+ */
+final class HourlySum {
+  private static final int MINUTES = 60;
+  private static final long MINUTE_MILLIS = 60_000;
+
+  private final long[] sums = new long[MINUTES];
+  private long minute = Long.MIN_VALUE / 2;
+
+  synchronized void add(long amount, long monoMillis) {
+    turn(monoMillis);
+    sums[place(minute)] += amount;
+  }
+
+  synchronized long sum(long monoMillis) {
+    turn(monoMillis);
+    long all = 0;
+    for (long sum : sums) {
+      all += sum;
+    }
+    return all;
+  }
+
+  private void turn(long monoMillis) {
+    long now = Math.floorDiv(monoMillis, MINUTE_MILLIS);
+    for (long passed = Math.max(minute + 1, now - MINUTES + 1); passed <= now; passed++) {
+      sums[place(passed)] = 0;
+    }
+    minute = now;
+  }
+
+  private static int place(long minute) {
+    return (int) Math.floorMod(minute, (long) MINUTES);
+  }
+}

@@ -1,0 +1,171 @@
+package io.echofield.swarmkit.link;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.time.ClockStep;
+import io.echofield.swarmkit.link.LinkStatus.State;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Collects the state and counters of one link for its {@link Link#status}. Any thread. */
+public final class LinkStatusRecorder {
+  // fixed
+  private final LinkName name;
+  private final String kind;
+
+  // since the link was made
+  private final LongAdder sentFrames = new LongAdder();
+  private final LongAdder sentBytes = new LongAdder();
+  private final HourlySum sentLately = new HourlySum();
+  private final LongAdder receivedFrames = new LongAdder();
+  private final LongAdder receivedBytes = new LongAdder();
+  private final LongAdder refusedFrames = new LongAdder();
+  private final Traffic traffic = new Traffic();
+
+  // guarded by this
+  private String address;
+  private State state = State.CONNECTING;
+  private String reason = "not connected yet";
+  private String next = "";
+  private boolean found;
+  private Optional<String> denial = Optional.empty();
+
+  /**
+   * Returns when the state was entered. If the wall clock was set since then, counts back from the
+   * current time.
+   */
+  private long sinceWallMillis = System.currentTimeMillis();
+
+  private long sinceNanos = System.nanoTime();
+
+  /**
+   * Starts in {@link State#CONNECTING}.
+   *
+   * @param kind the type of link, such as "mqtt"
+   * @param address the other side, without secrets
+   */
+  public LinkStatusRecorder(LinkName name, String kind, String address) {
+    this.name = name;
+    this.kind = kind;
+    this.address = address;
+  }
+
+  LinkName name() {
+    return name;
+  }
+
+  /**
+   * Sets the state with a reason and a next step for operators; both may be empty. The time of
+   * entry changes only if the state does.
+   */
+  public synchronized void enter(State entered, String why, String whatNext) {
+    if (state != entered) {
+      sinceWallMillis = System.currentTimeMillis();
+      sinceNanos = System.nanoTime();
+    }
+    state = entered;
+    reason = why;
+    next = whatNext;
+    denial = Optional.empty();
+  }
+
+  /**
+   * Enters {@link State#DOWN}.
+   *
+   * @return whether that is news, so that the link should log it: it was not down yet, or for
+   *     another reason
+   */
+  public synchronized boolean down(String why, String whatNext) {
+    boolean news = state != State.DOWN || !reason.equals(why);
+    enter(State.DOWN, why, whatNext);
+    return news;
+  }
+
+  /** As {@link #down(String, String)}; {@code denied}: see {@link Link#denial}. */
+  public synchronized boolean down(String why, String whatNext, Optional<String> denied) {
+    boolean news = down(why, whatNext);
+    denial = denied;
+    return news;
+  }
+
+  public synchronized Optional<String> denial() {
+    return denial;
+  }
+
+  /** Enters {@link State#DOWN} after {@link Link#stop}. */
+  public void stopped() {
+    enter(State.DOWN, "stopped", "");
+  }
+
+  /** Replaces the address of the other side, without secrets. */
+  public synchronized void at(String where) {
+    address = where;
+  }
+
+  /** Marks a link that the node discovered itself, so that no configuration names it. */
+  public synchronized void markFound() {
+    found = true;
+  }
+
+  public synchronized State state() {
+    return state;
+  }
+
+  /** Counts one sent payload. */
+  public void sent(long bytes) {
+    sentFrames.increment();
+    sentBytes.add(bytes);
+    sentLately.add(bytes, LinkThread.monoMillis());
+  }
+
+  /** Returns the {@link Airtime} of a radio link. */
+  public Airtime airtime(int bitsPerSecond, int budgetBytesPerSecond) {
+    return new Airtime(
+        bitsPerSecond,
+        budgetBytesPerSecond,
+        sentLately.sum(LinkThread.monoMillis()),
+        sentBytes.sum());
+  }
+
+  /** Returns the counter of the link's bytes on the wire. */
+  public Traffic traffic() {
+    return traffic;
+  }
+
+  /** Counts one received payload. */
+  public void received(long bytes) {
+    receivedFrames.increment();
+    receivedBytes.add(bytes);
+  }
+
+  /** Counts payloads that were refused in either direction. */
+  public void refused(int frames) {
+    refusedFrames.add(frames);
+  }
+
+  public synchronized LinkStatus status() {
+    return new LinkStatus(
+        name,
+        kind,
+        address,
+        state,
+        reason,
+        next,
+        since(),
+        sentFrames.sum(),
+        sentBytes.sum(),
+        receivedFrames.sum(),
+        receivedBytes.sum(),
+        refusedFrames.sum(),
+        found,
+        traffic.bytes());
+  }
+
+  /** If the wall clock was set since, the time is counted back from now. */
+  private long since() {
+    long ageMillis = (System.nanoTime() - sinceNanos) / 1_000_000L;
+    long counted = System.currentTimeMillis() - ageMillis;
+    return Math.abs(counted - sinceWallMillis) < ClockStep.STEP_MILLIS_MIN
+        ? sinceWallMillis
+        : counted / 1_000 * 1_000;
+  }
+}

@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.security;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.machine.Daemons;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks announced signatures on other threads, while the thread that needs the results does its
+ * own work.
+ *
+ * <p>Each check has the same result as without it. At most {@value #CHECKS_MAX} results wait to be
+ * requested; beyond that the oldest are dropped and computed on request. Any thread. Idle threads
+ * end.
+ */
+public final class PrefetchVerifier implements Verifier {
+  static final int CHECKS_MAX = 8_192;
+
+  /** Checks that one thread makes together. Fewer are not worth waking it. */
+  static final int PORTION_CHECKS = 16;
+
+  /** More threads would only wait for the one that merges the entries. */
+  private static final int THREADS_MAX = 2;
+
+  private static final long IDLE_SECONDS = 2;
+
+  private final Verifier verifier;
+  private final ThreadPoolExecutor others;
+
+  // guarded by itself; by signature
+  private final Map<Bytes, Check> ahead = new LinkedHashMap<>();
+
+  private record Check(Expected expected, Future<List<Boolean>> results, int index) {}
+
+  /**
+   * Creates a verifier that uses other cores.
+   *
+   * @param cores of this machine; with one core nothing is done ahead, since there is nothing to
+   *     gain
+   */
+  public PrefetchVerifier(Verifier verifier, int cores) {
+    this.verifier = verifier;
+    this.others =
+        new ThreadPoolExecutor(
+            THREADS_MAX,
+            THREADS_MAX,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Daemons.named("signatures"));
+    others.allowCoreThreadTimeOut(true);
+    if (cores < 2) {
+      others.shutdown();
+    }
+  }
+
+  @Override
+  public void expect(List<Expected> checks) {
+    if (checks.size() < PORTION_CHECKS || others.isShutdown()) {
+      return;
+    }
+    for (int from = 0; from < checks.size(); from += PORTION_CHECKS) {
+      begin(checks.subList(from, Math.min(checks.size(), from + PORTION_CHECKS)));
+    }
+  }
+
+  private void begin(List<Expected> portion) {
+    Future<List<Boolean>> results = others.submit(() -> portion.stream().map(this::now).toList());
+    synchronized (ahead) {
+      for (int i = 0; i < portion.size(); i++) {
+        ahead.put(portion.get(i).signature(), new Check(portion.get(i), results, i));
+        if (ahead.size() > CHECKS_MAX) {
+          ahead.remove(ahead.keySet().iterator().next());
+        }
+      }
+    }
+  }
+
+  private boolean now(Expected expected) {
+    return verifier.verify(expected.publicKey(), expected.message(), expected.signature());
+  }
+
+  @Override
+  public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
+    Expected expected = new Expected(publicKey, message, signature);
+    Optional<Check> begun = take(signature).filter(check -> check.expected().equals(expected));
+    if (begun.isPresent()) {
+      try {
+        return begun.get().results().get().get(begun.get().index());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // check it here
+      } catch (ExecutionException e) {
+        throw new IllegalStateException("a check of a signature failed", e.getCause());
+      }
+    }
+    return now(expected);
+  }
+
+  private Optional<Check> take(Bytes signature) {
+    synchronized (ahead) {
+      return Optional.ofNullable(ahead.remove(signature));
+    }
+  }
+
+  @Override
+  public Author author(Bytes publicKey) {
+    return verifier.author(publicKey);
+  }
+}

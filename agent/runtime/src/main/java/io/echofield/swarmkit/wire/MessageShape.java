@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.wire;
+
+import com.google.protobuf.WireFormat;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The fields of a protobuf message by their numbers, as far as {@link StrictSyntax} needs them.
+ *
+ * <p>Protobuf's descriptors say the same, but loading them costs a node 4 MB of memory. {@code
+ * EntryShapeTest} compares the two.
+ */
+record MessageShape(Map<Integer, Field> fields) {
+  /** The shape of a value that is no message. */
+  static final MessageShape NONE = new MessageShape(Map.of());
+
+  /** The type of a value; {@code BYTES} also stands for a string. */
+  enum ValueType {
+    BOOL(WireFormat.WIRETYPE_VARINT),
+    ENUM(WireFormat.WIRETYPE_VARINT),
+    UINT32(WireFormat.WIRETYPE_VARINT),
+    UINT64(WireFormat.WIRETYPE_VARINT),
+    FIXED32(WireFormat.WIRETYPE_FIXED32),
+    BYTES(WireFormat.WIRETYPE_LENGTH_DELIMITED),
+    MESSAGE(WireFormat.WIRETYPE_LENGTH_DELIMITED);
+
+    final int wireType;
+
+    ValueType(int wireType) {
+      this.wireType = wireType;
+    }
+  }
+
+  /** How a field occurs; a message has at most one choice ({@code oneof}). */
+  enum Use {
+    SINGLE,
+    REPEATED,
+    CHOICE
+  }
+
+  /** One field; {@code inner} is the shape of its values. */
+  record Field(ValueType type, Use use, MessageShape inner) {
+    static Field of(ValueType type) {
+      return new Field(type, Use.SINGLE, NONE);
+    }
+
+    static Field of(MessageShape message) {
+      return new Field(ValueType.MESSAGE, Use.SINGLE, message);
+    }
+
+    static Field choice(MessageShape message) {
+      return new Field(ValueType.MESSAGE, Use.CHOICE, message);
+    }
+
+    Field repeated() {
+      return new Field(type, Use.REPEATED, inner);
+    }
+
+    /** Whether it is a list of numbers, which all stand behind one tag. */
+    boolean isPacked() {
+      return use == Use.REPEATED && type.wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    }
+
+    /** Whether its tag may come more than once. */
+    boolean recurs() {
+      return use == Use.REPEATED && !isPacked();
+    }
+
+    /** Whether a reader can tell its default value from its absence. */
+    boolean hasPresence() {
+      return use == Use.CHOICE || (use == Use.SINGLE && type == ValueType.MESSAGE);
+    }
+  }
+
+  /** Returns a message whose fields have the numbers 1, 2, 3 and so on. */
+  static MessageShape of(Field... inOrder) {
+    Map<Integer, Field> fields = new HashMap<>();
+    for (Field field : inOrder) {
+      fields.put(fields.size() + 1, field);
+    }
+    return new MessageShape(Map.copyOf(fields));
+  }
+}

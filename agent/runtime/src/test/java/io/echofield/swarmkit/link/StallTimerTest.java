@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.link;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class StallTimerTest {
+  private final StallTimer silence = new StallTimer();
+  private final ExecutorService watched = Executors.newSingleThreadExecutor();
+
+  @AfterEach
+  void end() {
+    watched.shutdown();
+  }
+
+  @Test
+  void onlyAnUnansweredCallCountsAsSilence() {
+    silence.look();
+    assertThat(silence.look()).as("nothing was asked").isZero();
+    onWatchedThread(silence::begin);
+    assertThat(silence.look()).isZero();
+    assertThat(silence.look()).isEqualTo(StallTimer.LOOK_MILLIS);
+    assertThat(silence.look()).isEqualTo(2 * StallTimer.LOOK_MILLIS);
+    onWatchedThread(silence::answered);
+    assertThat(silence.look()).isZero();
+    assertThat(silence.look()).as("the next question").isEqualTo(StallTimer.LOOK_MILLIS);
+    onWatchedThread(silence::end);
+    assertThat(silence.look()).isZero();
+    assertThat(silence.look()).isZero();
+  }
+
+  /** Linux counts the time that a thread waits for a processor too. */
+  @Test
+  void aBusyThreadIsNotSilent() {
+    onWatchedThread(silence::begin);
+    silence.look();
+    silence.look();
+    onWatchedThread(StallTimerTest::work);
+    assertThat(silence.look()).isZero();
+    assertThat(silence.look()).isEqualTo(StallTimer.LOOK_MILLIS);
+  }
+
+  /** Returns when the thread sleeps again: until then, its wait for a CPU would count as work. */
+  private void onWatchedThread(Runnable step) {
+    Thread thread =
+        CompletableFuture.runAsync(step, watched)
+            .thenApplyAsync(done -> Thread.currentThread(), watched)
+            .join();
+    await().until(() -> thread.getState() == Thread.State.WAITING);
+  }
+
+  private static void work() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long end = threads.getCurrentThreadCpuTime() + TimeUnit.MILLISECONDS.toNanos(200);
+    while (threads.getCurrentThreadCpuTime() < end) {
+      Thread.onSpinWait();
+    }
+  }
+}

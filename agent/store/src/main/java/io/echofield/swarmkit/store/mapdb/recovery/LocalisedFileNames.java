@@ -1,0 +1,167 @@
+package io.echofield.swarmkit.store.mapdb.recovery;
+
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
+import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
+import io.echofield.swarmkit.store.mapdb.recovery.NumberedFile.Kind;
+import io.echofield.swarmkit.wire.WriteWire;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives files their right names where the numbers have other digits than 0 to 9.
+ *
+ * <p>Releases 4e193fa and dfc1163a wrote them so on machines whose language has digits of its own,
+ * and did not find them at the next start. Each start then began a new journal beside the first
+ * one, and replaced the journal of the start before. So the names alone do not tell which files
+ * belong together: those of the first journal are kept, and all others are set aside for {@link
+ * LaterJournals}. Damaged files keep their place; {@link RunChain} deals with them. One use, one
+ * thread.
+ */
+public final class LocalisedFileNames {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalisedFileNames.class);
+
+  private final StoreFolder folder;
+  private final WriteWire batches;
+  private final List<NumberedFile> all;
+  private final Set<NumberedFile> kept = new LinkedHashSet<>();
+
+  private LocalisedFileNames(StoreFolder folder, EntryCodec entries) throws IOException {
+    this.folder = folder;
+    this.batches = new WriteWire(entries);
+    this.all = NumberedFile.in(folder);
+  }
+
+  /** Whether a name in the folder has other digits. */
+  public static boolean areIn(StoreFolder folder) throws IOException {
+    return NumberedFile.in(folder).stream().anyMatch(NumberedFile::hasOtherDigits);
+  }
+
+  /** Corrects the names, if any is wrong; an interrupted call is completed by the next one. */
+  public static void correct(StoreFolder folder, EntryCodec entries)
+      throws IOException, StoreException {
+    if (areIn(folder)) {
+      new LocalisedFileNames(folder, entries).correct();
+      LOG.info("store folder={} names=corrected", folder.root());
+    }
+  }
+
+  private void correct() throws IOException, StoreException {
+    long next = keepRuns();
+    // The journal begins a new segment when it begins a run, so one follows the last run exactly.
+    chains().stream()
+        .filter(chain -> chain.files().stream().anyMatch(file -> file.first() == next))
+        .max(Comparator.comparingLong(Chain::next))
+        .ifPresent(chain -> kept.addAll(chain.files()));
+    // Before the first journal gets its names: they may be taken, and after an interruption it must
+    // be found again.
+    for (NumberedFile file : all) {
+      if (!kept.contains(file)) {
+        LaterJournals.setAside(folder, file);
+      }
+    }
+    folder.forceParts();
+    for (NumberedFile file : kept) {
+      if (file.hasOtherDigits()) {
+        file.rename(folder, file.plainName());
+      }
+    }
+    folder.forceParts();
+  }
+
+  /**
+   * Keeps the runs that follow each other from the first batch on; returns the batch after them.
+   */
+  private long keepRuns() {
+    long next = 1;
+    Optional<NumberedFile> run = longestRun(next);
+    while (run.isPresent()) {
+      NumberedFile data = run.get();
+      kept.add(data);
+      sealOf(data).ifPresent(kept::add);
+      next = data.last() + 1;
+      run = longestRun(next);
+    }
+    return next;
+  }
+
+  private Optional<NumberedFile> longestRun(long first) {
+    return all.stream()
+        .filter(file -> file.kind() == Kind.DATA && file.first() == first)
+        .filter(file -> !beginsLaterJournal(file))
+        .max(Comparator.comparingLong(NumberedFile::last));
+  }
+
+  /** A start that found no journal wrote an empty run in place of the first batch. */
+  private boolean beginsLaterJournal(NumberedFile run) {
+    return run.last() == 1
+        && all.stream()
+            .anyMatch(file -> file.first() == 1 && (file.isSegment() || file.last() > 1));
+  }
+
+  /** Returns the seal with the same digits, or after an interruption with others. */
+  private Optional<NumberedFile> sealOf(NumberedFile run) {
+    return all.stream()
+        .filter(file -> file.kind() == Kind.SEAL)
+        .filter(seal -> seal.first() == run.first() && seal.last() == run.last())
+        .max(Comparator.comparing(seal -> seal.hasOtherDigits() == run.hasOtherDigits()));
+  }
+
+  /**
+   * Segments that continue each other.
+   *
+   * @param next the batch after them
+   * @param arrivals the last arrival number in them; -1 if damage hides it
+   */
+  private record Chain(List<NumberedFile> files, long next, long arrivals) {
+    boolean continuesWith(NumberedFile segment, SegmentReader.End end) {
+      return next == segment.first()
+          && files.get(files.size() - 1).first() < segment.first()
+          && (arrivals == -1 || end.offset() == 0 || arrivals == end.arrivalsBefore());
+    }
+  }
+
+  /** Returns the journals: a segment continues another one if its batches and arrivals do. */
+  private List<Chain> chains() throws IOException, StoreException {
+    List<NumberedFile> segments =
+        all.stream()
+            .filter(file -> file.isSegment())
+            .sorted(Comparator.comparingLong(NumberedFile::first))
+            .toList();
+    List<Chain> chains = new ArrayList<>();
+    for (NumberedFile segment : segments) {
+      long[] arrivals = {0};
+      SegmentReader.End end =
+          segment.read(
+              folder,
+              batches,
+              write -> {
+                if (write instanceof Write.Append append) {
+                  arrivals[0] = append.stored().arrival();
+                }
+              });
+      Optional<Chain> before =
+          chains.stream().filter(chain -> chain.continuesWith(segment, end)).findFirst();
+      List<NumberedFile> files = new ArrayList<>();
+      before.ifPresent(chain -> files.addAll(chain.files()));
+      files.add(segment);
+      before.ifPresent(chains::remove);
+      boolean damaged = end.offset() == 0 || end.laterBatch() > 0;
+      chains.add(
+          new Chain(
+              files,
+              Math.max(end.nextBatch(), end.laterBatch() + 1),
+              damaged ? -1 : Math.max(end.arrivalsBefore(), arrivals[0])));
+    }
+    return chains;
+  }
+}

@@ -1,0 +1,66 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.calls.ConfigDocument;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.app.shared.SharedFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Returns the settings with which a node's agent started, or would start. */
+public final class ActiveSettings {
+  private ActiveSettings() {}
+
+  /**
+   * Returns the running agent's own answer; empty if it does not answer, is an earlier version, or
+   * got its settings from a program.
+   */
+  public static Optional<Map<String, Object>> ofAgent(
+      Globals globals, RunningAgent running, boolean effective) {
+    try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
+      ApiAnswer answer = agent.call("config.show", Map.of("effective", effective));
+      return answer.isError() ? Optional.empty() : Optional.of(answer.document());
+    }
+  }
+
+  /** Returns the shared texts with which the node of these settings would start. */
+  public static List<SharedText> stored(SettingsResult.Loaded loaded) {
+    return SharedFile.read(loaded.settings().dataDir()).texts();
+  }
+
+  /** Returns the settings that an agent would read here. */
+  public static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
+    return ofFiles(loaded, stored(loaded), effective);
+  }
+
+  /** Returns the settings of a file with these shared texts over them. */
+  public static Map<String, Object> ofFiles(
+      SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective) {
+    try {
+      return ConfigDocument.of(loaded, shared, effective);
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+
+  /**
+   * Returns the chosen agent if it is running. Also empty if several agents match, or if the
+   * configuration file that would decide is faulty.
+   */
+  public static Optional<RunningAgent> running(Globals globals) {
+    try {
+      return AgentChoice.running(globals);
+    } catch (Failure e) {
+      if (e.exit() == Exit.CONFIG || e.exit() == Exit.USAGE) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+}

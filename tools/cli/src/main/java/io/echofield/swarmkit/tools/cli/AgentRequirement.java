@@ -1,0 +1,28 @@
+package io.echofield.swarmkit.tools.cli;
+
+import java.time.Duration;
+
+/**
+ * What a command needs of an agent.
+ *
+ * @param timeout longest wait for an answer if the user gives no {@code --timeout}
+ * @param makesNode whether the command may create a node, with its data folder
+ * @param onlyRunning whether the agent must be running; otherwise the command may open the files of
+ *     a stopped node
+ */
+public record AgentRequirement(Duration timeout, boolean makesNode, boolean onlyRunning) {
+  public static final AgentRequirement USUAL = new AgentRequirement(Duration.ofSeconds(10), false);
+
+  /** For commands that poll: an open store would keep a stopped agent from starting. */
+  public static final AgentRequirement RUNNING =
+      new AgentRequirement(Duration.ofSeconds(10), false, true);
+
+  /** For calls after which the agent closes its node and broker, and may open them again. */
+  public static final AgentRequirement RESTART =
+      new AgentRequirement(Duration.ofSeconds(45), false);
+
+  /** For a node that may be running or stopped. */
+  public AgentRequirement(Duration timeout, boolean makesNode) {
+    this(timeout, makesNode, false);
+  }
+}

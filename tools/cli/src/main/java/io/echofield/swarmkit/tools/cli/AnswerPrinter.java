@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.JsonText;
+import io.echofield.swarmkit.tools.show.Table;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Prints answers and errors in the format that the user chose. */
+public final class AnswerPrinter {
+
+  private AnswerPrinter() {}
+
+  /** Returns a new document with its schema. {@code name}: {@code sync.export}. */
+  public static Row document(String name) {
+    return new Row().with("schema", "echofield." + name + "/1");
+  }
+
+  /**
+   * Prints an answer.
+   *
+   * @param listField field whose elements {@code -o jsonl} prints one by one; empty if the answer
+   *     has no list
+   * @return the exit code
+   */
+  public static int print(
+      Globals globals, ApiAnswer answer, String listField, AnswerFormatter page) {
+    AnswerFields doc = check(answer);
+    PrintStream out = globals.terminal().out();
+    switch (globals.format()) {
+      case TABLE -> page.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
+      case JSON -> out.println(JsonText.of(answer.document()));
+      case JSONL -> {
+        if (answer.document().get(listField) instanceof List<?> list) {
+          list.forEach(element -> out.println(JsonText.of(element)));
+        } else {
+          out.println(JsonText.of(answer.document()));
+        }
+      }
+    }
+    out.flush();
+    return answer.exit();
+  }
+
+  /**
+   * Returns the fields of an answer.
+   *
+   * @throws Failure if the answer is an error
+   */
+  public static AnswerFields check(ApiAnswer answer) {
+    AnswerFields doc = new AnswerFields(answer.document());
+    if (answer.isError()) {
+      throw new Failure(
+          answer.exit() == Exit.OK ? Exit.FAILED : answer.exit(),
+          doc.text("error"),
+          doc.text("next"));
+    }
+    return doc;
+  }
+
+  /**
+   * Prints a failure as one line on standard error, and as a document on standard output if the
+   * format is JSON.
+   */
+  public static int print(Globals globals, Failure failure) {
+    if (globals.format() != Format.TABLE) {
+      Map<String, Object> document = new LinkedHashMap<>();
+      document.put("schema", ApiAnswer.ERROR_SCHEMA);
+      document.put("error", failure.what());
+      if (!failure.next().isEmpty()) {
+        document.put("next", failure.next());
+      }
+      globals.terminal().out().println(JsonText.of(document));
+    }
+    String next = failure.next().isEmpty() ? "" : "; " + failure.next();
+    complain(globals, failure.what() + next, failure);
+    return failure.exit();
+  }
+
+  /** Prints one line on standard error, with {@code -v} also the stack trace. */
+  public static void complain(Globals globals, String line, Throwable thrown) {
+    PrintStream err = globals.terminal().err();
+    String word = globals.errorPaint().red("echofield:");
+    err.println(word + " " + Table.printable(line.strip().replaceAll("\\s*\\R\\s*", " ")));
+    if (globals.isVerbose()) {
+      thrown.printStackTrace(err);
+    }
+  }
+
+  /** Handles an exception of a command and returns the exit code. */
+  public static int failed(Globals globals, String[] arguments, Exception thrown)
+      throws IOException, InterruptedException {
+    if (thrown instanceof OwnerProcess.Needed owner) {
+      return owner.run(arguments);
+    }
+    if (thrown instanceof Failure failure) {
+      return print(globals, failure);
+    }
+    String what =
+        Optional.ofNullable(thrown.getMessage()).orElse(thrown.getClass().getSimpleName());
+    return print(
+        globals, new Failure(Exit.FAILED, what, "run it again with -v for details", thrown));
+  }
+}

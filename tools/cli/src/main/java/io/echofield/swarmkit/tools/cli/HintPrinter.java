@@ -1,0 +1,17 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.tools.show.Table;
+import java.util.List;
+
+/** Prints hints for people beside an answer that must stay clean for programs or the clipboard. */
+public final class HintPrinter {
+  private HintPrinter() {}
+
+  /** Prints the lines to standard error, unless the user chose {@code --quiet} or a JSON format. */
+  public static void print(Globals globals, List<String> lines) {
+    if (!globals.isQuiet() && globals.format() == Format.TABLE) {
+      lines.forEach(line -> globals.terminal().err().println(Table.printable(line)));
+      globals.terminal().err().flush();
+    }
+  }
+}

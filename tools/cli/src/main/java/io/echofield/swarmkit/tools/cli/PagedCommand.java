@@ -1,0 +1,76 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/**
+ * A command that lists many elements. It requests a page, prints it and requests the next, so that
+ * neither the agent nor this process holds the whole list.
+ *
+ * <p>Programs get the whole list; a terminal gets the beginning and a hint on how to see the rest.
+ */
+public abstract class PagedCommand extends Subcommand {
+  /** Costs the agent a few hundredths of a second. */
+  private static final long PAGE_ROWS = 250;
+
+  /** Rows on a terminal without {@code --limit}. */
+  private static final long TERMINAL_ROWS = 100;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "at most this many (default: all; on a terminal " + TERMINAL_ROWS + ")")
+  private Long limit;
+
+  @Option(
+      names = "--after",
+      paramLabel = "PLACE",
+      description = "continue after this point of an earlier list")
+  private String after;
+
+  /** Converts the value of {@code --after} for the agent. */
+  protected Object place(String typed) {
+    return typed;
+  }
+
+  /**
+   * Prints all pages and returns the exit code.
+   *
+   * @param listField field of each answer with its part of the list
+   */
+  public final int printPages(AgentRequest request, String listField, AnswerFormatter page) {
+    if (after != null) {
+      request.with("after", place(after));
+    }
+    ListPrinter printer = new ListPrinter(globals, listField, page);
+    try (AgentCalls agent = globals.agent()) {
+      long left = rowsWanted();
+      while (true) {
+        ApiAnswer answer = request.with("limit", Math.min(left, PAGE_ROWS)).send(agent);
+        AnswerPrinter.check(answer);
+        List<?> rows =
+            answer.document().get(listField) instanceof List<?> list ? newRows(list) : List.of();
+        left -= rows.size();
+        Object next = answer.document().get("next");
+        boolean more = next != null && left > 0;
+        if (!printer.print(answer.document(), rows, more) || !more) {
+          return answer.exit();
+        }
+        request.with("after", next);
+      }
+    }
+  }
+
+  /** Returns the rows of a page that no earlier page contained. */
+  protected List<?> newRows(List<?> rows) {
+    return rows;
+  }
+
+  private long rowsWanted() {
+    boolean people = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
+    long usual = people ? TERMINAL_ROWS : Long.MAX_VALUE;
+    return limit != null ? limit : usual;
+  }
+}

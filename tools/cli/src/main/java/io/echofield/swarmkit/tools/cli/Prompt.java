@@ -1,0 +1,40 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.Exit;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** Asks the user at the terminal. */
+public final class Prompt {
+  private Prompt() {}
+
+  /** Returns whether a user can see and answer a question. */
+  public static boolean isPossible(Globals globals) {
+    return globals.terminal().inIsTerminal() && globals.terminal().errIsTerminal();
+  }
+
+  /** Returns whether the user answers {@code y} or {@code yes}. */
+  public static boolean yes(Globals globals, String question) {
+    String answer = line(globals, question + " [y/N] ").strip().toLowerCase(Locale.ROOT);
+    return answer.equals("y") || answer.equals("yes");
+  }
+
+  /** Returns the typed line; empty at the end of the input. */
+  static String line(Globals globals, String question) {
+    globals.terminal().err().print(question);
+    globals.terminal().err().flush();
+    InputStream in = globals.terminal().in();
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    try {
+      for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
+        line.write(next);
+      }
+    } catch (IOException e) {
+      throw new Failure(Exit.FAILED, "cannot read the terminal: " + e.getMessage(), "", e);
+    }
+    return line.toString(StandardCharsets.UTF_8);
+  }
+}

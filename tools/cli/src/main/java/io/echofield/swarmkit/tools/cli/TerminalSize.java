@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.tools.show.ScreenSize;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Returns the current size of this process's terminal.
+ *
+ * <p>Runs {@link Stty} only after the system signalled a new size, so a frame costs nothing more.
+ * Where Java does not pass on that signal, it runs once a second.
+ */
+public final class TerminalSize implements Supplier<ScreenSize> {
+  private static final Pattern ANSWER = Pattern.compile("([1-9]\\d{0,4}) ([1-9]\\d{0,4})");
+  private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final AtomicBoolean changed = new AtomicBoolean(true);
+  private final boolean signalled = listen(() -> changed.set(true));
+  private ScreenSize last =
+      new ScreenSize(
+          Integer.getInteger("echofield.columns", ScreenSize.USUAL.columns()),
+          ScreenSize.USUAL.lines());
+  private long askedNanos = System.nanoTime();
+
+  @Override
+  public ScreenSize get() {
+    boolean due = !signalled && System.nanoTime() - askedNanos >= ASK_EVERY_NANOS;
+    if (changed.getAndSet(false) || due) {
+      askedNanos = System.nanoTime();
+      last = Stty.run("size").map(output -> parse(output, last)).orElse(last);
+    }
+    return last;
+  }
+
+  /**
+   * Reads lines and columns as {@code stty size} prints them. A terminal of unknown size prints 0.
+   */
+  static ScreenSize parse(String output, ScreenSize otherwise) {
+    Matcher size = ANSWER.matcher(output);
+    return size.matches()
+        ? new ScreenSize(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1)))
+        : otherwise;
+  }
+
+  /**
+   * Uses reflection because the compiler warns about this class, and no annotation suppresses that.
+   */
+  private static boolean listen(Runnable newSize) {
+    try {
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Object run =
+          Proxy.newProxyInstance(
+              TerminalSize.class.getClassLoader(),
+              new Class<?>[] {handler},
+              (proxy, method, arguments) -> {
+                newSize.run();
+                return null;
+              });
+      signal
+          .getMethod("handle", signal, handler)
+          .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), run);
+      return true;
+    } catch (ReflectiveOperationException e) {
+      return false;
+    }
+  }
+}

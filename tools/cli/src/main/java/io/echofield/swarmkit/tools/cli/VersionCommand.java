@@ -1,0 +1,34 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.Row;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+@Command(
+    customSynopsis = "echofield version [-o json]",
+    description = "Prints the version of this program, and the Java that runs it.",
+    footer = {"  echofield version", "  echofield --version    the same"})
+public final class VersionCommand extends Subcommand {
+
+  /**
+   * Returns the version of this build; {@code unknown} when the program runs from loose classes.
+   */
+  public static String version() {
+    return Optional.ofNullable(VersionCommand.class.getPackage().getImplementationVersion())
+        .orElse("unknown");
+  }
+
+  @Override
+  public Integer call() {
+    String java = System.getProperty("java.version");
+    String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
+    Row document =
+        AnswerPrinter.document("version")
+            .with("version", version())
+            .with("java", java)
+            .with("platform", platform);
+    String line = "echofield %s (Java %s, %s)".formatted(version(), java, platform);
+    return print(document.ok(), (doc, colours, now) -> List.of(line));
+  }
+}

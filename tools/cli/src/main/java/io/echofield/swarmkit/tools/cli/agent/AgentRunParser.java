@@ -1,0 +1,98 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Globals;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Parses the usual forms of {@code agent run} without picocli: a node runs for months, and would
+ * keep 5 MB of that library in memory. Picocli handles every other form and all mistakes.
+ */
+public final class AgentRunParser {
+  private static final Set<Flag> WITHOUT_VALUE = EnumSet.of(Flag.INSECURE, Flag.UNPROTECTED_DATA);
+
+  private AgentFlags flags = AgentFlags.none();
+  private boolean verbose;
+  private boolean quiet;
+  private boolean untilStdinCloses;
+
+  private AgentRunParser() {}
+
+  /** Runs a node and returns its exit code; empty if picocli must parse the command. */
+  public static Optional<Integer> of(String... arguments) throws IOException, InterruptedException {
+    List<String> words = List.of(arguments);
+    if (words.size() < 2 || !words.get(0).equals("agent") || !words.get(1).equals("run")) {
+      return Optional.empty();
+    }
+    AgentRunParser plain = new AgentRunParser();
+    return plain.read(words.subList(2, words.size()))
+        ? Optional.of(plain.run(arguments))
+        : Optional.empty();
+  }
+
+  private int run(String... arguments) throws IOException, InterruptedException {
+    Globals globals = Globals.ofNode(flags, verbose, quiet);
+    try {
+      return new AgentProcess(globals, flags).run(untilStdinCloses);
+    } catch (RuntimeException e) {
+      return AnswerPrinter.failed(globals, arguments, e);
+    }
+  }
+
+  /** Returns the flags of a plain command; empty if picocli must parse it. */
+  static Optional<AgentFlags> flags(String... words) {
+    AgentRunParser plain = new AgentRunParser();
+    return plain.read(List.of(words)) ? Optional.of(plain.flags) : Optional.empty();
+  }
+
+  /** Parses the words and returns whether all of them are plain. */
+  private boolean read(List<String> words) {
+    int next = 0;
+    while (next < words.size()) {
+      String word = words.get(next++);
+      if (isSwitch(word)) {
+        continue;
+      }
+      Optional<Flag> flag = flag(word);
+      if (flag.isEmpty()) {
+        return false;
+      }
+      boolean valued = next < words.size() && !words.get(next).startsWith("-");
+      boolean needs = !WITHOUT_VALUE.contains(flag.get()) && flag.get() != Flag.BROKER;
+      boolean twice = flag.get() != Flag.LINK && flags.given().containsKey(flag.get());
+      if (twice || (needs && !valued)) {
+        return false;
+      }
+      boolean takes = valued && !WITHOUT_VALUE.contains(flag.get());
+      flags = flags.with(flag.get(), takes ? words.get(next++) : "");
+    }
+    return true;
+  }
+
+  private boolean isSwitch(String word) {
+    switch (word) {
+      case "-v", "--verbose" -> verbose = true;
+      case "-q", "--quiet" -> quiet = true;
+      case "--until-stdin-closes" -> untilStdinCloses = true;
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the option with this name, if it takes at most one value. */
+  private static Optional<Flag> flag(String word) {
+    String name = word.equals("-n") ? "--node-id" : word.equals("-c") ? "--config" : word;
+    return Arrays.stream(Flag.values())
+        .filter(flag -> flag != Flag.PEERS && flag.text().equals(name))
+        .findFirst();
+  }
+}

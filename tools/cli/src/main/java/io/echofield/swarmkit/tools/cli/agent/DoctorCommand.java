@@ -1,0 +1,252 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.tools.cli.ActiveSettings;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.ServiceNode;
+import io.echofield.swarmkit.tools.cli.StartAdvice;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.VersionCommand;
+import io.echofield.swarmkit.tools.doctor.AgentDiagnoses;
+import io.echofield.swarmkit.tools.doctor.AgentLog;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
+import io.echofield.swarmkit.tools.doctor.FolderDiagnoses;
+import io.echofield.swarmkit.tools.doctor.ProgramDiagnoses;
+import io.echofield.swarmkit.tools.doctor.ProxyDiagnosis;
+import io.echofield.swarmkit.tools.doctor.RootCauses;
+import io.echofield.swarmkit.tools.doctor.SecretRemover;
+import io.echofield.swarmkit.tools.doctor.SupportBundle;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.DoctorFormatter;
+import io.echofield.swarmkit.tools.show.JsonText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    customSynopsis = "echofield doctor [--archive FILE] [-o json]",
+    description = {
+      "Finds out what keeps a node from working, and says what to type.",
+      "It checks Java, configuration, data folder, disk, keys, ports, clock, links, broker and",
+      "peers, also for a node that is stopped or has never run. It changes nothing."
+    },
+    footerHeading = "%nExit code 1 when something must be done.%n%nExamples%n",
+    footer = {
+      "  echofield doctor",
+      "  echofield doctor --archive report.tar.gz    also a file to send to somebody"
+    })
+public final class DoctorCommand extends Subcommand {
+  private static final String LINKS = "link.list";
+
+  /** Calls whose answers the exams read. The archive contains these and more. */
+  private static final List<String> CALLS = List.of("status", "health.show", LINKS, "node.list");
+
+  private static final List<String> MORE_CALLS =
+      List.of("overview", "outbox.list", "why.health", "health.history", "task.list", "log.list");
+
+  private final List<Diagnosis> exams = new ArrayList<>();
+  private final Map<String, AnswerFields> answers = new LinkedHashMap<>();
+
+  @Option(
+      names = "--archive",
+      paramLabel = "FILE",
+      description =
+          "write all answers, the settings and the log to a new .tar.gz or .zip, without keys, "
+              + "passwords and codes")
+  private Path archive;
+
+  @Override
+  public Integer call() {
+    if (archive != null && !SupportBundle.isKnown(archive)) {
+      throw new Failure(Exit.USAGE, "--archive must end with .tar.gz or .zip", "");
+    }
+    exams.add(ProgramDiagnoses.java());
+    Optional<RunningAgent> running = running();
+    Optional<AnswerFields> agentSettings =
+        running
+            .flatMap(agent -> ActiveSettings.ofAgent(globals, agent, true))
+            .map(AnswerFields::new);
+    Optional<SettingsResult.Loaded> loaded =
+        agentSettings.isPresent() ? Optional.empty() : settings();
+    agentSettings.ifPresent(settings -> exams.add(SettingsDiagnosis.ofRunning(settings)));
+    Optional<Path> folder =
+        running.map(RunningAgent::dataDir).or(() -> loaded.map(l -> l.settings().dataDir()));
+    folder.ifPresent(there -> exams.addAll(FolderDiagnoses.of(there)));
+    if (running.isPresent()) {
+      ask(running.get());
+      agentSettings
+          .filter(settings -> answers.containsKey(LINKS))
+          .flatMap(settings -> ProxyDiagnosis.of(settings, answers.get(LINKS), System.getenv()))
+          .ifPresent(exams::add);
+    } else {
+      stopped(loaded, folder);
+    }
+    List<Diagnosis> judged =
+        RootCauses.first(
+            isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
+    boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
+    Map<String, Object> document = AnswerPrinter.document("doctor");
+    document.put("running", running.isPresent());
+    document.put("data_dir", folder.map(Path::toString).orElse(""));
+    document.put("good", !fix);
+    document.put("exams", judged.stream().map(Diagnosis::document).toList());
+    if (archive != null) {
+      write(
+          document,
+          agentSettings.or(
+              () -> loaded.map(known -> new AnswerFields(ActiveSettings.ofFiles(known, true)))),
+          running,
+          folder);
+      document.put("archive", archive.toString());
+    }
+    ApiAnswer answer = new ApiAnswer(fix ? Exit.FAILED : Exit.OK, document);
+    int exit = print(answer, "exams", DoctorFormatter::lines);
+    if (archive != null) {
+      HintPrinter.print(
+          globals, List.of("Wrote " + archive + ". Look into it before you send it."));
+    }
+    return exit;
+  }
+
+  /** Ignores a faulty configuration file, because {@link #settings()} reports it. */
+  private Optional<RunningAgent> running() {
+    try {
+      return AgentChoice.running(globals);
+    } catch (Failure e) {
+      if (e.exit() != Exit.CONFIG) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Optional<SettingsResult.Loaded> settings() {
+    try {
+      SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
+      String file = loaded.file().map(Path::toString).orElse("no file, so the defaults apply");
+      exams.add(Diagnosis.ok("settings", file));
+      return Optional.of(loaded);
+    } catch (Failure e) {
+      if (e.exit() != Exit.CONFIG) {
+        throw e;
+      }
+      String check =
+          AgentChoice.meansService(globals)
+              ? ServiceNode.checkCommand()
+              : "echofield config check" + AgentChoice.nodeOptions(globals);
+      exams.add(Diagnosis.fix("settings", e.what(), "correct it", check));
+      return Optional.empty();
+    }
+  }
+
+  private void ask(RunningAgent running) {
+    long start = System.nanoTime();
+    try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
+      for (String call : CALLS) {
+        ApiAnswer answer = agent.call(call, Map.of());
+        if (answer.isError() && answers.isEmpty()) {
+          String why = new AnswerFields(answer.document()).text("error");
+          exams.add(
+              Diagnosis.fix(
+                  "agent",
+                  "process " + running.pid() + " does not answer: " + why,
+                  "restart it if this continues",
+                  "echofield agent stop" + AgentChoice.nodeOptions(globals)));
+          return;
+        }
+        answers.put(call, new AnswerFields(answer.document()));
+      }
+      long millis = (System.nanoTime() - start) / 1_000_000;
+      String where = ServiceNode.owns(running.dataDir()) ? "runs as a service" : "runs";
+      exams.add(
+          Diagnosis.ok(
+              "agent",
+              Texts.format(
+                  "%s %s and answers on port %d within %s",
+                  running.node(), where, running.http().port(), Spans.exact(millis))));
+      if (archive != null) {
+        MORE_CALLS.forEach(
+            call -> answers.put(call, new AnswerFields(agent.call(call, Map.of()).document())));
+      }
+    }
+    exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));
+  }
+
+  private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
+    loaded.ifPresent(known -> exams.addAll(ProgramDiagnoses.ports(known.settings())));
+    exams.add(AgentDiagnoses.clock(new AnswerFields(Map.of()), System.currentTimeMillis()));
+    boolean service = isService(folder);
+    Optional<Failure> other =
+        service
+            ? AgentChoice.closedService()
+            : loaded.flatMap(known -> AgentChoice.notHere(globals, known));
+    Diagnosis.Verdict verdict = service ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE;
+    if (other.isPresent()) {
+      exams.add(new Diagnosis("agent", verdict, other.get().what(), other.get().next(), ""));
+      return;
+    }
+    String start =
+        loaded
+            .map(known -> StartAdvice.command(globals, known.settings()))
+            .orElseGet(
+                () ->
+                    service
+                        ? ServiceNode.startCommand()
+                        : StartAdvice.ANY + AgentChoice.nodeOptions(globals));
+    boolean isNew = folder.filter(Files::notExists).isPresent();
+    exams.add(
+        new Diagnosis(
+            "agent", verdict, isNew ? "has never run here" : "is not running", "start it", start));
+  }
+
+  /** {@code folder}: of the chosen node; empty if its configuration is faulty. */
+  private boolean isService(Optional<Path> folder) {
+    return folder.map(ServiceNode::owns).orElseGet(() -> AgentChoice.meansService(globals));
+  }
+
+  private void write(
+      Map<String, Object> document,
+      Optional<AnswerFields> settings,
+      Optional<RunningAgent> running,
+      Optional<Path> folder) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    texts.put("doctor.json", JsonText.of(document));
+    texts.put(
+        "version.txt",
+        "echofield %s%njava %s%n%s %s%n"
+            .formatted(
+                VersionCommand.version(),
+                System.getProperty("java.version"),
+                System.getProperty("os.name"),
+                System.getProperty("os.version")));
+    answers.forEach((call, answer) -> texts.put(call + ".json", JsonText.of(answer.fields())));
+    settings.ifPresent(known -> texts.put("settings.txt", SettingsDiagnosis.text(known)));
+    running
+        .flatMap(agent -> AgentLog.ofProcess(agent.pid()))
+        .or(() -> folder.filter(ServiceNode::owns).flatMap(owned -> AgentLog.ofService()))
+        .ifPresent(log -> texts.put("agent.log", log));
+    try {
+      SecretRemover scrubber = SecretRemover.of(folder.orElse(Path.of("/nonexistent")));
+      texts.replaceAll((name, text) -> scrubber.clean(text));
+      SupportBundle.write(archive, texts, System.currentTimeMillis());
+    } catch (IOException e) {
+      throw Failure.cannotWrite(archive, e, "name a new file in a folder of yours");
+    }
+  }
+}

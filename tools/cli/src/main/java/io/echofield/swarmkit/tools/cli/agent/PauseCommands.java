@@ -1,0 +1,176 @@
+package io.echofield.swarmkit.tools.cli.agent;
+
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Commands that pause and resume nodes. */
+public final class PauseCommands {
+  private PauseCommands() {}
+
+  /** When a pause ends by itself, and what it is for. */
+  private static final class Term {
+    @Option(
+        names = "--for",
+        paramLabel = "TIME",
+        description = "how long, such as 45m, 2h or 1d; without this, until somebody ends it")
+    private Duration span;
+
+    @Option(
+        names = "--reason",
+        paramLabel = "TEXT",
+        description = "what it is for; all nodes show it")
+    private String reason;
+
+    AgentRequest addTo(AgentRequest request) {
+      if (span != null) {
+        // The ledger has whole seconds. Rounded down, a short pause would be over already.
+        Instant end = Instant.now().plus(span).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+        request.with("until", end.toString());
+      }
+      return request.with("reason", reason);
+    }
+
+    /** Says how the option was read: {@code for 2 h}; empty without an end. */
+    String length() {
+      return span == null ? "" : " for " + Spans.exact(span.toMillis());
+    }
+
+    /** Returns {@code for 2 h, until 18:00}; empty without an end. */
+    String until(AnswerFields answer) {
+      if (!answer.has("until")) {
+        return "";
+      }
+      Instant end = Instant.parse(answer.text("until"));
+      return length()
+          + ", until "
+          + ReturnTimeFormat.text(end, Instant.now(), ZoneId.systemDefault());
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield agent pause [--for TIME] [--reason TEXT] [--service NAME]",
+      description = {
+        "Keeps this node from starting actions, for example during maintenance.",
+        "It still checks its health and exchanges tasks with its peers. An action that is running",
+        "ends normally. The node stays paused after a restart. With --for, the pause",
+        "ends by itself, and until then nobody is told that the node is silent or in trouble."
+      },
+      footer = {
+        "  echofield agent pause --for 2h --reason \"new pump\"",
+        "  echofield agent pause --for 30m --service web    only what concerns web",
+      })
+  public static final class OfAgent extends Subcommand {
+    @Mixin private Term term;
+
+    @Option(
+        names = "--service",
+        paramLabel = "NAME",
+        description = "pause only the check of this service, and the rules that use its readings")
+    private String service;
+
+    @Override
+    public Integer call() {
+      return term.addTo(request("agent.pause"))
+          .with("service", service)
+          .intent("keep this node from starting actions" + term.length())
+          .print((doc, colours, now) -> done(doc));
+    }
+
+    private List<String> done(AnswerFields answer) {
+      String what =
+          answer.has("service")
+              ? answer.text("node") + " starts no repairs of " + answer.text("service")
+              : answer.text("node") + " starts no more actions";
+      return List.of(
+          what + term.until(answer),
+          "to undo this: echofield agent resume"
+              + (answer.has("service") ? " --service " + answer.text("service") : ""));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield agent resume [--service NAME] [-n NODE]",
+      description = {
+        "Lets a paused node start actions again, and ends the pauses of its services.",
+        "Waiting tasks run then, unless they expired or were cancelled."
+      },
+      footer = "  echofield agent resume -n node-a")
+  public static final class ResumeAgent extends Subcommand {
+    @Option(
+        names = "--service",
+        paramLabel = "NAME",
+        description = "end only the pause of this service")
+    private String service;
+
+    @Override
+    public Integer call() {
+      return request("agent.resume")
+          .with("service", service)
+          .intent("let this node start actions again")
+          .print((doc, colours, now) -> List.of(done(doc)));
+    }
+
+    private static String done(AnswerFields answer) {
+      if (answer.has("service")) {
+        return answer.text("node") + " may repair " + answer.text("service");
+      }
+      return answer.flag("swarm_paused")
+          ? answer.text("node") + " is not paused itself, but its swarm is; see: echofield status"
+          : answer.text("node") + " may start actions";
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm pause [--for TIME] [--reason TEXT]",
+      description = {
+        "Keeps all members from starting actions that change something.",
+        "They still check their health, send notices and exchange tasks. Each member pauses as",
+        "soon as the order reaches it over a link. Only the node that manages the members can",
+        "give the order. With --for, that node also ends the pause. If it is away",
+        "then, the pause lasts until it is back."
+      },
+      footer = "  echofield swarm pause --for 2h --reason \"new router\"")
+  public static final class OfSwarm extends Subcommand {
+    @Mixin private Term term;
+
+    @Override
+    public Integer call() {
+      return term.addTo(request("swarm.pause"))
+          .intent("keep all members from starting actions" + term.length())
+          .print((doc, colours, now) -> done(doc));
+    }
+
+    private List<String> done(AnswerFields answer) {
+      return List.of(
+          "the swarm is paused" + term.until(answer), "to undo this: echofield swarm resume");
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm resume",
+      description = {
+        "Lets the members of a paused swarm start actions again.",
+        "Waiting tasks run then, unless they expired or were cancelled."
+      },
+      footer = "  echofield swarm resume")
+  public static final class ResumeSwarm extends Subcommand {
+    @Override
+    public Integer call() {
+      String done = "the swarm is not paused; each member resumes as soon as this reaches it";
+      return request("swarm.resume")
+          .intent("let all members start actions again")
+          .print((doc, colours, now) -> List.of(done));
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.echofield.swarmkit.tools.cli.config;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.calls.ConfigDocument;
+import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
+import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
+import io.echofield.swarmkit.app.settings.explain.OrderSentences;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.tools.cli.ActiveSettings;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AgentOptions;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.OwnerProcess;
+import io.echofield.swarmkit.tools.cli.RequiredSettings;
+import io.echofield.swarmkit.tools.cli.ServiceNode;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.Table;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks a configuration file, and explains what an agent would do with it. */
+@Command(
+    customSynopsis = "echofield config check [FILE] [--now] [-o json]",
+    description = {
+      "Lists every fault in a configuration file, with line and column.",
+      "If the file is valid, it explains what each rule does, whether it is true now,",
+      "and which files it would delete. Changes nothing."
+    },
+    footerHeading = "%nExit code 78 when something is wrong.%n%nExamples%n",
+    footer = {
+      "  echofield config check /etc/echofield/echo_config.yaml",
+      "  echofield config check my_config.yaml --now"
+    })
+public final class ConfigCheckCommand extends Subcommand {
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "0..1",
+      description = "default: the file that an agent would read here, or that of the service")
+  private String file;
+
+  @Option(
+      names = "--now",
+      description = {
+        "run the file's checks once to see which rules are true",
+        "(default: the latest readings of its running agent)"
+      })
+  private boolean now;
+
+  @Override
+  public Integer call() {
+    if (file == null && AgentChoice.meansService(globals)) {
+      file = ServiceNode.file().toString();
+    }
+    AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
+    return RequiredSettings.read(flags).fold(this::right, this::wrong);
+  }
+
+  /** Returns the shared texts of the node that uses the file. A draft has no node. */
+  private List<SharedText> shared(SettingsResult.Loaded own) {
+    boolean isDraft = file != null && own.chosen().get("data_dir").origin().equals(Origin.DEFAULT);
+    return LatestReadings.shared(own)
+        .orElseGet(() -> isDraft ? List.of() : ActiveSettings.stored(own));
+  }
+
+  private int right(SettingsResult.Loaded own) {
+    own.file().ifPresent(OwnerProcess::judge);
+    List<Fault> keys = ClientKeyFaults.of(own.settings(), own.chosen());
+    if (!keys.isEmpty()) {
+      return wrong(new SettingsResult.Faulty(keys));
+    }
+    SettingsResult.Loaded loaded = SharedLayers.over(own, shared(own));
+    List<String> obstacles = loaded.obstacles();
+    RulesReport rules = new RulesReport(loaded, readings(loaded), obstacles);
+    String read = loaded.file().map(Path::toString).orElse("");
+    Map<String, Object> document = document(read, List.of());
+    document.put("notices", Stream.concat(loaded.notices().stream(), obstacles.stream()).toList());
+    rules.put(document);
+    List<String> lines = new ArrayList<>(loaded.notices());
+    lines.addAll(
+        Paragraph.lines(String.join(" ", NoticeSentences.of(loaded.settings().notices()))));
+    lines.addAll(rules.lines());
+    OrderSentences.of(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
+    // The worst comes last, where people look first.
+    List<String> warnings = new ArrayList<>(obstacles);
+    warnings.addAll(rules.warnings());
+    if (!warnings.isEmpty()) {
+      lines.add("");
+    }
+    warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
+    lines.add(verdict(read, warnings.size()));
+    return print(
+        new ApiAnswer(Exit.OK, document),
+        "faults",
+        (doc, colours, time) -> Paragraph.fit(lines, colours));
+  }
+
+  private LatestReadings readings(SettingsResult.Loaded loaded) {
+    if (loaded.settings().remediation().rules().isEmpty()) {
+      return LatestReadings.NONE;
+    }
+    return now
+        ? LatestReadings.taken(loaded, globals.timeoutMillis())
+        : LatestReadings.ofAgent(loaded);
+  }
+
+  private static String verdict(String read, int warnings) {
+    String valid =
+        read.isEmpty()
+            ? "there is no configuration file, so the defaults apply"
+            : read + " is valid";
+    return switch (warnings) {
+      case 0 -> valid;
+      case 1 -> valid + ", with 1 warning";
+      default -> valid + ", with " + warnings + " warnings";
+    };
+  }
+
+  private int wrong(SettingsResult.Faulty faulty) {
+    Map<String, Object> document =
+        document(file == null ? globals.config().orElse("") : file, faulty.faults());
+    return print(
+        new ApiAnswer(Exit.CONFIG, document),
+        "faults",
+        (doc, colours, time) ->
+            Paragraph.fit(
+                faulty.faults().stream().map(fault -> Table.printable(fault.line())).toList(),
+                colours));
+  }
+
+  private static Map<String, Object> document(String read, List<Fault> faults) {
+    Map<String, Object> document = AnswerPrinter.document("config.check");
+    document.put("file", read);
+    document.put("ok", faults.isEmpty());
+    document.put("faults", faults.stream().map(ConfigDocument::of).toList());
+    return document;
+  }
+}

@@ -1,0 +1,129 @@
+package io.echofield.swarmkit.tools.cli.config;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.FileErrors;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AnswerFormatter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SharedFormatter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands about the settings that operators share with all machines. */
+public final class ShareCommands {
+  private ShareCommands() {}
+
+  @Command(
+      customSynopsis = "echofield config share FILE | --previous | --stop [--label KEY=VALUE]",
+      description = {
+        "Gives the checks, limits and rules of a file to all machines of a closed swarm.",
+        "They apply them without a restart, those that are away when they return.",
+        "The file replaces what was shared for the same machines. Only for operators."
+      },
+      footerHeading =
+          "%nExit code 78 if the file has a mistake; nothing is shared then.%n%nExamples%n",
+      footer = {
+        "  echofield config share checks.yaml",
+        "  echofield config share north.yaml --label site=north",
+        "  echofield config share --stop --label site=north"
+      })
+  public static final class Share extends Subcommand {
+    @Parameters(
+        paramLabel = "FILE",
+        arity = "0..1",
+        description = "health and remediation, as in a configuration file")
+    private Path file;
+
+    @Option(
+        names = "--label",
+        paramLabel = "KEY=VALUE",
+        description = "only for machines with this label; node=NAME is one machine")
+    private String label;
+
+    @Option(names = "--previous", description = "undo the last change for these machines")
+    private boolean previous;
+
+    @Option(names = "--stop", description = "take the shared settings back")
+    private boolean stop;
+
+    @Override
+    public Integer call() {
+      if (Stream.of(file != null, previous, stop).filter(given -> given).count() != 1) {
+        throw new Failure(
+            Exit.USAGE,
+            "give one of FILE, --previous and --stop",
+            "for example: echofield config share checks.yaml");
+      }
+      AgentRequest request = request("config.share");
+      if (file != null) {
+        request.with("file", file.toString()).with("text", text());
+      }
+      return request
+          .with("label", label)
+          .with("previous", previous)
+          .with("stop", stop)
+          .with("check", globals.isDryRun())
+          .judgedBy(Share::judge)
+          .print("faults", (doc, colours, now) -> SharedFormatter.share(doc, colours));
+    }
+
+    private String text() {
+      try {
+        return FileText.read(file, SharedText.BYTES_MAX);
+      } catch (FileText.TooLongException e) {
+        throw new Failure(Exit.CONFIG, file + " has more than 32 kB", "remove comments", e);
+      } catch (FileText.NoTextException e) {
+        String place = Origin.file(file.toString(), e.line(), e.column()).text();
+        throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
+      } catch (IOException e) {
+        throw new Failure(
+            Exit.USAGE, "cannot read " + file + ": " + FileErrors.of(e), "check the path", e);
+      }
+    }
+
+    private static ApiAnswer judge(ApiAnswer answer) {
+      return new AnswerFields(answer.document()).docs("faults").isEmpty()
+          ? answer
+          : new ApiAnswer(Exit.CONFIG, answer.document());
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield config shared [--text] [-o json]",
+      description = {
+        "Shows the shared settings, and which machines have applied them.",
+        "Names the machines that are away, left something out or refused them, and why."
+      },
+      footerHeading = "%nExit code 2 if a machine has refused them.%n%nExamples%n",
+      footer = {"  echofield config shared", "  echofield config shared --text"})
+  public static final class Shared extends Subcommand {
+    @Option(names = "--text", description = "print the shared files instead")
+    private boolean text;
+
+    @Override
+    public Integer call() {
+      AnswerFormatter page =
+          text ? (doc, colours, now) -> SharedFormatter.texts(doc) : SharedFormatter::shared;
+      return request("config.shared").judgedBy(this::judge).print("settings", page);
+    }
+
+    private ApiAnswer judge(ApiAnswer answer) {
+      boolean refused =
+          new AnswerFields(answer.document())
+              .docs("settings").stream()
+                  .flatMap(settings -> settings.docs("nodes").stream())
+                  .anyMatch(node -> node.text("state").equals("refused"));
+      return refused && !text ? new ApiAnswer(Exit.DEGRADED, answer.document()) : answer;
+    }
+  }
+}

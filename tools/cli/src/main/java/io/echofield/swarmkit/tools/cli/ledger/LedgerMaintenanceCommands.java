@@ -1,0 +1,192 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
+import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.LedgerFormatter;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that check, save, repair and compact a ledger. */
+public final class LedgerMaintenanceCommands {
+  /** One hour: compacting a large ledger takes long. */
+  private static final int COMPACT_TIMEOUT_MILLIS = 3_600_000;
+
+  private LedgerMaintenanceCommands() {}
+
+  @Command(
+      customSynopsis = "echofield ledger verify [-o json|jsonl]",
+      description = {
+        "Checks that everything in the ledger is intact and consistent.",
+        "It compares checksums, entries and their IDs, indexes, logs and their chains, and the",
+        "lists behind the task states. It changes nothing, may run while the agent runs, and",
+        "reports each fault with its place."
+      },
+      footerHeading = "%nExit code 0 if the ledger is intact, 1 if not.%n%nExamples%n",
+      footer = "  echofield ledger verify -n node-a")
+  public static final class Verify extends Subcommand {
+
+    @Override
+    public Integer call() {
+      StoreCheck.Report report = LedgerOpener.read(globals, (care, line) -> care.verify(line::at));
+      Map<String, Object> document = AnswerPrinter.document("ledger.verify");
+      document.putAll(of(report));
+      ApiAnswer answer = new ApiAnswer(report.good() ? Exit.OK : Exit.FAILED, document);
+      return print(answer, "faults", (doc, colours, now) -> LedgerFormatter.verified(doc, colours));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield ledger snapshot FILE [-o json]",
+      description = {
+        "Writes the whole ledger to one file.",
+        "The file contains every entry, a checksum and this node's signature. It appears only",
+        "when it is complete. The agent may run meanwhile. The file contains no keys: it can",
+        "repair a ledger, but not restore a node."
+      },
+      footer = {
+        "  echofield ledger snapshot /media/stick/node-a.bundle",
+        "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
+      })
+  public static final class Snapshot extends Subcommand {
+
+    @Parameters(paramLabel = "FILE", description = "file to write; replaces an older snapshot")
+    private Path file;
+
+    @Override
+    public Integer call() {
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "write the ledger to " + file);
+      }
+      LedgerMaintenance.Snapshot written =
+          LedgerOpener.read(
+              globals, (care, line) -> care.snapshot(file, globals.isYes(), line::at));
+      Row document =
+          AnswerPrinter.document("ledger.snapshot")
+              .with("file", written.file().toString())
+              .with("entries", written.entries())
+              .with("bytes", written.bytes());
+      return print(document.ok(), (doc, colours, now) -> LedgerFormatter.snapshot(doc));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield ledger repair [--snapshot FILE] [-o json]",
+      description = {
+        "Repairs a damaged ledger; stop the agent first.",
+        "Recovers data from the ledger's intact files, the journal, intact entries in damaged",
+        "files and a snapshot. Quarantines damaged files, never deletes them, and reports every",
+        "step. Peers then supply what is still missing."
+      },
+      footerHeading =
+          "%nExit code 0 if the repaired ledger and the snapshot are intact, else 1.%n%nExamples%n",
+      footer = {
+        "  echofield ledger repair -n node-a",
+        "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
+      })
+  public static final class Repair extends Subcommand {
+
+    @Option(
+        names = "--snapshot",
+        paramLabel = "FILE",
+        description = "a file from ledger snapshot that may supply missing entries")
+    private Path snapshot;
+
+    @Override
+    public Integer call() {
+      Settings settings = LedgerOpener.requireStopped(globals);
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "repair the ledger in " + settings.dataDir());
+      }
+
+      LedgerMaintenance.Repaired repaired =
+          LedgerOpener.whileStopped(
+              globals,
+              settings,
+              (care, line) -> care.repair(settings, Optional.ofNullable(snapshot), line::at));
+      Map<String, Object> document = AnswerPrinter.document("ledger.repair");
+      document.put("done", repaired.done());
+      if (repaired.entriesBefore() >= 0) {
+        document.put("entries_before", repaired.entriesBefore());
+      }
+      document.put("missing", repaired.after().missing());
+      document.put("snapshot_whole", repaired.snapshotWhole());
+      document.put("after", of(repaired.after()));
+      boolean good = repaired.after().good() && repaired.snapshotWhole();
+      ApiAnswer answer = new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
+      return print(answer, "done", (doc, colours, now) -> LedgerFormatter.repaired(doc, colours));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield ledger compact [-o json]",
+      description = {
+        "Rewrites the ledger's files as one and frees disk space.",
+        "It removes values that were overwritten later, but no entry: the history stays complete.",
+        "The agent may run meanwhile. The command needs as much free space as the ledger has."
+      },
+      footer = "  echofield ledger compact -n node-a")
+  public static final class Compact extends Subcommand {
+
+    @Override
+    public Integer call() {
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "compact the ledger");
+      }
+      Optional<RunningAgent> running = AgentChoice.running(globals);
+      ApiAnswer answer = running.isPresent() ? byAgent(running.get()) : whileStopped();
+      return print(answer, (doc, colours, now) -> LedgerFormatter.compacted(doc));
+    }
+
+    private static ApiAnswer byAgent(RunningAgent agent) {
+      try (AgentCalls calls = AgentChoice.calls(agent, COMPACT_TIMEOUT_MILLIS)) {
+        return calls.call("ledger.compact", Map.of());
+      }
+    }
+
+    private ApiAnswer whileStopped() {
+      Settings settings = AgentChoice.settingsToWrite(globals);
+
+      NodeStore.Compacted compacted =
+          LedgerOpener.whileStopped(globals, settings, (care, line) -> care.compact(line::at));
+      Map<String, Object> document = AnswerPrinter.document("ledger.compact");
+      document.put("bytes_before", compacted.bytesBefore());
+      document.put("bytes_after", compacted.bytesAfter());
+      return new ApiAnswer(Exit.OK, document);
+    }
+  }
+
+  private static Map<String, Object> of(StoreCheck.Report report) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("good", report.good());
+    document.put("compared", report.compared());
+    document.put("entries", report.entries());
+    document.put("tasks", report.tasks());
+    document.put("logs", report.logs());
+    document.put("batches", report.batches());
+    document.put("runs", report.runs());
+    document.put("missing", report.missing());
+    document.put("fault_count", report.faultCount());
+    document.put(
+        "faults",
+        report.faults().stream()
+            .map(fault -> new Row().with("place", fault.place()).with("what", fault.what()))
+            .toList());
+    return document;
+  }
+}

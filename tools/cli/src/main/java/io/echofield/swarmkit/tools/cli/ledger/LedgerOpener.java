@@ -1,0 +1,96 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.Logging;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+
+/** Opens the ledger of the chosen node, beside its running agent or alone. */
+final class LedgerOpener {
+  private static final String HOLDER = "echofield ledger";
+
+  private LedgerOpener() {}
+
+  /** Work on a ledger, which reports its progress to the line. */
+  interface Work<T> {
+    T run(LedgerMaintenance care, ProgressLine line) throws AgentException;
+  }
+
+  /** Reads a ledger, also while its agent is running. */
+  static <T> T read(Globals globals, Work<T> work) {
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      Optional<RunningAgent> running = AgentChoice.running(globals);
+      LedgerMaintenance care =
+          running.isPresent()
+              ? besideAgent(globals, running.get())
+              : alone(AgentChoice.settingsOfStopped(globals));
+      return work.run(care, line);
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+
+  /** Works on the ledger of a stopped node. */
+  static <T> T whileStopped(Globals globals, Settings settings, Work<T> work) {
+    Logging.setUp("error", globals.isVerbose());
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      return work.run(alone(settings), line);
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+
+  private static LedgerMaintenance alone(Settings settings) throws AgentException {
+    return LedgerMaintenance.of(settings.dataDir(), settings.topicRoot(), HOLDER);
+  }
+
+  /**
+   * Returns the settings of a stopped node.
+   *
+   * @throws Failure if it is running
+   */
+  static Settings requireStopped(Globals globals) {
+    Optional<RunningAgent> running = AgentChoice.running(globals);
+    if (running.isPresent()) {
+      String node = running.get().node().text();
+      throw new Failure(
+          Exit.CANNOT_CREATE,
+          node + " is running and uses its ledger",
+          "stop it first: echofield agent stop -n " + node);
+    }
+    return AgentChoice.settingsToWrite(globals);
+  }
+
+  /** Asks the agent for the swarm's name, because the entry IDs of an open swarm depend on it. */
+  private static LedgerMaintenance besideAgent(Globals globals, RunningAgent agent)
+      throws AgentException {
+    if (!Files.isReadable(agent.dataDir())) {
+      throw new Failure(
+          Exit.UNAVAILABLE,
+          "the ledger of %s is in %s, which this user cannot read"
+              .formatted(agent.node().text(), agent.dataDir()),
+          "run the command as root, with sudo");
+    }
+    try (AgentCalls calls = AgentChoice.calls(agent, globals.timeoutMillis())) {
+      AnswerFields status = new AnswerFields(calls.call("status", Map.of()).document());
+      String swarm = status.doc("swarm").text("name");
+      if (swarm.isEmpty()) {
+        throw new Failure(
+            Exit.UNAVAILABLE, agent.node().text() + " does not answer", status.text("error"));
+      }
+      return LedgerMaintenance.of(agent.dataDir(), swarm, HOLDER);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.SyncFormatter;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Commands that exchange entries now or through removable disks. */
+public final class SyncCommands {
+  private SyncCommands() {}
+
+  @Command(
+      customSynopsis = "echofield sync now [-o json]",
+      description = {
+        "Reconciles with every reachable node now, and looks for a mounted stick.",
+        "Nodes do this automatically; the command only saves the wait for the next beacon."
+      },
+      footer = "  echofield sync now")
+  public static final class Now extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("sync.now").print((doc, colours, now) -> SyncFormatter.now(doc));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield sync inbox [DIR] [-o json|jsonl]",
+      description = {
+        "Names a folder where removable disks are mounted.",
+        "While one is mounted, the agent imports what other nodes left there and adds the entries",
+        "that it lacks. An empty new disk is used without further questions. Nothing is written",
+        "while no disk is mounted. Without DIR, the command lists these folders and says when you",
+        "can unplug a disk."
+      },
+      footerHeading =
+          "%nThe node keeps using the folder after a restart."
+              + "%nThe list exits with 0 if every mounted disk can be unplugged, and with 2 if one"
+              + "%nmust stay or is unusable, or if no agent runs.%n%nExamples%n",
+      footer = {
+        "  echofield sync inbox /media/stick",
+        "  echofield sync inbox && umount /media/stick",
+        "  echofield link remove stick"
+      })
+  public static final class Inbox extends Subcommand {
+
+    @Parameters(
+        paramLabel = "DIR",
+        arity = "0..1",
+        description = "the folder where disks are mounted")
+    private Path folder;
+
+    @Override
+    public Integer call() {
+      if (folder == null) {
+        try (AgentCalls agent = globals.agent()) {
+          ApiAnswer answer = agent.call("sync.inboxes", Map.of());
+          int exit = print(answer, "links", SyncFormatter::inboxes);
+          return exit == Exit.OK && !canBePulledOut(answer) ? Exit.DEGRADED : exit;
+        }
+      }
+      Path place = folder.toAbsolutePath().normalize();
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "exchange entries through sticks at " + place);
+      }
+      try (AgentCalls agent = globals.agent()) {
+        ApiAnswer answer = agent.call("sync.inbox", Map.of("folder", place.toString()));
+        Optional<String> start = AgentChoice.startCommand(agent);
+        return print(answer, (doc, colours, now) -> SyncFormatter.inbox(doc, start));
+      }
+    }
+
+    /**
+     * Returns whether every disk can be unplugged, so that a script can unmount them after this
+     * command.
+     */
+    private static boolean canBePulledOut(ApiAnswer answer) {
+      return answer.rows("links").stream()
+          .map(link -> String.valueOf(link.get("state")))
+          .allMatch(state -> state.equals("up") || state.equals("away"));
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.tools.cli.ledger;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.carry.BundleFiles;
+import io.echofield.swarmkit.app.carry.Ranges;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.SizeArgument;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.SyncFormatter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = "echofield sync export FILE|DIR [--for NODE] [--volume SIZE]",
+    description = {
+      "Writes this node's entries to a file that you carry to other nodes.",
+      "When the command ends, the file is complete on the disk and you can unmount it. If the",
+      "disk cannot hold such a large file, the export continues in FILE.2, FILE.3 ... In a DIR,",
+      "the file is named after the node."
+    },
+    footer = {
+      "  echofield sync export /media/stick",
+      "  echofield sync export /media/stick/to-base.bundle --for base",
+      "  echofield sync export /media/stick --volume 700M"
+    })
+public final class SyncExportCommand extends Subcommand {
+  /** Ends the names of exported files; a number may follow. */
+  static final String SUFFIX = ".bundle";
+
+  @Parameters(
+      paramLabel = "FILE|DIR",
+      description = "file or folder to write; replaces an older export")
+  private Path file;
+
+  @Option(
+      names = "--for",
+      paramLabel = "NODE",
+      description = "leave out entries that this node has confirmed")
+  private String peer;
+
+  @Option(
+      names = "--volume",
+      paramLabel = "SIZE",
+      description = "largest size of one file, such as 700M or 4G (default: the limit of FAT)")
+  private SizeArgument volume;
+
+  @Override
+  public Integer call() {
+    Path target = Files.isDirectory(file) ? file.resolve(name()) : file;
+    Path folder = target.toAbsolutePath().getParent();
+    if (!Files.isDirectory(folder)) {
+      throw new Failure(
+          Exit.CANNOT_CREATE,
+          "no such folder: " + folder,
+          "check that the stick is mounted, or create the folder");
+    }
+    requireWritable(folder);
+    if (globals.isDryRun()) {
+      return DryRun.say(globals, "write the ledger to " + target);
+    }
+    long bytesMax = volume == null ? BundleFiles.FAT_BYTES_MAX : volume.bytes();
+    if (bytesMax < BundleFiles.VOLUME_BYTES_MIN) {
+      throw new Failure(Exit.USAGE, "a file has at least 1 MB", "--volume 1M");
+    }
+    Optional<SeqRanges> unconfirmed = Optional.ofNullable(peer).map(this::unconfirmedBy);
+    BundleFiles.Written written =
+        LedgerOpener.read(
+            globals,
+            (care, line) -> care.export(target, globals.isYes(), bytesMax, unconfirmed, line::at));
+    Map<String, Object> document = AnswerPrinter.document("sync.export");
+    document.put("files", written.files().stream().map(Path::toString).toList());
+    document.put("entries", written.entries());
+    document.put("bytes", written.bytes());
+    if (peer != null) {
+      document.put("for", peer);
+    }
+    return print(
+        new ApiAnswer(Exit.OK, document),
+        "files",
+        (doc, colours, now) -> SyncFormatter.exported(doc));
+  }
+
+  /** Refuses a read-only file system first: the error of a failed write advises on a full disk. */
+  static void requireWritable(Path folder) {
+    boolean readOnly;
+    try {
+      readOnly = Files.getFileStore(folder).isReadOnly();
+    } catch (IOException e) {
+      return; // the write itself reports the fault
+    }
+    if (readOnly) {
+      throw new Failure(
+          Exit.CANNOT_CREATE,
+          "cannot write to " + folder + ": it is mounted read-only",
+          "mount it writable, or choose another place");
+    }
+  }
+
+  private String name() {
+    try (AgentCalls agent = globals.agent()) {
+      ApiAnswer status = agent.call("status", Map.of());
+      AnswerPrinter.check(status);
+      return status.text("node") + (peer == null ? "" : "-for-" + peer) + SUFFIX;
+    }
+  }
+
+  /** Returns the entries that the peer has not confirmed. Requests them in pages. */
+  private SeqRanges unconfirmedBy(String node) {
+    List<SeqRanges> parts = new ArrayList<>();
+    try (AgentCalls agent = globals.agent()) {
+      long next = 0;
+      do {
+        ApiAnswer answer = agent.call("sync.lacking", Map.of("node", node, "after", next));
+        AnswerPrinter.check(answer);
+        parts.add(Ranges.ofDocument(answer.document().get("arrivals")));
+        next = ((Number) answer.document().get("next")).longValue();
+      } while (next > 0);
+    }
+    return Ranges.union(parts);
+  }
+}

@@ -1,0 +1,115 @@
+package io.echofield.swarmkit.tools.cli.link;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AccountFormatter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that manage the accounts of other tools on this node's broker. */
+public final class AccountCommands {
+  private AccountCommands() {}
+
+  @Command(
+      customSynopsis = "echofield broker account add NAME [--read FILTER...] [--write FILTER...]",
+      description = {
+        "Creates an account on this node's broker for another tool.",
+        "The command prints the password once. The account can read and write topics that match",
+        "its filters, and no others. Quote the filters: # begins a comment in a shell. The",
+        "swarm's own topics can be read, never written."
+      },
+      footer = {
+        "  echofield broker account add home --read 'swarm/#' --write 'homeassistant/#'",
+        "  echofield broker account add sensor --write 'sensors/temp'"
+      })
+  public static final class Add extends Subcommand {
+
+    @Parameters(
+        paramLabel = "NAME",
+        arity = "0..1",
+        description = "the tool's user name; must not be the name of a member")
+    private String name;
+
+    @Option(
+        names = "--read",
+        paramLabel = "FILTER",
+        arity = "1..*",
+        description = "topics that the tool may subscribe to")
+    private List<String> read = new ArrayList<>();
+
+    @Option(
+        names = "--write",
+        paramLabel = "FILTER",
+        arity = "1..*",
+        description = "topics that the tool may publish to")
+    private List<String> write = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      if (name == null) {
+        throw new Failure(
+            Exit.USAGE,
+            "the account has no name",
+            "put it first: echofield broker account add NAME --read FILTER --write FILTER");
+      } else if (read.isEmpty() && write.isEmpty()) {
+        throw new Failure(
+            Exit.USAGE,
+            "the account has no rights",
+            "add some: --read 'swarm/#' or --write 'sensors/temp'");
+      } else if (globals.isDryRun()) {
+        return DryRun.say(globals, "add the account " + name);
+      }
+      Map<String, Object> arguments = new LinkedHashMap<>();
+      arguments.put("name", name);
+      arguments.put("read", read);
+      arguments.put("write", write);
+      try (AgentCalls agent = globals.agent()) {
+        ApiAnswer answer = agent.call("broker.account.add", arguments);
+        AnswerFields broker =
+            answer.isError()
+                ? new AnswerFields(Map.of())
+                : new AnswerFields(agent.call("broker.certificate", Map.of()).document());
+        return print(answer, (doc, colours, now) -> AccountFormatter.added(doc, broker));
+      }
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield broker account list [-o json|jsonl]",
+      description = "Lists the accounts of other tools on this node's broker.",
+      footer = "  echofield broker account list")
+  public static final class Listing extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("broker.account.list")
+          .print("accounts", (doc, colours, now) -> AccountFormatter.list(doc, colours));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield broker account remove NAME [-o json]",
+      description = "Deletes an account and disconnects the tool that uses it.",
+      footer = "  echofield broker account remove home")
+  public static final class Remove extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "as broker account list shows it")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return request("broker.account.remove")
+          .with("name", name)
+          .intent("remove the account " + name)
+          .print((doc, colours, now) -> List.of("the account " + doc.text("name") + " is removed"));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.tools.cli.link;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.BrokerCheck;
+import io.echofield.swarmkit.tools.cli.ActiveSettings;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.swarm.JoinCommand;
+import io.echofield.swarmkit.tools.show.LinkFormatter;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = "echofield broker test HOST[:PORT] | ADDRESS | LINK [-o json]",
+    description = {
+      "Tests whether nodes can use an MQTT broker, and which features it has.",
+      "The running node connects, sends some messages to itself on the swarm's topics and",
+      "leaves nothing behind; without one, this command does it. ADDRESS has the form that",
+      "--link takes; LINK is a link of the configuration. Exit code: 0 if nodes can use the",
+      "broker, 1 if not, 69 if it refuses this client."
+    },
+    footer = {
+      "  echofield broker test 192.0.2.7",
+      "  echofield broker test 'mqtts://me@example.org?password_file=mqtt.pw'"
+    })
+public final class BrokerTestCommand extends Subcommand {
+  /** A test sends some messages one after the other, perhaps over a slow line. */
+  private static final int MILLIS_MAX = 60_000;
+
+  @Parameters(paramLabel = "BROKER", description = "a host, an address or a configured link")
+  private String broker;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return print(BrokerCheck.judged(test()), "findings", LinkFormatter::broker);
+  }
+
+  /** A running agent tests the broker itself: its network, proxy and rights may be others. */
+  private ApiAnswer test() throws InterruptedException {
+    Optional<RunningAgent> running = ActiveSettings.running(globals);
+    if (running.isPresent()) {
+      int millisMax = Math.max(globals.timeoutMillis(), MILLIS_MAX);
+      try (AgentCalls agent = AgentChoice.calls(running.get(), millisMax)) {
+        return ProgressDisplay.call(
+            globals,
+            agent,
+            "broker.test",
+            Map.of("broker", JoinCommand.withFilesHere(broker)),
+            "testing the broker");
+      }
+    }
+    try {
+      Settings settings = AgentChoice.chosen(globals).settings();
+      return new ApiAnswer(Exit.OK, BrokerCheck.run(broker, settings));
+    } catch (AgentException e) {
+      throw new Failure(e);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.tools.cli.status;
+
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.DurationArgument;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.HistoryFormatter;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = "echofield health history [READING] [--on NODE [--fetch]] [--since TIME]",
+    description = {
+      "Shows what was wrong with a machine and when, or one reading over time.",
+      "The node keeps every health check for about a day, summaries of 10 minutes for two",
+      "weeks, and hourly summaries for a year. Times are UTC. Other machines send their",
+      "summaries of 10 minutes, up to about 37 kB a day; never by radio."
+    },
+    footer = {
+      "  echofield health history                       what was wrong today",
+      "  echofield health history disk_pct --since 7d   how full the disk was",
+      "  echofield health history --on van-2            what happened to van-2"
+    })
+public final class HealthHistoryCommand extends Subcommand {
+  /** Fits a small terminal. */
+  private static final int TERMINAL_POINTS = 20;
+
+  /** Metered links may be slow. */
+  private static final Duration FETCH_WAIT = Duration.ofSeconds(35);
+
+  @Parameters(
+      paramLabel = "READING",
+      arity = "0..1",
+      description = "a reading that \"health show\" lists (default: periods with a problem)")
+  private String reading;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "start of the period: so long ago, such as 6h or 7d (default: 1d; with --on 14d)")
+  private Duration since;
+
+  @Option(
+      names = {"--on", "--node"},
+      paramLabel = "NODE",
+      description = "the history of this machine (default: this one)")
+  private String on;
+
+  @Option(names = "--fetch", description = "fetch it even over a metered link")
+  private boolean fetch;
+
+  @Override
+  public Integer call() {
+    Duration wait = on == null ? Duration.ZERO : FETCH_WAIT;
+    return request(fetch ? "health.fetch" : "health.history")
+        .with("node", on)
+        .withIf(fetch, "wait_s", FETCH_WAIT.toSeconds())
+        .with("reading", reading)
+        .with("since_s", since == null ? null : DurationArgument.seconds(since))
+        .withIf(reading != null && globals.format() == Format.TABLE, "points", TERMINAL_POINTS)
+        .effort(new AgentRequirement(wait.plus(AgentRequirement.USUAL.timeout()), false))
+        .intent(fetch && on != null ? "fetch the health history of " + on : "")
+        .print(reading == null ? "periods" : "points", (doc, colours, now) -> lines(doc, colours));
+  }
+
+  private List<String> lines(AnswerFields answer, Colours colours) {
+    if (since != null) {
+      HintPrinter.print(globals, List.of("The last " + DurationArgument.inSeconds(since) + ":"));
+    }
+    return HistoryFormatter.lines(answer, colours);
+  }
+}

@@ -1,0 +1,173 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.PointInTime;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.NoticeFormatter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that declare a machine away or its problem known, so that nobody is told. */
+public final class AbsenceCommands {
+  private static final Duration USUAL = Duration.ofDays(7);
+
+  /** Longer absences are probably a mistake in the year. */
+  private static final Duration LONGEST = Duration.ofDays(3_653);
+
+  private AbsenceCommands() {}
+
+  /** {@code text}: null for the usual time. {@code ending}: how to end it now. */
+  private static Instant time(String text, String node, String ending) {
+    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+    if (text == null) {
+      return now.plus(USUAL).toInstant();
+    }
+    Instant found =
+        PointInTime.parse(text, now)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        Exit.USAGE,
+                        "--until: \"" + text + "\" is not a time",
+                        PointInTime.advice(text)));
+    String exact = ReturnTimeFormat.exact(found, now.getZone());
+    if (!found.isAfter(now.toInstant())) {
+      throw new Failure(
+          Exit.USAGE, "--until: " + exact + " has passed", "give a later time; " + ending);
+    } else if (found.isAfter(now.toInstant().plus(LONGEST))) {
+      throw new Failure(
+          Exit.USAGE,
+          "--until: " + exact + " is more than 10 years away",
+          "if " + node + " is gone for good: echofield node forget " + node);
+    }
+    return found;
+  }
+
+  @Command(
+      customSynopsis = "echofield node away NODE [--until TIME] [-o json]",
+      description = {
+        "Declares a machine away, so that its silence is no alarm.",
+        "If it is not back at that time, people are told. In a closed swarm, only the machine",
+        "itself and operators can declare it away.",
+        "Times are those of this machine. A day without an hour ends at 23:59; \"monday\" is the",
+        "next Monday."
+      },
+      footer = {
+        "  echofield node away van-2                       for 7 days",
+        "  echofield node away van-2 --until monday",
+        "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
+        "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
+      })
+  public static final class Away extends Subcommand {
+    @Parameters(paramLabel = "NODE", description = "a name from node list")
+    private String node;
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "when it should be back (default: in 7 days)")
+    private String until;
+
+    @Override
+    public Integer call() {
+      Instant time = time(until, node, "if " + node + " is back: echofield node back " + node);
+      return request("node.away")
+          .with("node", node)
+          .with("until", time.toString())
+          .intent(
+              "declare "
+                  + node
+                  + " away until "
+                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault()))
+          .print(NoticeFormatter::away);
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield node back NODE [-o json]",
+      description = {
+        "Ends the absence of a machine: its silence is an alarm again.",
+        "Type it when a machine is back before the time that was given to \"node away\"."
+      },
+      footer = "  echofield node back van-2")
+  public static final class Back extends Subcommand {
+    @Parameters(paramLabel = "NODE", description = "a name from node list")
+    private String node;
+
+    @Override
+    public Integer call() {
+      return request("node.back")
+          .with("node", node)
+          .intent("end the absence of " + node)
+          .print((doc, colours, now) -> NoticeFormatter.back(doc));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield ack NODE [PROBLEM] [--until TIME] [--reason TEXT] [--undo]",
+      description = {
+        "Says that a problem is known, so that it needs nobody for a while.",
+        "On all machines it leaves the headline and causes no messages, until that time, until it",
+        "gets worse, or until it is over. A problem that several machines share is known for all of them. In a",
+        "closed swarm, only the machine itself and operators can say so."
+      },
+      footer = {
+        "  echofield ack van-2 --until friday        all that is wrong with van-2 now",
+        "  echofield ack van-2 battery_pct --reason \"new battery is ordered\"",
+        "  echofield ack van-2 --undo                it needs a person again"
+      })
+  public static final class Ack extends Subcommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "a name from node list")
+    private String node;
+
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "PROBLEM",
+        description = "a reading, or \"about\" or \"code\" in status -o json (default: all)")
+    private String about;
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "friday, 18:00, 3d or 2026-12-24 (default: in 7 days)")
+    private String until;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "a note for the others")
+    private String reason;
+
+    @Option(names = "--undo", description = "take it back")
+    private boolean undo;
+
+    @Override
+    public Integer call() {
+      if (undo && (until != null || reason != null)) {
+        throw new Failure(Exit.USAGE, "--undo takes no time and no reason", "leave them out");
+      }
+      Instant time = time(until, node, "to take it back: echofield ack " + node + " --undo");
+      String what = (about == null ? "the problems" : about) + " of " + node;
+      String intent =
+          undo
+              ? "let " + what + " need a person again"
+              : "declare "
+                  + what
+                  + " known until "
+                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
+      return request("ack")
+          .with("node", node)
+          .with("until", time.toString())
+          .with("undo", undo)
+          .with("about", about)
+          .with("reason", reason)
+          .intent(intent)
+          .print("problems", (doc, colours, now) -> NoticeFormatter.known(doc, colours));
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.NewFile;
+import io.echofield.swarmkit.tools.cli.SecretText;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that print the line with which a machine joins the swarm. */
+public final class InviteCommands {
+  private InviteCommands() {}
+
+  @Command(
+      customSynopsis = {
+        "echofield swarm invite [NODE] [--uses N] [--file FILE] [-o json]",
+        "echofield swarm invite NODE --file FILE --offline"
+      },
+      description = {
+        "Prints one line to paste on a machine that should join the swarm.",
+        "The line is valid for 24 hours and one machine. Keep it secret until then: anyone who",
+        "has it can join. The command prints the validity to standard error, so $$(...) gets the",
+        "line alone. With --offline, the file contains the membership itself, for a machine",
+        "without any link: whoever has the file can act as NODE."
+      },
+      footer = {
+        "  echofield swarm invite van-2              for the machine that shall be van-2",
+        "  echofield swarm invite --uses 10          for ten machines and their names",
+        "  ssh van-2 \"$$(echofield swarm invite van-2)\"",
+        "  echofield swarm invite van-2 --file stick/van-2.code",
+        "  echofield swarm invite van-2 --file stick/van-2.key --offline"
+      })
+  public static final class Invite extends Subcommand {
+
+    @Parameters(
+        paramLabel = "NODE",
+        arity = "0..1",
+        description = "the machine's new node name (default: the name it has)")
+    private String node;
+
+    @Option(
+        names = "--uses",
+        paramLabel = "N",
+        description = "how many machines may use the line, 1 to 100 (default: 1)")
+    private Integer uses;
+
+    @Option(
+        names = "--file",
+        paramLabel = "FILE",
+        description = "write the code to a new file that only its owner can read")
+    private Path file;
+
+    @Option(
+        names = "--offline",
+        description = "make NODE a member now, so that join FILE needs no network")
+    private boolean offline;
+
+    @Override
+    public Integer call() {
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "invite " + (node == null ? "a machine" : node));
+      }
+      if (offline) {
+        if (node == null || file == null || uses != null) {
+          throw new Failure(
+              Exit.USAGE,
+              "--offline makes a file for one named machine",
+              "echofield swarm invite van-2 --file van-2.key --offline");
+        }
+        return membership(globals, node, file);
+      }
+      return printed(globals, request("swarm.invite").with("node", node).with("uses", uses), file);
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm withdraw NODE|ID|CODE|--all [-o json]",
+      description = {
+        "Withdraws an invitation, so that no further machine can join with it.",
+        "Machines that have joined with it stay members. \"swarm members\" lists the open",
+        "invitations with their IDs."
+      },
+      footer = {"  echofield swarm withdraw van-2", "  echofield swarm withdraw --all"})
+  public static final class Withdraw extends Subcommand {
+    @Parameters(
+        paramLabel = "NODE|ID|CODE",
+        arity = "0..1",
+        description = "the invited node, or the invitation's ID or code")
+    private String which;
+
+    @Option(names = "--all", description = "withdraw all open invitations")
+    private boolean all;
+
+    @Override
+    public Integer call() {
+      if ((which == null) != all) {
+        throw new Failure(
+            Exit.USAGE,
+            "name one invitation, or all of them",
+            "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
+      } else if (globals.isDryRun()) {
+        return DryRun.say(
+            globals, all ? "withdraw all open invitations" : "withdraw the invitation " + which);
+      }
+      return request("swarm.withdraw")
+          .with("which", all ? null : SecretText.bare(which))
+          .effort(AgentRequirement.RESTART)
+          .print("invitations", (doc, colours, now) -> SwarmFormatter.withdrawn(doc));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm replace OLD NEW [--file FILE] [-o json]",
+      description = {
+        "Removes a machine and prints the line with which another one replaces it.",
+        "Open tasks for the old machine go to the new one. The line is valid once, within 24",
+        "hours; keep it secret until then."
+      },
+      footer = {
+        "  echofield swarm replace van-1 van-3",
+        "  echofield swarm replace van-1 van-1    the same name on a new disk"
+      })
+  public static final class Replace extends Subcommand {
+
+    @Parameters(
+        index = "0",
+        paramLabel = "OLD",
+        description = "the machine to remove, by its name or key")
+    private String old;
+
+    @Parameters(index = "1", paramLabel = "NEW", description = "the name of the new machine")
+    private String next;
+
+    @Option(
+        names = "--file",
+        paramLabel = "FILE",
+        description = "write the code to a new file that only its owner can read")
+    private Path file;
+
+    @Override
+    public Integer call() {
+      if (globals.isDryRun()) {
+        return DryRun.say(globals, "remove " + old + " and invite " + next);
+      }
+
+      return printed(globals, request("swarm.replace").with("old", old).with("new", next), file);
+    }
+  }
+
+  /** Writes a membership file, with which a machine joins without any connection. */
+  private static int membership(Globals globals, String node, Path file) {
+    try (AgentCalls agent = globals.agent(AgentRequirement.RESTART);
+        NewFile target = NewFile.at(file, SecretText.MEMBERSHIP_BYTES_MAX)) {
+      ApiAnswer answer = agent.call("swarm.invite", Map.of("node", node, "offline", true));
+      AnswerPrinter.check(answer);
+      try {
+        target.write(answer.text("membership"));
+      } catch (Failure e) {
+        String undo = "then undo it: echofield swarm remove " + node;
+        throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
+      }
+      ApiAnswer shown = written(answer, "membership", file);
+      return AnswerPrinter.print(
+          globals, shown, "", (doc, colours, now) -> SwarmFormatter.membershipWritten(doc));
+    }
+  }
+
+  /** Prints the invitation that the request makes. {@code file}: for its code, or null. */
+  private static int printed(Globals globals, AgentRequest request, Path file) {
+    try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
+      if (file == null) {
+        ApiAnswer answer = request.doing("inviting").send(agent);
+        int exit =
+            AnswerPrinter.print(
+                globals, answer, "", (doc, colours, now) -> List.of(doc.text("command")));
+        HintPrinter.print(
+            globals, SwarmFormatter.invited(new AnswerFields(answer.document()), Instant.now()));
+        return exit;
+      }
+      try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
+        ApiAnswer answer = request.doing("inviting").send(agent);
+        AnswerPrinter.check(answer);
+        target.write(answer.document().get("code") + "\n");
+        ApiAnswer shown = written(answer, "code", file);
+        return AnswerPrinter.print(
+            globals, shown, "", (doc, colours, now) -> SwarmFormatter.invitedByFile(doc, now));
+      }
+    }
+  }
+
+  /** Replaces a secret by the name of its file, so that it does not appear on a screen too. */
+  private static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.remove(secretField);
+    document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
+    document.put("file", file.toString());
+    return new ApiAnswer(answer.exit(), document);
+  }
+}

@@ -1,0 +1,181 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.membership.keys.MembershipText;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.PathArgument;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.SecretText;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import io.echofield.swarmkit.tools.show.Table;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = {"echofield join [CODE|FILE|-] [--link URI] [--sync-path DIR] [--leave]"},
+    description = {
+      "Makes this machine a member of a closed swarm, with an invitation.",
+      "Run \"swarm invite\" on a member to get the code. Without CODE, the command asks for it",
+      "or reads standard input. Keep the code secret until it is used. The node keeps its open",
+      "tasks, and remembers its link to the swarm. If the node is a member already, it only",
+      "gets another link. A file from \"swarm invite --offline\" needs no network; if the file",
+      "names another node than this one, add --yes."
+    },
+    footerHeading = "%nIt waits up to 30 s for a connection and 90 s for an answer.%n%nExamples%n",
+    footer = {
+      "  echofield join CODE",
+      "  echofield join /media/stick/van-2.code",
+      "  echofield join /media/stick/van-2.key                  without any network",
+      "  echofield join CODE --sync-path /srv/swarm_sync        over a shared folder",
+      "  echofield join CODE --link mqtts://broker.example.org  over your own broker"
+    })
+public final class JoinCommand extends Subcommand {
+  /** The agent gives up after 90 s and reports the reason. */
+  private static final AgentRequirement EFFORT =
+      new AgentRequirement(Duration.ofSeconds(100), true);
+
+  private static final String FOLDER = "file:";
+
+  /**
+   * Matches the relative path of a file in a link. Group 2 is present if it starts in the home
+   * folder.
+   */
+  private static final Pattern RELATIVE_FILE =
+      Pattern.compile("([?&](?:ca_file|password_file|client_cert|client_key)=)(?:(~/)|(?!/))");
+
+  @Parameters(
+      paramLabel = "CODE|FILE|-",
+      arity = "0..1",
+      description = "the code, a file that contains it, or - for standard input")
+  private String code;
+
+  @Option(
+      names = "--link",
+      paramLabel = "URI",
+      description = "another link to the swarm, as for agent run; may be repeated")
+  private List<String> links = new ArrayList<>();
+
+  @Option(
+      names = "--sync-path",
+      paramLabel = "DIR",
+      description = "a shared folder as the link to the swarm")
+  private Path folder;
+
+  @Option(names = "--leave", description = "leave the node's present closed swarm")
+  private boolean leave;
+
+  @Override
+  public Integer call() {
+    if (globals.isDryRun()) {
+      return DryRun.say(globals, "join the swarm of the invitation");
+    }
+    try (AgentCalls agent = globals.agent(EFFORT)) {
+      Map<String, Object> arguments = new LinkedHashMap<>();
+      String text = SecretText.code(globals, Optional.ofNullable(code));
+      arguments.put(MembershipText.isOne(text) ? "membership" : "code", text);
+      if (!links().isEmpty()) {
+        arguments.put("links", links());
+      }
+      if (leave) {
+        arguments.put("leave", true);
+      }
+      if (MembershipText.isOne(text) && globals.isYes()) {
+        arguments.put("rename", true);
+      }
+      ApiAnswer answer =
+          ProgressDisplay.call(globals, agent, "join", arguments, new Tried(agent)::text);
+      Optional<String> start = AgentChoice.startCommand(agent);
+      return print(answer, (doc, colours, now) -> SwarmFormatter.joined(doc, colours, start));
+    }
+  }
+
+  /**
+   * Returns the links with absolute paths, since the agent may run in another folder than this
+   * command.
+   */
+  private List<String> links() {
+    List<String> all = new ArrayList<>();
+    for (String link : links) {
+      String path = link.startsWith(FOLDER) ? link.substring(FOLDER.length()) : "";
+      all.add(
+          path.isEmpty() || path.startsWith("/")
+              ? withFilesHere(link)
+              : folder(PathArgument.parse(path)));
+    }
+    if (folder != null) {
+      all.add(folder(folder));
+    }
+    return all;
+  }
+
+  /** Makes the file names in a link's options absolute. */
+  public static String withFilesHere(String link) {
+    Surroundings user = Surroundings.ofThisProcess();
+    return RELATIVE_FILE
+        .matcher(link)
+        .replaceAll(
+            found -> {
+              Path base = found.group(2) == null ? user.workingFolder() : user.homeFolder();
+              String escaped = base.toString().replace("%", "%25").replace("&", "%26");
+              return Matcher.quoteReplacement(found.group(1) + escaped + "/");
+            });
+  }
+
+  private static String folder(Path path) {
+    return FOLDER + path.toAbsolutePath().normalize();
+  }
+
+  /** Says which links the machine tries while it waits, one after the other. */
+  private static final class Tried {
+    /** How long each link is shown. */
+    private static final long LINK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final AgentCalls agent;
+    private final long begin = System.nanoTime();
+    private long shown = -1;
+    private String text = "joining";
+
+    Tried(AgentCalls agent) {
+      this.agent = agent;
+    }
+
+    /** Returns the text for now. One thread. */
+    String text() {
+      long turn = (System.nanoTime() - begin) / LINK_NANOS;
+      if (turn != shown) {
+        shown = turn;
+        ApiAnswer answer = agent.call("join.progress", Map.of());
+        List<AnswerFields> links = new AnswerFields(answer.document()).docs("links");
+        text = links.isEmpty() ? "joining" : of(links.get((int) (turn % links.size())));
+      }
+      return text;
+    }
+
+    private static String of(AnswerFields link) {
+      String state =
+          switch (link.text("state")) {
+            case "up" -> "waiting for the inviting node at %s";
+            case "connecting" -> "trying %s";
+            default -> "no connection to %s yet";
+          };
+      return Table.printable(state.formatted(link.text("address")));
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.Prompt;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Closes a swarm, after showing which nodes that disconnects. */
+final class SwarmClosing {
+  /** The agent waits up to 30 s for its broker. */
+  static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
+
+  private static final String CALL = "swarm.create";
+  private static final String SCHEMA = "schema";
+
+  private final Globals globals;
+  private final AgentCalls agent;
+  private final String command;
+
+  /**
+   * @param command what the user typed, without global options
+   */
+  SwarmClosing(Globals globals, AgentCalls agent, String command) {
+    this.globals = globals;
+    this.agent = agent;
+    this.command = command;
+  }
+
+  /**
+   * Closes the swarm; with {@code --dry-run} only shows the consequences.
+   *
+   * @param schema of the answer
+   * @return the exit code
+   */
+  int make(Map<String, Object> arguments, String schema) {
+    Map<String, Object> dry = new LinkedHashMap<>(arguments);
+    dry.put("dry_run", true);
+    ApiAnswer plan = agent.call(CALL, dry);
+    List<AnswerFields> cutOff = AnswerPrinter.check(plan).docs("cut_off");
+    if (globals.isDryRun()) {
+      return AnswerPrinter.print(
+          globals, named(plan, schema), "", (doc, colours, now) -> SwarmFormatter.planned(doc));
+    }
+
+    if (!cutOff.isEmpty()) {
+      confirm(cutOff);
+    }
+    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, arguments, "closing the swarm");
+    Optional<String> start = AgentChoice.startCommand(agent);
+    return AnswerPrinter.print(
+        globals,
+        named(made, schema),
+        "",
+        (doc, colours, now) -> SwarmFormatter.created(doc, colours, start));
+  }
+
+  private static ApiAnswer named(ApiAnswer answer, String schema) {
+    if (answer.isError()) {
+      return answer;
+    }
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.put(SCHEMA, schema);
+    return new ApiAnswer(answer.exit(), document);
+  }
+
+  /** Asks before nodes are disconnected: the user may have meant to change only this machine. */
+  private void confirm(List<AnswerFields> cutOff) {
+    HintPrinter.print(globals, SwarmFormatter.cutOff(cutOff));
+    if (globals.isYes()) {
+      return;
+    }
+    if (Prompt.isPossible(globals)) {
+      if (Prompt.yes(globals, "Close the swarm?")) {
+        return;
+      }
+      throw new Failure(Exit.DENIED, "nothing was changed", "");
+    }
+    String names = cutOff.stream().map(node -> node.text("node")).collect(Collectors.joining(", "));
+    throw new Failure(
+        Exit.USAGE,
+        "this disconnects " + names + " until they join; nothing was changed",
+        "to continue, type: " + again() + " --yes");
+  }
+
+  private String again() {
+    String node = globals.nodeId().map(name -> " -n " + ShellWord.of(name)).orElse("");
+    String folder = globals.dataDir().map(dir -> " --data-dir " + ShellWord.of(dir)).orElse("");
+    return command + node + folder;
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Commands that manage the members of a closed swarm. */
+public final class SwarmCommands {
+  private SwarmCommands() {}
+
+  @Command(
+      customSynopsis = "echofield swarm members [-o json|jsonl]",
+      description = {
+        "Lists the members of this closed swarm.",
+        "Also shows open invitations and the number of removed machines."
+      },
+      footer = "  echofield swarm members")
+  public static final class Members extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("swarm.members").print("members", SwarmFormatter::members);
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm remove NODE [-o json]",
+      description = {
+        "Removes a machine from the swarm.",
+        "The swarm gets a new key, the machine's broker account is deleted, and members ignore",
+        "what it writes from now on. Each member applies this as soon as it reaches it over a",
+        "link."
+      },
+      footer = "  echofield swarm remove van-1")
+  public static final class Remove extends Subcommand {
+    @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
+    private String node;
+
+    @Override
+    public Integer call() {
+      return request("swarm.remove")
+          .with("node", node)
+          .effort(AgentRequirement.RESTART)
+          .doing("removing " + node)
+          .intent("remove " + node + " and change the swarm's key")
+          .print((doc, colours, now) -> SwarmFormatter.removed(doc));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield swarm rotate [-o json]",
+      description = {
+        "Gives the swarm a new key.",
+        "All members receive it automatically, also those that are away now. You need this only",
+        "if somebody may have read a member's disk: \"swarm remove\" changes the key too."
+      },
+      footer = "  echofield swarm rotate")
+  public static final class Rotate extends Subcommand {
+    @Override
+    public Integer call() {
+      String done = "the swarm has a new key; its members receive it automatically";
+      return request("swarm.rotate")
+          .effort(AgentRequirement.RESTART)
+          .intent("change the swarm's key")
+          .print((doc, colours, now) -> List.of(done));
+    }
+  }
+}

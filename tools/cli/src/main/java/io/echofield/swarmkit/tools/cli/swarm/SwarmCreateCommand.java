@@ -1,0 +1,61 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = "echofield swarm create TITLE [--port N] [--no-authority] [-o json]",
+    description = {
+      "Closes the swarm of this machine: from now on only invited machines take part.",
+      "This node becomes the first member and keeps its open tasks. Its broker accepts other",
+      "machines, encrypted. Nodes of the present open swarm lose the connection until they",
+      "join: the command lists them and asks first."
+    },
+    footer = {
+      "  echofield swarm create \"North Sea\"",
+      "  echofield swarm invite van-2           the line to paste on the next machine"
+    })
+public final class SwarmCreateCommand extends Subcommand {
+
+  @Parameters(
+      paramLabel = "TITLE",
+      description = "the swarm's name for people, up to 32 characters")
+  private String title;
+
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "port of this node's broker for other machines (default: 8883)")
+  private Integer port;
+
+  @Option(
+      names = "--no-authority",
+      description = "delete the authority's key: then nobody can ever join or leave")
+  private boolean noAuthority;
+
+  @Override
+  public Integer call() {
+    Map<String, Object> arguments = new LinkedHashMap<>();
+    arguments.put("title", title);
+    StringBuilder command =
+        new StringBuilder("echofield swarm create ").append(ShellWord.of(title));
+    if (port != null) {
+      arguments.put("port", port);
+      command.append(" --port ").append(port);
+    }
+    if (noAuthority) {
+      arguments.put("no_authority", true);
+      command.append(" --no-authority");
+    }
+    try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
+      return new SwarmClosing(globals, agent, command.toString())
+          .make(arguments, "echofield.swarm.create/1");
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.Prompt;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+@Command(
+    customSynopsis = "echofield swarm leave [--yes] [-o json]",
+    description = {
+      "Lets this machine leave its closed swarm.",
+      "It then belongs to no closed swarm, keeps its open tasks, and forgets its links to the",
+      "swarm. The last machine dissolves the swarm. To leave for another swarm, type \"join",
+      "--leave CODE\"."
+    },
+    footer = "  echofield swarm leave")
+public final class SwarmLeaveCommand extends Subcommand {
+  private static final String CALL = "swarm.leave";
+
+  @Override
+  public Integer call() {
+    try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
+      ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
+      if (plan.isError() || globals.isDryRun()) {
+        return print(plan, (doc, colours, now) -> SwarmFormatter.leaving(doc));
+      }
+      if (!globals.isYes()) {
+        confirm(new AnswerFields(plan.document()));
+      }
+      ApiAnswer answer = ProgressDisplay.call(globals, agent, CALL, Map.of(), "leaving the swarm");
+      return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc));
+    }
+  }
+
+  private void confirm(AnswerFields plan) {
+    List<String> lines = SwarmFormatter.leaving(plan);
+    if (!Prompt.isPossible(globals)) {
+      throw new Failure(
+          Exit.USAGE,
+          String.join(" ", lines) + " Nothing was changed",
+          "to continue, type: echofield swarm leave --yes");
+    }
+    HintPrinter.print(globals, lines);
+    if (!Prompt.yes(globals, "Leave the swarm?")) {
+      throw new Failure(Exit.DENIED, "nothing was changed", "");
+    }
+  }
+}

@@ -1,0 +1,274 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.PagedCommand;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.ActionFormatter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.TaskFormatter;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that list, explain and change tasks. */
+public final class TaskCommands {
+  private TaskCommands() {}
+
+  @Command(
+      customSynopsis = {
+        "echofield task list [--status STATUS] [--on NODE] [--action ACTION]",
+        "                         [--search WORDS] [--all]"
+      },
+      description = "Lists tasks and their states: open ones first, then the newest.",
+      footer = {
+        "  echofield task list --status open --on van-2",
+        "  echofield task list --search pump",
+        "  echofield task list -o jsonl > tasks.jsonl"
+      })
+  public static final class Listing extends PagedCommand {
+    @Option(
+        names = "--status",
+        paramLabel = "STATUS",
+        completionCandidates = Statuses.class,
+        description = "only open, claimed, running, failed, done or cancelled tasks")
+    private String status;
+
+    @Option(
+        names = {"--on", "--node"},
+        paramLabel = "NODE",
+        description = "only tasks for this node, or started by it")
+    private String node;
+
+    @Option(names = "--action", paramLabel = "ACTION", description = "only tasks with this action")
+    private String action;
+
+    @Option(
+        names = "--search",
+        paramLabel = "WORDS",
+        description = "only tasks with these words in action, node, parameters or ID")
+    private String search;
+
+    @Option(
+        names = "--all",
+        description = "also internal tasks: alerts, absences and shared settings")
+    private boolean all;
+
+    /**
+     * IDs of listed tasks that were not finished. Such a task may change and appear on a later page
+     * again.
+     */
+    private final Set<String> unsettled = new HashSet<>();
+
+    /** Values that a shell completes for {@code --status}. */
+    static final class Statuses implements Iterable<String> {
+      @Override
+      public Iterator<String> iterator() {
+        return Stream.of(TaskStatus.values()).map(TaskStatus::word).iterator();
+      }
+    }
+
+    @Override
+    public Integer call() {
+      AgentRequest request =
+          request("task.list")
+              .with("status", status)
+              .with("node", node)
+              .with("action", action)
+              .with("search", search)
+              .withIf(hidesInternal(), "hide_internal", true);
+      return printPages(request.judgedBy(this::judge), "tasks", this::lines);
+    }
+
+    /** JSON has all tasks. To name an action is to ask for its tasks. */
+    private boolean hidesInternal() {
+      return globals.format() == Format.TABLE && !all && action == null;
+    }
+
+    /**
+     * Refuses a list that was not filtered: an agent of the first release ignores these options.
+     */
+    private ApiAnswer judge(ApiAnswer answer) {
+      boolean filtered = node != null || action != null || search != null;
+      return filtered && !answer.isError() && !answer.document().containsKey("counts")
+          ? ApiAnswer.error(
+              Exit.USAGE,
+              "this agent does not know --on, --action and --search",
+              "update the agent")
+          : answer;
+    }
+
+    @Override
+    protected List<?> newRows(List<?> rows) {
+      return rows.stream()
+          .filter(row -> row instanceof Map<?, ?> task && isNew(task) && !isHidden(task))
+          .toList();
+    }
+
+    /** Agents of earlier versions hide nothing. */
+    private boolean isHidden(Map<?, ?> task) {
+      return hidesInternal() && TaskFormatter.isInternal(task);
+    }
+
+    private boolean isNew(Map<?, ?> task) {
+      String id = String.valueOf(task.get("id"));
+      String state = String.valueOf(task.get("status"));
+      boolean over =
+          state.equals(TaskStatus.DONE.word()) || state.equals(TaskStatus.CANCELLED.word());
+      return over ? !unsettled.contains(id) : unsettled.add(id);
+    }
+
+    private List<String> lines(AnswerFields answer, Colours colours, Instant now) {
+      boolean filtered = status != null || node != null || action != null || search != null;
+      return answer.docs("tasks").isEmpty() && filtered
+          ? List.of("no such tasks; all: echofield task list --all")
+          : TaskFormatter.list(answer, colours, now);
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task actions [NODE] [-o json]",
+      description = {
+        "Lists the actions that a node can run, each with an example to copy.",
+        "Without NODE: this node's. Other nodes report theirs in a closed swarm."
+      },
+      footer = {"  echofield task actions", "  echofield task actions van-2"})
+  public static final class Actions extends Subcommand {
+    @Parameters(paramLabel = "NODE", arity = "0..1", description = "a node's name")
+    private String node;
+
+    @Override
+    public Integer call() {
+      return request("task.actions")
+          .with("node", node)
+          .print("actions", (doc, colours, now) -> ActionFormatter.lines(doc, colours));
+    }
+  }
+
+  /** A command about one task. */
+  private abstract static class OneTask extends Subcommand {
+    @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
+    private String id;
+
+    final AgentRequest ofTask(String call) {
+      return request(call).with("id", id);
+    }
+
+    /**
+     * Changes the task.
+     *
+     * @param deed word for {@code --dry-run}: {@code cancel}
+     * @param done text for the result, which precedes the ID
+     */
+    final int change(AgentRequest request, String deed, String done) {
+      return request
+          .intent(deed + " task " + id)
+          .print((doc, colours, now) -> TaskFormatter.changed(done, doc, id));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task show ID [-o json]",
+      description = "Shows everything about one task.",
+      footer = "  echofield task show 3f2a")
+  public static final class Show extends OneTask {
+    @Override
+    public Integer call() {
+      return ofTask("task.show").print(TaskFormatter::show);
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task history ID [--limit N] [-o json|jsonl]",
+      description = "Lists every entry of one task: author, time and change.",
+      footer = "  echofield task history 3f2a")
+  public static final class History extends PagedCommand {
+    @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
+    private String id;
+
+    @Override
+    public Integer call() {
+      return printPages(
+          request("task.history").with("id", id),
+          "entries",
+          (doc, colours, now) -> TaskFormatter.history(doc, colours));
+    }
+
+    @Override
+    protected Object place(String typed) {
+      try {
+        return Long.valueOf(typed);
+      } catch (NumberFormatException e) {
+        throw new Failure(
+            Exit.USAGE, "--after is the number that an earlier list ended with", "", e);
+      }
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task cancel ID [--reason TEXT]",
+      description = "Cancels a task. What has been done stays done.",
+      footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
+  public static final class Cancel extends OneTask {
+    @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
+    private String reason;
+
+    @Override
+    public Integer call() {
+      return change(ofTask("task.cancel").with("reason", reason), "cancel", "cancelled");
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task approve ID",
+      description = {
+        "Lets a task run on a node that asks first.",
+        "Such a node has \"remediation: {mode: approve}\" in its configuration. The task's creator and",
+        "every operator may approve. \"task list --status open\" lists tasks that wait for approval. A",
+        "reopened task needs approval again."
+      },
+      footer = "  echofield task approve 3f2a")
+  public static final class Approve extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.approve"), "approve", "approved");
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task retry ID",
+      description = "Gives a failed task one more attempt.",
+      footer = "  echofield task retry 3f2a")
+  public static final class Retry extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.retry"), "retry", "one more attempt for");
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield task reopen ID",
+      description = {
+        "Reopens a task that is done, cancelled or finally failed.",
+        "Its history stays."
+      },
+      footer = "  echofield task reopen 3f2a")
+  public static final class Reopen extends OneTask {
+    @Override
+    public Integer call() {
+      return change(ofTask("task.reopen"), "reopen", "reopened");
+    }
+  }
+}

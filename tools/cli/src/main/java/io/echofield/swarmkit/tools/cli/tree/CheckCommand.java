@@ -1,0 +1,270 @@
+package io.echofield.swarmkit.tools.cli.tree;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.doctor.AlertRange;
+import io.echofield.swarmkit.tools.doctor.PluginResult;
+import io.echofield.swarmkit.tools.doctor.PluginResult.State;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.HealthFormatter;
+import io.echofield.swarmkit.tools.show.Table;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    customSynopsis = "echofield check health|swarm|ledger|outbox|tasks [-w RANGE] [-c RANGE]",
+    description = {
+      "A plugin for Nagios, Icinga and others: one line, and an exit code.",
+      "  health   the score of this node, 0 to 100",
+      "  swarm    problems that need a person; with -v a line for each",
+      "  ledger   reachable nodes with other tasks",
+      "  outbox   pending entries",
+      "  tasks    those that failed",
+      "  RANGE    where the value is good: 10, 10:, ~:10 or 10:20; @ means the opposite"
+    },
+    footerHeading =
+        "%nExit code 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. Here -c means --critical, and%n"
+            + "-t the seconds of --timeout; the configuration file is --config.%n%nExamples%n",
+    footer = {
+      "  echofield check health",
+      "  echofield check health -w 80: -c 50:      alert if the score is below",
+      "  echofield check outbox -w 100 -c 1000     alert if more are pending"
+    })
+final class CheckCommand extends Subcommand {
+  static final String NAME = "check";
+
+  /** Things to check. */
+  enum What {
+    HEALTH,
+    SWARM,
+    LEDGER,
+    OUTBOX,
+    TASKS
+  }
+
+  /** Nagios reads 8 kB of a plugin's output. */
+  private static final int DETAILS_MAX = 50;
+
+  private static final long LATELY_SECONDS = 20;
+  private static final List<String> REACHABLE = List.of("ok", "degraded", "critical");
+  private static final String TIMEOUT = "--timeout";
+  private static final Map<String, String> OF_PLUGINS = Map.of("-c", "--critical", "-t", TIMEOUT);
+  private static final Optional<AlertRange> NONE = Optional.empty();
+
+  private final PluginResult result = new PluginResult();
+
+  @Parameters(paramLabel = "WHAT", description = "what to check")
+  private What what;
+
+  @Option(
+      names = {"-w", "--warning"},
+      paramLabel = "RANGE",
+      description = "range outside which the result is WARNING")
+  private String warningText;
+
+  @Option(
+      names = "--critical",
+      paramLabel = "RANGE",
+      description = "range outside which the result is CRITICAL")
+  private String criticalText;
+
+  private Optional<AlertRange> warning = NONE;
+  private Optional<AlertRange> critical = NONE;
+
+  /**
+   * Replaces the short options that monitoring plugins share by ours: other commands use these
+   * letters for something else.
+   */
+  static List<String> replaceShortOptions(List<String> words) {
+    if (CommandTree.words(words).stream().findFirst().filter(NAME::equals).isEmpty()) {
+      return words;
+    }
+    int command = words.indexOf(NAME);
+    List<String> replaced = new ArrayList<>(words.subList(0, command));
+    for (String word : words.subList(command, words.size())) {
+      String option = OF_PLUGINS.get(word.substring(0, Math.min(2, word.length())));
+      if (option == null) {
+        boolean seconds =
+            !replaced.isEmpty()
+                && replaced.get(replaced.size() - 1).equals(TIMEOUT)
+                && word.matches("[0-9]+");
+        replaced.add(seconds ? word + "s" : word);
+      } else {
+        replaced.add(option);
+        if (word.length() > 2) {
+          replaced.add(word.substring(2));
+        }
+      }
+    }
+    return replaced;
+  }
+
+  @Override
+  public Integer call() {
+    try {
+      warning = Optional.ofNullable(warningText).map(AlertRange::parse);
+      critical = Optional.ofNullable(criticalText).map(AlertRange::parse);
+    } catch (IllegalArgumentException e) {
+      return unknown(globals, e.getMessage());
+    }
+    try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
+      AnswerFields overview = AnswerPrinter.check(agent.call("overview", Map.of()));
+      return switch (what) {
+        case HEALTH -> health(overview, agent);
+        case SWARM -> swarm(overview);
+        case LEDGER -> ledger(overview);
+        case OUTBOX -> outbox(overview, agent);
+        case TASKS -> tasks(overview, agent);
+      };
+    } catch (Failure e) {
+      if (e.exit() == Exit.USAGE || e.exit() == Exit.CONFIG) {
+        return unknown(globals, e.what());
+      }
+      // Not UNKNOWN: a monitor must raise an alarm when the node does not answer.
+      return say(State.CRITICAL, e.what());
+    }
+  }
+
+  private int health(AnswerFields overview, AgentCalls agent) {
+    AnswerFields self =
+        overview.docs("nodes").stream()
+            .filter(node -> node.flag("self"))
+            .findFirst()
+            .orElse(new AnswerFields(Map.of()));
+    AnswerFields health = new AnswerFields(agent.call("health.show", Map.of()).document());
+    long score = self.has("score") ? self.number("score") : 100;
+    result.data("score", "" + score, "", warning, critical, "0", "100");
+    List<String> bad = new ArrayList<>();
+    for (AnswerFields reading : health.docs("readings")) {
+      String name = reading.text("name");
+      String value = reading.text("value");
+      result.data(name, value, name.endsWith("_pct") ? "%" : "", NONE, NONE, "", "");
+      if (!reading.text("state").equals("ok")) {
+        bad.add(HealthFormatter.clause(reading));
+      }
+    }
+    String state = self.text("state");
+    State usual =
+        switch (state) {
+          case "critical" -> State.CRITICAL;
+          case "degraded" -> State.WARNING;
+          default -> State.OK;
+        };
+    String text = self.text("node") + " is " + state + (bad.isEmpty() ? "" : ": ");
+    return say(judge(score, usual), text + String.join(", ", bad));
+  }
+
+  private int swarm(AnswerFields overview) {
+    long needs = overview.number("needs");
+    result.data("needs", "" + needs, "", warning, critical, "0", "");
+    overview
+        .doc("counts")
+        .fields()
+        .forEach((state, count) -> result.data(state, ((Number) count).longValue()));
+    boolean worst =
+        overview.docs("problems").stream()
+            .filter(problem -> !problem.flag("by_itself"))
+            .anyMatch(problem -> problem.text("state").equals("critical"));
+    State usual = needs == 0 ? State.OK : worst ? State.CRITICAL : State.WARNING;
+    AnswerFields headline = overview.doc("headline");
+    int exit = say(judge(needs, usual), headline.text("needs") + " " + headline.text("text"));
+    // Monitors show further lines as details; a bar in them would start performance data.
+    for (AnswerFields problem :
+        overview.docs("problems").stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
+      String line =
+          "[%s, %s] %s".formatted(problem.text("code"), problem.text("who"), problem.text("what"));
+      globals.terminal().out().println(Table.printable(line.replace('|', '/')));
+    }
+    return exit;
+  }
+
+  private int ledger(AnswerFields overview) {
+    List<AnswerFields> nodes = overview.docs("nodes");
+    String own =
+        nodes.stream()
+            .filter(node -> node.flag("self"))
+            .map(node -> node.text("ledger"))
+            .findFirst()
+            .orElse("");
+    // Skip nodes that only other nodes report on, and those that sent nothing lately: such reports
+    // may be older than the newest task. A node that lacks tasks sends something every few seconds.
+    List<String> others =
+        nodes.stream()
+            .filter(node -> REACHABLE.contains(node.text("state")) && !node.has("via"))
+            .filter(node -> node.number("age_s") <= LATELY_SECONDS)
+            .filter(node -> node.has("ledger") && !node.text("ledger").equals(own))
+            .map(node -> node.text("node"))
+            .toList();
+    result.data("differing", "" + others.size(), "", warning, critical, "0", "");
+    return say(
+        judge(others.size(), others.isEmpty() ? State.OK : State.WARNING),
+        others.isEmpty()
+            ? "all reachable nodes have the ledger " + own
+            : "other tasks on " + String.join(", ", others));
+  }
+
+  private int outbox(AnswerFields overview, AgentCalls agent) {
+    long owed = overview.number("owed");
+    long oldest =
+        new AnswerFields(agent.call("outbox.list", Map.of()).document())
+            .docs("links").stream().mapToLong(link -> link.number("oldest_s")).max().orElse(0);
+    result.data("owed", "" + owed, "", warning, critical, "0", "");
+    result.data("oldest", "" + oldest, "s", NONE, NONE, "0", "");
+    return say(
+        judge(owed, State.OK),
+        owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
+  }
+
+  private int tasks(AnswerFields overview, AgentCalls agent) {
+    AnswerFields list =
+        new AnswerFields(
+            agent.call("task.list", Map.of("limit", 1L, "hide_internal", true)).document());
+    AnswerFields tasks = list.has("counts") ? list.doc("counts") : overview.doc("tasks");
+    long failed = tasks.number("failed");
+    result.data("failed", "" + failed, "", warning, critical, "0", "");
+    for (String status : List.of("open", "claimed", "running", "done", "cancelled")) {
+      result.data(status, tasks.number(status));
+    }
+    return say(
+        judge(failed, failed == 0 ? State.OK : State.WARNING),
+        tasks.has("under_way")
+            ? Texts.format("%d failed, %d under way", failed, tasks.number("under_way"))
+            : Texts.format("%d failed, %d open", failed, tasks.number("open")));
+  }
+
+  /** Returns the state by the user's thresholds, or {@code usual} if there are none. */
+  private State judge(long value, State usual) {
+    return warning.isEmpty() && critical.isEmpty()
+        ? usual
+        : PluginResult.judge(BigDecimal.valueOf(value), warning, critical);
+  }
+
+  private int say(State state, String text) {
+    String service = "ECHOFIELD " + what.name().toUpperCase(Locale.ROOT);
+    globals.terminal().out().println(Table.printable(result.line(service, state, text)));
+    return state.exit();
+  }
+
+  /**
+   * Reports wrong usage as monitors expect it: a line on standard output, and the exit code of
+   * UNKNOWN.
+   */
+  static int unknown(Globals globals, String text) {
+    String line = new PluginResult().line("ECHOFIELD", State.UNKNOWN, text);
+    globals.terminal().out().println(Table.printable(line));
+    return State.UNKNOWN.exit();
+  }
+}

@@ -1,0 +1,210 @@
+package io.echofield.swarmkit.tools.demo;
+
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A network cable on loopback that tests and demos can cut. It listens on its own port and forwards
+ * every connection to the target.
+ *
+ * <p>{@link #cut} closes the listener and all connections, so both ends notice at once, as with an
+ * unplugged cable. {@link #heal} listens on the same port again. {@link #swallow} simulates a
+ * silent failure: no data arrives, and neither end gets an error. Any thread. Uses two threads per
+ * connection.
+ */
+public final class TcpProxy implements AutoCloseable {
+  private static final int BUFFER_BYTES = 16_384;
+  private static final int CONNECT_MILLIS_MAX = 2_000;
+  private static final int ACCEPT_ENDS_MILLIS_MAX = CONNECT_MILLIS_MAX + 1_000;
+
+  // fixed
+  private final InetSocketAddress target;
+  private final int port;
+
+  // totals over all connections
+  private final AtomicLong bytesThere = new AtomicLong();
+  private final AtomicLong bytesBack = new AtomicLong();
+
+  // while connected; guarded by this object's monitor
+  private ServerSocket listener;
+  private Thread acceptor;
+  private final List<Socket> connections = new ArrayList<>();
+
+  private volatile boolean swallowing;
+
+  private TcpProxy(InetSocketAddress target, ServerSocket listener) {
+    this.target = target;
+    this.listener = listener;
+    this.port = listener.getLocalPort();
+  }
+
+  /** Returns a connected cable to a port of this machine. */
+  public static TcpProxy to(int targetPort) throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    TcpProxy cable = new TcpProxy(new InetSocketAddress(loopback, targetPort), listen(0));
+    cable.acceptor = cable.acceptAll(cable.listener);
+    return cable;
+  }
+
+  /** Returns the port on which the cable listens. */
+  public int port() {
+    return port;
+  }
+
+  /** Returns the number of TCP payload bytes forwarded to the target so far. */
+  public long bytesThere() {
+    return bytesThere.get();
+  }
+
+  /** Returns the number of TCP payload bytes forwarded from the target so far. */
+  public long bytesBack() {
+    return bytesBack.get();
+  }
+
+  /** Returns after the listener and both ends of all connections are closed. */
+  public void cut() {
+    Thread ending;
+    synchronized (this) {
+      closeQuietly(listener);
+      listener = null;
+      endConnections();
+      ending = acceptor;
+    }
+    try {
+      // The kernel frees the port only after the accepting thread has left accept().
+      ending.join(ACCEPT_ENDS_MILLIS_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Drops all data from now on but closes nothing, like a router without power. New connections
+   * succeed but never get an answer.
+   */
+  public synchronized void swallow() {
+    swallowing = true;
+  }
+
+  /**
+   * Reconnects the cable. Closes connections that lost data to {@link #swallow}.
+   *
+   * @throws IOException if another program has taken the port
+   */
+  public synchronized void heal() throws IOException {
+    if (swallowing) {
+      endConnections();
+    }
+    if (listener == null) {
+      listener = listen(port);
+      acceptor = acceptAll(listener);
+    }
+  }
+
+  private synchronized void endConnections() {
+    connections.forEach(TcpProxy::closeQuietly);
+    connections.clear();
+    swallowing = false;
+  }
+
+  @Override
+  public void close() {
+    cut();
+  }
+
+  private static ServerSocket listen(int port) throws IOException {
+    ServerSocket socket = new ServerSocket();
+    socket.setReuseAddress(true);
+    socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    return socket;
+  }
+
+  private Thread acceptAll(ServerSocket accepting) {
+    return Daemons.start("cable-accept", () -> acceptUntilClosed(accepting));
+  }
+
+  private void acceptUntilClosed(ServerSocket accepting) {
+    while (!accepting.isClosed()) {
+      try {
+        connect(accepting, accepting.accept());
+      } catch (IOException e) {
+        // After a cut, the loop's condition ends it. Any other error concerns one caller only.
+        Thread.onSpinWait();
+      }
+    }
+  }
+
+  private void connect(ServerSocket accepting, Socket near) throws IOException {
+    Socket far = new Socket();
+    try {
+      far.connect(target, CONNECT_MILLIS_MAX);
+      near.setTcpNoDelay(true);
+      far.setTcpNoDelay(true);
+    } catch (IOException e) {
+      closeQuietly(near);
+      closeQuietly(far);
+      throw e;
+    }
+    if (keep(accepting, near, far)) {
+      Daemons.start("cable-there", () -> pump(near, far, bytesThere));
+      Daemons.start("cable-back", () -> pump(far, near, bytesBack));
+    }
+  }
+
+  /** Registers a connection. Closes it and returns false if the cable was cut meanwhile. */
+  private synchronized boolean keep(ServerSocket accepting, Socket near, Socket far) {
+    if (listener != accepting) {
+      closeQuietly(near);
+      closeQuietly(far);
+      return false;
+    }
+    connections.removeIf(Socket::isClosed);
+    connections.add(near);
+    connections.add(far);
+    return true;
+  }
+
+  private void pump(Socket from, Socket to, AtomicLong bytes) {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try {
+      InputStream in = from.getInputStream();
+      OutputStream out = to.getOutputStream();
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        if (!swallowing) {
+          // Count first, so that a receiver of the bytes always finds them counted.
+          bytes.addAndGet(count);
+          out.write(buffer, 0, count);
+        }
+      }
+    } catch (IOException e) {
+      // One end is gone or the cable was cut; the code below closes the other end.
+      closeQuietly(from);
+    } finally {
+      closeQuietly(from);
+      if (!swallowing) {
+        closeQuietly(to);
+      }
+    }
+  }
+
+  private static void closeQuietly(Closeable closeable) {
+    try {
+      if (closeable != null) {
+        closeable.close();
+      }
+    } catch (IOException e) {
+      // A socket that fails to close is closed.
+      Thread.onSpinWait();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.core.text.ShellWord;
+import java.util.List;
+
+/** Formats answers about the accounts of other tools, and how these tools reach the broker. */
+public final class AccountFormatter {
+  private static final String EXPORTED = "broker.pem";
+
+  private AccountFormatter() {}
+
+  /**
+   * Shows a new account and a command that tests it.
+   *
+   * @param broker the answer of {@code broker.certificate}; empty if unknown
+   */
+  public static List<String> added(AnswerFields answer, AnswerFields broker) {
+    String name = answer.text("name");
+    List<String> read = answer.texts("read");
+    Lines lines =
+        new Lines()
+            .add("user      " + name, "password  " + answer.text("password"))
+            .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
+            .add("", "The password is shown only now.");
+    if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
+      return lines.list();
+    }
+    String tool = read.isEmpty() ? "mosquitto_pub" : "mosquitto_sub";
+    String topic = read.isEmpty() ? topic(answer.texts("write").get(0)) : read.get(0);
+    String place = " -h " + host(broker.texts("addresses")) + " -p " + broker.number("port");
+    return lines
+        .add("Try it:", "", "echofield broker certificate " + EXPORTED)
+        .add(tool + place + " --cafile " + EXPORTED + " \\")
+        .add("  -u " + ShellWord.of(name) + " -P " + answer.text("password") + " \\")
+        .add("  -t " + ShellWord.of(topic) + (read.isEmpty() ? " -m hello" : " -v"))
+        .list();
+  }
+
+  /** Lists the accounts without their passwords. */
+  public static List<String> list(AnswerFields answer, Colours colours) {
+    if (answer.docs("accounts").isEmpty()) {
+      return List.of("no accounts; create one: echofield broker account add NAME --read 'swarm/#'");
+    }
+    Table table = new Table(colours, "NAME", "READS", "WRITES");
+    for (AnswerFields one : answer.docs("accounts")) {
+      table.row(one.text("name"), filters(one.texts("read")), filters(one.texts("write")));
+    }
+    return table.lines();
+  }
+
+  /** Reports that the certificate was written to a file. */
+  public static List<String> certificate(AnswerFields answer) {
+    Lines lines = new Lines().add(answer.fill("{file} is the certificate of this node's broker."));
+    String reach = answer.fill("Tools can reach the broker, port {port}, under these names only:");
+    // An older agent sends only the addresses for other machines.
+    List<String> names = answer.texts(answer.has("names") ? "names" : "addresses");
+    lines.addIf(!names.isEmpty(), reach);
+    names.forEach(name -> lines.add("  " + name));
+    return lines.list();
+  }
+
+  private static String filters(List<String> filters) {
+    return filters.isEmpty() ? "nothing" : Table.printable(String.join(" ", filters));
+  }
+
+  /** Returns a topic that matches the filter. */
+  private static String topic(String filter) {
+    return filter.replace("+", "test").replace("#", "test");
+  }
+
+  /**
+   * Returns the address that other machines can most likely reach. Prefers numbers, because names
+   * need a name server. Skips IPv6, which mosquitto's clients cannot use.
+   */
+  static String host(List<String> addresses) {
+    List<String> usable = addresses.stream().filter(one -> !one.contains(":")).toList();
+    return usable.stream()
+        .filter(one -> one.matches("[0-9.]+") && !one.startsWith("127."))
+        .findFirst()
+        .or(() -> usable.stream().filter(one -> !one.matches("localhost|127\\..*")).findFirst())
+        .or(() -> usable.stream().findFirst())
+        .orElse("localhost");
+  }
+}

@@ -1,0 +1,91 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the fields of an agent's answer.
+ *
+ * <p>A missing field, or one of another type, reads as empty, zero or false: the agent may be an
+ * older version.
+ */
+public record AnswerFields(Map<String, Object> fields) {
+  private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
+
+  public String text(String name) {
+    Object value = fields.get(name);
+    return value == null ? "" : value.toString();
+  }
+
+  /** Returns a field as printable text, or {@code otherwise} if it is missing or empty. */
+  String shown(String name, String otherwise) {
+    return Table.printable(text(name).isEmpty() ? otherwise : text(name));
+  }
+
+  /** Replaces each <code>{name}</code> in a constant text by that field, made printable. */
+  String fill(String form) {
+    return FIELD
+        .matcher(form)
+        .replaceAll(name -> Matcher.quoteReplacement(shown(name.group(1), "")));
+  }
+
+  /** As {@link #fill}, for several lines. */
+  List<String> lines(String... forms) {
+    return Stream.of(forms).map(this::fill).toList();
+  }
+
+  /** Returns a number with its noun. */
+  String counted(String name, String noun) {
+    return Plural.of(number(name), noun);
+  }
+
+  /** Returns those of the fields that are not empty, joined. */
+  String joined(String between, String... names) {
+    return Stream.of(names)
+        .map(this::text)
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(between));
+  }
+
+  public boolean has(String name) {
+    return fields.get(name) != null;
+  }
+
+  public long number(String name) {
+    return fields.get(name) instanceof Number number ? number.longValue() : 0;
+  }
+
+  /** Returns a number with its fraction. */
+  public double real(String name) {
+    return fields.get(name) instanceof Number number ? number.doubleValue() : 0;
+  }
+
+  public boolean flag(String name) {
+    return Boolean.TRUE.equals(fields.get(name));
+  }
+
+  public AnswerFields doc(String name) {
+    return new AnswerFields(asMap(fields.get(name)));
+  }
+
+  public List<AnswerFields> docs(String name) {
+    return elements(name).stream().map(element -> new AnswerFields(asMap(element))).toList();
+  }
+
+  public List<String> texts(String name) {
+    return elements(name).stream().map(String::valueOf).toList();
+  }
+
+  private List<?> elements(String name) {
+    return fields.get(name) instanceof List<?> list ? list : List.of();
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Map<String, Object> asMap(Object value) {
+    return value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
+  }
+}

@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.tools.show;
+
+/**
+ * Colours text for its destination.
+ *
+ * @param on whether to use colours. They only repeat what the words say.
+ * @param columns maximum width of a line
+ */
+public record Colours(boolean on, int columns) {
+  private static final String RESET = "\u001b[0m";
+
+  /** Colours without a limit on width. */
+  public Colours(boolean on) {
+    this(on, Integer.MAX_VALUE);
+  }
+
+  /** Returns the width of a text without its colour codes. */
+  static int width(String painted) {
+    return Columns.of(painted.replaceAll("\u001b\\[[0-9]*m", ""));
+  }
+
+  public String state(String word) {
+    return switch (word) {
+      case "ok", "up", "done" -> green(word);
+      case "degraded", "suspect", "silent", "connecting", "running", "claimed", "note" ->
+          yellow(word);
+      case "critical", "offline", "down", "failed", "fix" -> red(word);
+      default -> word;
+    };
+  }
+
+  String green(String text) {
+    return painted("\u001b[32m", text);
+  }
+
+  String yellow(String text) {
+    return painted("\u001b[33m", text);
+  }
+
+  public String red(String text) {
+    return painted("\u001b[31m", text);
+  }
+
+  public String bold(String text) {
+    return painted("\u001b[1m", text);
+  }
+
+  private String painted(String start, String text) {
+    return on && !text.isEmpty() ? start + text + RESET : text;
+  }
+}

@@ -1,0 +1,128 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Formats the history of a node's health. */
+public final class HistoryFormatter {
+  private static final int BAR = 14;
+
+  private HistoryFormatter() {}
+
+  public static List<String> lines(AnswerFields answer, Colours colours) {
+    List<String> lines =
+        new ArrayList<>(answer.has("reading") ? points(answer, colours) : periods(answer, colours));
+    lines.addAll(missing(answer));
+    return lines;
+  }
+
+  /** Lists the times of which another node's history is unknown, each reason once. */
+  private static List<String> missing(AnswerFields answer) {
+    List<String> lines = new ArrayList<>();
+    List<AnswerFields> missing = answer.docs("missing");
+    for (int i = 0; i < missing.size(); i++) {
+      AnswerFields row = missing.get(i);
+      if (i == 0 || !missing.get(i - 1).text("code").equals(row.text("code"))) {
+        lines.add("");
+      }
+      lines.add(
+          "Missing: %s to %s (%s)"
+              .formatted(
+                  time(row, "from"), time(row, "to"), TimeText.seconds(row.number("seconds"))));
+      if (i + 1 == missing.size() || !missing.get(i + 1).text("code").equals(row.text("code"))) {
+        for (String sentence : row.text("why").split("(?<=\\.) ", -1)) {
+          lines.add("  " + Table.printable(sentence));
+        }
+        if (row.has("command")) {
+          lines.add("    " + Table.printable(row.text("command")));
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> periods(AnswerFields answer, Colours colours) {
+    String span = TimeText.seconds(answer.number("since_s"));
+    List<AnswerFields> periods = new ArrayList<>(answer.docs("periods"));
+    if (!answer.docs("away").isEmpty()) {
+      periods.addAll(answer.docs("away"));
+      periods.sort(Comparator.comparing((AnswerFields period) -> time(period, "from")).reversed());
+    }
+    if (periods.isEmpty()) {
+      return List.of(
+          answer.has("missing") && !answer.flag("known")
+              ? "nothing is known here about the last "
+                  + span
+                  + " of "
+                  + Table.printable(answer.text("node"))
+              : "no problem is on record for the last " + span);
+    }
+    Table table = new Table(colours, "SINCE", ">FOR", "READING", "STATE", "WHY");
+    for (AnswerFields period : periods) {
+      boolean absent = !period.has("reading");
+      String value = HealthFormatter.value(period.text("reading"), period);
+      String why = period.text("why");
+      table.row(
+          time(period, "from"),
+          period.has("seconds") ? TimeText.seconds(period.number("seconds")) : "-",
+          absent ? "-" : period.text("reading"),
+          period.has("state") ? period.text("state") : "away",
+          absent
+              ? (period.has("state") ? "the node was not running" : "no contact with it")
+              : (why.isEmpty() ? value : why) + (period.flag("lasting") ? ", still" : ""));
+    }
+    List<String> lines = new ArrayList<>(table.lines());
+    if (answer.has("left_out")) {
+      lines.add(
+          "and " + answer.number("left_out") + " earlier; choose a shorter period with --since");
+    }
+    return lines;
+  }
+
+  private static List<String> points(AnswerFields answer, Colours colours) {
+    List<AnswerFields> points = answer.docs("points");
+    if (points.isEmpty()) {
+      return List.of(
+          "no "
+              + Table.printable(answer.text("reading"))
+              + " in the last "
+              + TimeText.seconds(answer.number("since_s"))
+              + (answer.docs("missing").isEmpty() ? "; look further back with --since" : ""));
+    }
+    double least = points.stream().mapToDouble(point -> point.real("low")).min().orElse(0);
+    double most = points.stream().mapToDouble(point -> point.real("high")).max().orElse(0);
+    Table table = new Table(colours, "SINCE", ">LOW", ">MEAN", ">HIGH", "STATE", "");
+    for (AnswerFields point : points) {
+      table.row(
+          time(point, "from"),
+          point.text("low"),
+          point.text("mean"),
+          point.text("high"),
+          point.text("state"),
+          bar(point, least, most));
+    }
+    return table.lines();
+  }
+
+  /** Entries written before the machine's clock was set have no time. */
+  private static String time(AnswerFields row, String field) {
+    return row.has(field) ? TimeText.exact(row.text(field)) : "clock not set";
+  }
+
+  /**
+   * Draws a value as a bar. Its width covers all rows; dashes mark the range of this row, and
+   * {@code #} its mean.
+   */
+  private static String bar(AnswerFields point, double least, double most) {
+    double step = most > least ? (most - least) / (BAR - 1) : 1;
+    int low = (int) Math.round((point.real("low") - least) / step);
+    int mean = (int) Math.round((point.real("mean") - least) / step);
+    int high = (int) Math.round((point.real("high") - least) / step);
+    StringBuilder bar = new StringBuilder();
+    for (int i = 0; i <= high; i++) {
+      bar.append(i == mean ? '#' : i < low ? ' ' : '-');
+    }
+    return bar.toString();
+  }
+}

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.core.text.Texts;
+import java.util.List;
+
+/** Formats the results of checking, saving, repairing and compacting a ledger. */
+public final class LedgerFormatter {
+  private LedgerFormatter() {}
+
+  /** Shows the result of a check. */
+  public static List<String> verified(AnswerFields answer, Colours colours) {
+    Lines lines = new Lines();
+    answer
+        .docs("faults")
+        .forEach(fault -> lines.painted(colours.red("fault") + fault.fill("  {place}: {what}")));
+    long more = answer.number("fault_count") - answer.docs("faults").size();
+    boolean compared = answer.flag("compared");
+    return lines
+        .addIf(more > 0, "and " + more + " more")
+        .add(
+            compared
+                ? content(answer)
+                : "The ledger has damaged files, so its content was not checked.")
+        .addIf(
+            compared && answer.number("missing") > 0,
+            answer.number("missing")
+                + " entries are known to be missing: peers send those they have, or"
+                + " echofield ledger repair --snapshot FILE brings them.")
+        .painted(
+            answer.flag("good")
+                ? colours.green("The ledger is intact.")
+                : colours.red(answer.fill("{fault_count} faults."))
+                    + " next: echofield ledger repair")
+        .list();
+  }
+
+  private static String content(AnswerFields answer) {
+    return "%s in %s, %s, %s, %s."
+        .formatted(
+            answer.counted("entries", "entry"),
+            answer.counted("logs", "log"),
+            answer.counted("tasks", "task"),
+            answer.counted("batches", "batch"),
+            answer.counted("runs", "run"));
+  }
+
+  /** Shows a snapshot that was written. */
+  public static List<String> snapshot(AnswerFields answer) {
+    String entries = answer.counted("entries", "entry");
+    return List.of(answer.fill("{file}: ") + entries + ", " + bytes(answer.number("bytes")));
+  }
+
+  /** Shows what a repair did, and the check after it. */
+  public static List<String> repaired(AnswerFields answer, Colours colours) {
+    Lines lines = new Lines().addIf(answer.texts("done").isEmpty(), "There was nothing to repair.");
+    answer.texts("done").forEach(done -> lines.add("- " + done));
+    return lines.all(verified(answer.doc("after"), colours)).list();
+  }
+
+  /** Shows the size before and after compaction. */
+  public static List<String> compacted(AnswerFields answer) {
+    return List.of(
+        "%s before, %s now"
+            .formatted(bytes(answer.number("bytes_before")), bytes(answer.number("bytes_after"))));
+  }
+
+  /** Formats a size in decimal units: {@code 14.2 kB}. */
+  static String bytes(long bytes) {
+    if (bytes < 1_000) {
+      return bytes + " B";
+    } else if (bytes < 1_000_000) {
+      return Texts.format("%.1f kB", bytes / 1e3);
+    }
+    return bytes < 1_000_000_000
+        ? Texts.format("%.1f MB", bytes / 1e6)
+        : Texts.format("%.2f GB", bytes / 1e9);
+  }
+}

@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.core.text.Texts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows the settings that operators share. */
+public final class SharedFormatter {
+  private static final int NAMES_MAX = 12;
+  private static final String NOBODY = "No member is known to have this label.";
+
+  private SharedFormatter() {}
+
+  /** Returns the lines for {@code config share}. */
+  public static List<String> share(AnswerFields answer, Colours colours) {
+    List<String> lines = new ArrayList<>();
+    for (AnswerFields fault : answer.docs("faults")) {
+      String place =
+          fault.number("line") == 0 ? "" : ":" + fault.text("line") + ":" + fault.text("column");
+      lines.add(Table.printable(fault.text("source") + place + ": " + fault.text("message")));
+    }
+    if (!lines.isEmpty()) {
+      lines.add("Nothing was shared.");
+      return Paragraph.fit(lines, colours);
+    }
+    boolean done = answer.has("id");
+    List<String> nodes = answer.texts("nodes");
+    String whom = whom(answer) + (nodes.isEmpty() ? "" : ": " + names(nodes)) + ".";
+    if (answer.flag("stop")) {
+      lines.addAll(
+          Paragraph.lines((done ? "Stopped" : "Would stop") + " sharing settings for " + whom));
+    } else {
+      String what =
+          answer.has("again")
+              ? "Going back to settings "
+                  + answer.number("again")
+                  + " ("
+                  + answer.text("file")
+                  + ")"
+              : answer.text("file") + " is valid";
+      String counts =
+          Stream.of("check", "rule")
+              .filter(noun -> answer.number(noun + "s") > 0)
+              .map(noun -> answer.counted(noun + "s", noun))
+              .collect(Collectors.joining(", "));
+      lines.addAll(Paragraph.lines(what + (counts.isEmpty() ? "" : ": " + counts) + "."));
+      String how = done ? "Shared as settings " : "Would be shared as settings ";
+      lines.addAll(Paragraph.lines(how + answer.number("number") + ", for " + whom));
+    }
+    if (nodes.isEmpty()) {
+      lines.add(NOBODY);
+    }
+    lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
+    return lines;
+  }
+
+  private static String whom(AnswerFields settings) {
+    return settings.text("label").isEmpty() ? "all" : settings.text("label");
+  }
+
+  private static String names(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
+        + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+  }
+
+  /** Returns the lines for {@code config shared}. */
+  public static List<String> shared(AnswerFields answer, Colours colours, Instant now) {
+    List<String> lines = new ArrayList<>();
+    for (AnswerFields settings : answer.docs("settings")) {
+      // An end of sharing that every machine has followed is history.
+      if (!settings.flag("stop") || applied(settings) < settings.docs("nodes").size()) {
+        lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
+        lines.addAll(settings(settings, colours, now));
+      }
+    }
+    if (lines.isEmpty()) {
+      lines.add("No settings are shared. An operator shares them: echofield config share FILE");
+    }
+    for (AnswerFields ignored : answer.docs("ignored")) {
+      String why =
+          ignored.text("why").equals("no-operator")
+              ? ignored.text("by") + " is not an operator."
+              : "another operator has shared others meanwhile. Share them again if they should count.";
+      lines.add("");
+      lines.addAll(Paragraph.lines("Ignored: " + title(ignored, now) + ": " + why));
+    }
+    return lines;
+  }
+
+  private static long applied(AnswerFields settings) {
+    return settings.docs("nodes").stream()
+        .filter(one -> one.text("state").equals("applied"))
+        .count();
+  }
+
+  private static String title(AnswerFields settings, Instant now) {
+    String age = TimeText.age(settings.text("time"), now);
+    return Texts.format(
+        "settings %d for %s (%sfrom %s%s)",
+        settings.number("number"),
+        whom(settings),
+        settings.text("file").isEmpty() ? "" : settings.text("file") + ", ",
+        settings.text("by") + (settings.flag("by_removed") ? " before its removal" : ""),
+        age.equals("-") ? "" : ", " + age + " ago");
+  }
+
+  private static List<String> settings(AnswerFields settings, Colours colours, Instant now) {
+    List<AnswerFields> nodes = settings.docs("nodes");
+    String title = "S" + title(settings, now).substring(1);
+    List<String> lines =
+        new ArrayList<>(
+            Paragraph.lines(title + (settings.flag("stop") ? " end the sharing." : "")));
+    String machines = nodes.size() + (nodes.size() == 1 ? " machine." : " machines.");
+    lines.add(nodes.isEmpty() ? NOBODY : "Applied on " + applied(settings) + " of " + machines);
+    if (!settings.flag("complete")) {
+      lines.add("Parts of the text have not arrived here yet.");
+    }
+    // Machines with the same answer share their lines.
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    for (AnswerFields node : nodes) {
+      groups.computeIfAbsent(said(node), any -> new ArrayList<>()).add(node.text("node"));
+    }
+    groups.forEach(
+        (said, names) -> lines.addAll(Paragraph.below(String.join(", ", names) + ": " + said)));
+    List<String> passive =
+        nodes.stream()
+            .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
+            .map(node -> node.text("node"))
+            .toList();
+    if (!passive.isEmpty() && settings.number("rules") > 0) {
+      lines.addAll(
+          Paragraph.lines(
+              "Rules repair nothing on "
+                  + names(passive)
+                  + " until remediation.mode in the machine's own file is auto or approve."));
+    }
+    return Paragraph.fit(lines, colours);
+  }
+
+  private static String said(AnswerFields node) {
+    String detail = node.text("detail");
+    return switch (node.text("state")) {
+      case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
+      case "refused" -> "refused, the earlier settings stay; " + detail;
+      case "waiting" -> "not yet; " + detail;
+      case "away" -> "away; this follows on return";
+      case "old-version" ->
+          "received, but no answer; update echofield there, it is probably too old";
+      default -> "no answer yet";
+    };
+  }
+
+  /** Returns the lines for {@code config shared --text}. A single file is printed unchanged. */
+  public static List<String> texts(AnswerFields answer) {
+    List<AnswerFields> all =
+        answer.docs("settings").stream().filter(one -> !one.flag("stop")).toList();
+    List<String> lines = new ArrayList<>();
+    for (AnswerFields settings : all) {
+      if (all.size() > 1) {
+        lines.add(
+            Table.printable(
+                "--- # settings " + settings.number("number") + " for " + whom(settings)));
+      }
+      settings
+          .text("text")
+          .lines()
+          .map(line -> Table.printable(line.replace('\t', ' ')))
+          .forEach(lines::add);
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Returns one character for each state, so that no information depends on colour. */
+final class StateSymbols {
+  private StateSymbols() {}
+
+  /** Returns the character for the state of a problem or machine. */
+  static String of(String state) {
+    return switch (state) {
+      case "ok", "starting" -> "|";
+      case "critical", "failed", "down" -> "X";
+      case "degraded" -> "!";
+      case "suspect" -> "~";
+      case "offline", "stopped" -> "-";
+      case "silent" -> "?";
+      default -> ">";
+    };
+  }
+
+  static String painted(String state, Colours colours) {
+    return switch (state) {
+      case "critical", "offline", "down", "failed" -> colours.red(of(state));
+      case "degraded", "suspect", "silent" -> colours.yellow(of(state));
+      default -> of(state);
+    };
+  }
+
+  /**
+   * Returns one character for each machine, always in the same order, so that a machine keeps its
+   * place. If they do not fit, machines without a problem become a number.
+   */
+  static List<String> roll(List<AnswerFields> nodes, Colours colours, int columns, int linesMax) {
+    List<AnswerFields> shown = nodes;
+    String well = "";
+    if (nodes.size() > columns * linesMax) {
+      shown = nodes.stream().filter(node -> !of(node.text("state")).equals("|")).toList();
+      well = (nodes.size() - shown.size()) + " ok ";
+      shown = shown.subList(0, Math.min(shown.size(), Math.max(0, columns - well.length())));
+    }
+    List<String> lines = new ArrayList<>();
+    int room = Math.max(1, columns);
+    for (int from = 0; from < shown.size() || from == 0; from += room) {
+      lines.add(
+          well
+              + shown.subList(from, Math.min(shown.size(), from + room)).stream()
+                  .map(node -> painted(node.text("state"), colours))
+                  .collect(Collectors.joining()));
+    }
+    return lines;
+  }
+}

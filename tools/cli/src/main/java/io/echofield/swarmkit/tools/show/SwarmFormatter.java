@@ -1,0 +1,334 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.core.text.ShellWord;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats changes of a closed swarm, with the commands to type next. */
+public final class SwarmFormatter {
+  /** Enough to tell members apart; {@code -o json} has the complete key. */
+  private static final int KEY_DIGITS = 16;
+
+  private static final String NEW = "the new machine";
+
+  private SwarmFormatter() {}
+
+  /** Shows what closing the swarm would do. */
+  public static List<String> planned(AnswerFields plan) {
+    String keys = plan.text("keys_dir").isEmpty() ? "" : plan.fill(" with keys in {keys_dir}");
+    List<AnswerFields> cutOff = plan.docs("cut_off");
+    return new Lines()
+        .add("would close the swarm " + title(plan) + keys + "; nothing was changed")
+        .all(cutOff.isEmpty() ? List.of() : cutOff(cutOff))
+        .list();
+  }
+
+  /** Lists the nodes that would have to join again, and how. */
+  public static List<String> cutOff(List<AnswerFields> nodes) {
+    Lines lines =
+        new Lines()
+            .add(
+                nodes.size() == 1
+                    ? "This disconnects a node of the open swarm until it joins:"
+                    : "This disconnects "
+                        + nodes.size()
+                        + " nodes of the open swarm until they join:");
+    int width = nodes.stream().mapToInt(node -> node.text("node").length()).max().orElse(0);
+    for (AnswerFields node : nodes) {
+      String form = "  %-" + width + "s  %s";
+      lines.add(form.formatted(node.text("node"), node.text("next")).stripTrailing());
+    }
+    return lines.list();
+  }
+
+  /**
+   * Reports that the swarm is closed.
+   *
+   * @param start the command that starts the node, if it is not running
+   */
+  public static List<String> created(AnswerFields answer, Colours colours, Optional<String> start) {
+    String first = answer.fill(" is closed. Its first member is {node}.");
+    Lines lines = new Lines().painted("The swarm " + colours.bold(title(answer)) + first);
+    AnswerFields broker = answer.doc("broker");
+    String address = broker.text("address").replaceFirst("(.*:.*)", "[$1]");
+    lines.addIf(
+        broker.has("port"),
+        address.startsWith("127.")
+            ? broker.fill(
+                "This machine has no network address now. When it has one, others can use port {port}.")
+            : "Other machines reach it on " + address + broker.fill(":{port}, encrypted."));
+    lines.addIf(
+        answer.has("broker_problem"),
+        "Other machines do not reach its broker:",
+        answer.fill("  {broker_problem}"));
+    List<String> next = new ArrayList<>();
+    start.ifPresent(command -> next.add(command + "#start this node"));
+    if (!answer.has("authority_kept") || answer.flag("authority_kept")) {
+      next.add("echofield swarm invite NAME#a line to paste on the machine NAME");
+      next.add("echofield swarm backup FILE#so that another node can take over");
+    }
+    return lines.all(past(answer)).add("").all(next(next)).list();
+  }
+
+  /** Explains how long and how often the printed line is valid. */
+  public static List<String> invited(AnswerFields answer, Instant now) {
+    return invitation(answer, now, "Paste the line on " + answer.shown("node", NEW) + ".");
+  }
+
+  /** Like {@link #invited}, for a code in a file. */
+  public static List<String> invitedByFile(AnswerFields answer, Instant now) {
+    String take = answer.fill("The code is in {file}. Take it to ") + answer.shown("node", NEW);
+    return invitation(answer, now, take + " and type there:", answer.fill("  {command}"));
+  }
+
+  private static List<String> invitation(AnswerFields answer, Instant now, String... howToUse) {
+    Lines lines = new Lines();
+    if (answer.has("removed")) {
+      String moved = answer.counted("tasks_moved", "open task") + answer.fill(" moved to {node}.");
+      lines.add(answer.fill("{removed} is no longer a member; ") + moved).all(ended(answer));
+    }
+    long uses = Math.max(1, answer.number("uses"));
+    String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.text("expires"), now);
+    return lines
+        .add(howToUse)
+        // The user may mean a new machine.
+        .addIf(
+            answer.flag("member_already"),
+            answer.fill(
+                "{node} is a member: the line gives that machine one more link to this one."),
+            answer.fill("For another machine in its place: echofield swarm replace {node} {node}"))
+        .add("It is valid " + valid + ". Keep it secret until then.")
+        .all(reach(answer))
+        .list();
+  }
+
+  /** Explains the membership file, which gives its holder the node's identity. */
+  public static List<String> membershipWritten(AnswerFields answer) {
+    return answer.lines(
+        "{node} is a member of \"{title}\" now.",
+        "Whoever has the file {file} is {node}: carry it yourself,",
+        "and delete it afterwards. On the new machine, without any network:",
+        "  {command}",
+        "If it is lost: echofield swarm remove {node}");
+  }
+
+  /** Says how the invited machine reaches this one. */
+  private static List<String> reach(AnswerFields answer) {
+    String append = "  append --sync-path DIR or --link URI to the line";
+    if (!answer.texts("reach").isEmpty()) {
+      Lines lines = new Lines().add("The machine must reach one of:");
+      answer.texts("reach").forEach(address -> lines.add("  " + address));
+      return lines.list();
+    } else if (answer.flag("broker")) {
+      return List.of(
+          "This machine has no network address now, so the line contains no link to it.",
+          "Invite again when it has one, or add a link between the two machines there:",
+          append);
+    } else if (answer.has("broker_problem")) {
+      return new Lines()
+          .add("The line contains no link to this machine:")
+          .all(Paragraph.below(answer.text("broker_problem")))
+          .add("Invite again when that is mended, or append --sync-path DIR or --link URI.")
+          .list();
+    }
+    return List.of(
+        "This node's broker accepts no other machines. Add a link between the two there:", append);
+  }
+
+  private static String until(String expires, Instant now) {
+    try {
+      long seconds = Math.max(0, Duration.between(now, Instant.parse(expires)).toSeconds());
+      // Round up: a validity of 24 h must not read "23 h 59 min" a moment later.
+      return "within " + TimeText.seconds((seconds + 59) / 60 * 60).replace(" 0 min", "");
+    } catch (DateTimeParseException e) {
+      return expires.isEmpty() ? "for a short time" : "until " + Table.printable(expires);
+    }
+  }
+
+  /**
+   * Reports that this machine joined.
+   *
+   * @param start the command that starts the node, if it is not running
+   */
+  public static List<String> joined(AnswerFields answer, Colours colours, Optional<String> start) {
+    String is = answer.flag("member_already") ? " stays a member of " : " is a member of ";
+    String by =
+        answer.text("invited_by").isEmpty() ? "." : answer.fill(", invited by {invited_by}.");
+    Lines lines =
+        new Lines().painted(answer.fill("{node}") + is + colours.bold(title(answer)) + by);
+    String before = answer.text("node_before");
+    boolean renamed = !before.isEmpty() && !before.equals(answer.text("node"));
+    if (answer.flag("by_file")) {
+      lines.addIf(renamed, "It was called " + before + " before.");
+      lines.add("Delete the file now: whoever has it is this node.");
+    } else if (renamed) {
+      lines.all(
+          answer.lines(
+              "It was called {node_before} before. If the line was meant for another machine, type on",
+              "{invited_by}: echofield swarm invite {node_before}, and paste that line here."));
+    }
+    for (String link : answer.texts("links")) {
+      Optional<String> unreached =
+          answer.docs("link_states").stream()
+              .filter(state -> state.text("link").equals(link) && !state.flag("reached"))
+              .map(state -> state.fill(" (not reached yet: {reason})"))
+              .findFirst();
+      String address = link.startsWith("file:") ? link : link.replaceFirst("[?].*", "");
+      lines.add("It keeps the link " + address + unreached.orElse("") + ".");
+    }
+    String next =
+        start
+            .map(command -> command + "#start this node")
+            .orElse("echofield node list#the other nodes");
+    return lines.all(farewell(answer)).all(past(answer)).section(next(List.of(next))).list();
+  }
+
+  /** Explains what happened to the node's tasks from the open swarm. */
+  private static List<String> past(AnswerFields answer) {
+    String kept = "It keeps " + answer.counted("tasks_kept", "open task") + ".";
+    String list = "  echofield task list --data-dir " + ShellWord.of(answer.text("archive"));
+    return new Lines()
+        .addIf(answer.number("tasks_kept") > 0, kept)
+        .addIf(answer.has("archive"), "To see its earlier tasks:", list)
+        .list();
+  }
+
+  /** Lists members and valid invitations, and counts the removed machines. */
+  public static List<String> members(AnswerFields answer, Colours colours, Instant now) {
+    Table table = new Table(colours, "NODE", "ROLE", "STATE", ">HEARD", "VERSION", "KEY");
+    for (AnswerFields member : answer.docs("members")) {
+      table.row(
+          member.text("node"),
+          member.text("role"),
+          member.text("state"),
+          member.flag("self") || !member.has("heard_ms")
+              ? "-"
+              : TimeText.seconds(member.number("heard_ms") / 1000),
+          Lists.orDash(member, "version"),
+          shortKey(member.text("key")));
+    }
+    Table open = new Table(colours, "INVITED", ">USES LEFT", "VALID", "ID");
+    for (AnswerFields one : answer.docs("invitations")) {
+      String valid = until(one.text("expires"), now);
+      open.row(one.shown("node", "any machine"), one.number("uses_left"), valid, one.text("id"));
+    }
+    int removed = answer.docs("removed").size();
+    return new Lines()
+        .painted(colours.bold(title(answer)))
+        .all(table.lines())
+        .section(open.isEmpty() ? List.of() : open.lines())
+        .addIf(removed > 0, "", "Removed: " + Plural.of(removed, "machine") + ".")
+        .list();
+  }
+
+  /** Reports that a member was removed, and which invitations that ended. */
+  public static List<String> removed(AnswerFields answer) {
+    return new Lines()
+        .add(answer.fill("{node} is no longer a member, and the swarm has a new key."))
+        .add("The other members apply this as soon as a link reaches them.")
+        .all(ended(answer))
+        .list();
+  }
+
+  /** Explains that a line that others may still use is no longer valid, and how to replace it. */
+  private static List<String> ended(AnswerFields answer) {
+    Lines lines = new Lines();
+    for (AnswerFields one : answer.docs("withdrawn")) {
+      long left = one.number("uses_left");
+      String others = left == 1 ? "Another machine" : left + " other machines";
+      if (one.has("node")) { // for one machine, so nobody else waits for it
+        lines.add(withdrawal(one));
+      } else {
+        lines.add(
+            one.fill("This withdrew the invitation {id}, which that machine had used."),
+            others + " could still have joined with it. For a new one, type:",
+            "  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
+      }
+    }
+    return lines.list();
+  }
+
+  /** Reports which invitations were withdrawn. */
+  public static List<String> withdrawn(AnswerFields answer) {
+    List<AnswerFields> gone = answer.docs("invitations");
+    if (gone.isEmpty()) {
+      return List.of("There was no open invitation.");
+    }
+    return gone.stream().map(SwarmFormatter::withdrawal).toList();
+  }
+
+  private static String withdrawal(AnswerFields invitation) {
+    String which = invitation.fill(invitation.has("node") ? "for {node}" : "{id}");
+    return "The invitation " + which + " is withdrawn.";
+  }
+
+  /** Explains what leaving the swarm means. */
+  public static List<String> leaving(AnswerFields plan) {
+    AnswerFields left = plan.doc("left");
+    String what =
+        left.flag("dissolved")
+            ? " is the last member of \"{title}\", which ends with this."
+            : " would leave \"{title}\". To return, it needs a new invitation.";
+    return List.of(plan.fill("{node}") + left.fill(what));
+  }
+
+  /** Reports that the node left its swarm. */
+  public static List<String> left(AnswerFields answer) {
+    Lines lines = new Lines().add(answer.fill("{node} belongs to no closed swarm now."));
+    return lines.all(farewell(answer)).all(past(answer)).list();
+  }
+
+  /** Says what the members of the swarm that the node left have to do. */
+  private static List<String> farewell(AnswerFields answer) {
+    AnswerFields left = answer.doc("left");
+    String at = left.shown("at", "the machine that decides there");
+    String type = "If " + title(left) + " still lists it as a member, type on " + at + ":";
+    return left.text("command").isEmpty() ? List.of() : List.of(type, left.fill("  {command}"));
+  }
+
+  /** Reports that the recovery file was written. */
+  public static List<String> backedUp(AnswerFields answer) {
+    return answer.lines(
+        "The recovery file of \"{title}\" is {file}.",
+        "Keep it on another machine: whoever has it decides who is a member.",
+        "When this machine is lost, type on another member:",
+        "  echofield swarm recover FILE");
+  }
+
+  /** Reports that this node now manages the members. */
+  public static List<String> recovered(AnswerFields answer) {
+    List<String> next =
+        List.of(
+            "echofield swarm remove NODE#the machine that is lost",
+            "echofield swarm invite NAME#a line to paste on the machine NAME",
+            "echofield swarm invite --uses 20#for members that had a link to the lost machine only");
+    String done = answer.fill("{node} can invite and remove members of \"{title}\" now.");
+    return new Lines().add(done).section(next(next)).list();
+  }
+
+  /** Lists commands and their purposes, which follow a {@code #}. */
+  private static List<String> next(List<String> commands) {
+    if (commands.isEmpty()) {
+      return List.of();
+    }
+    int width = commands.stream().mapToInt(command -> command.indexOf('#')).max().orElse(0);
+    List<String> lines = new ArrayList<>(List.of("Next:"));
+    for (String command : commands) {
+      String[] parts = command.split("#", 2);
+      lines.add(("  %-" + width + "s   %s").formatted(parts[0], parts[1]));
+    }
+    return lines;
+  }
+
+  private static String title(AnswerFields swarm) {
+    return swarm.fill("\"{title}\"");
+  }
+
+  static String shortKey(String key) {
+    return key.substring(0, Math.min(KEY_DIGITS, key.length()));
+  }
+}

@@ -1,0 +1,80 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.io.PrintStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Redraws the last lines of a terminal in place, below text that scrolls.
+ *
+ * <p>Queries the size before each frame. Draws each frame over the last one and clears only the
+ * rest of each line, so nothing flickers. Terminals wrap old lines in different ways when they
+ * change size; then it clears the screen and prints the latest text again. One thread.
+ */
+public final class TerminalRedraw {
+  private static final String HOME = "\u001b[H";
+  private static final String CLEAR_LINE = "\u001b[K";
+  private static final String CLEAR_BELOW = "\u001b[J";
+  private static final int REMEMBERED = 50;
+
+  // fixed
+  private final PrintStream out;
+  private final Supplier<ScreenSize> size;
+
+  /** Text that scrolled, newest last, to print it again after a change of size. */
+  private final Deque<FittedText> scrolled = new ArrayDeque<>();
+
+  // the latest frame
+  private ScreenSize drawnFor;
+  private int drawnLines;
+
+  public TerminalRedraw(PrintStream out, Supplier<ScreenSize> size) {
+    this.out = out;
+    this.size = size;
+  }
+
+  /**
+   * Draws a frame.
+   *
+   * @param above new text to print above the frame. After a change of size, it is formatted and
+   *     printed again.
+   * @param frame returns the lines for a size; lines below the screen's height are dropped
+   */
+  public void draw(List<FittedText> above, Function<ScreenSize, List<String>> frame) {
+    ScreenSize now = size.get();
+    List<String> lines = frame.apply(now);
+    List<String> fitting = lines.subList(0, Math.min(lines.size(), Math.max(0, now.lines() - 1)));
+    above.forEach(scrolled::add);
+    while (scrolled.size() > REMEMBERED) {
+      scrolled.remove();
+    }
+    StringBuilder text = new StringBuilder();
+    boolean sizeChanged = drawnFor != null && !drawnFor.equals(now);
+    if (sizeChanged) {
+      text.append(HOME).append(CLEAR_BELOW);
+      latest(now, now.lines() - 1 - fitting.size()).forEach(line -> append(text, line));
+    } else {
+      text.append(drawnLines == 0 ? "" : "\u001b[" + drawnLines + "A").append('\r');
+      above.forEach(one -> one.lines(now.textColumns()).forEach(line -> append(text, line)));
+    }
+    fitting.forEach(line -> append(text, line));
+    out.print(text.append(CLEAR_BELOW));
+    out.flush();
+    drawnFor = now;
+    drawnLines = fitting.size();
+  }
+
+  private static void append(StringBuilder text, String line) {
+    text.append(line).append(CLEAR_LINE).append(System.lineSeparator());
+  }
+
+  private List<String> latest(ScreenSize now, int count) {
+    List<String> lines = new ArrayList<>();
+    scrolled.forEach(one -> lines.addAll(one.lines(now.textColumns())));
+    return lines.subList(Math.max(0, lines.size() - Math.max(0, count)), lines.size());
+  }
+}

@@ -1,0 +1,42 @@
+package io.echofield.swarmkit.tools.crash;
+
+import java.util.SplittableRandom;
+
+/**
+ * Decides how much unforced data survives a power loss: nothing, everything, or a part. The same
+ * seed makes the same decisions.
+ */
+final class UnsyncedDataLoss {
+  private static final double[] SURVIVES = {0, 0.05, 0.5, 0.5, 0.95, 1};
+
+  /** One state in this many has noise where nothing was ever written. */
+  private static final int NOISE_ONE_IN = 8;
+
+  private final SplittableRandom random;
+  private final double survives;
+  private final boolean noisy;
+
+  UnsyncedDataLoss(long seed) {
+    random = new SplittableRandom(seed);
+    survives = SURVIVES[random.nextInt(SURVIVES.length)];
+    noisy = random.nextInt(NOISE_ONE_IN) == 0;
+  }
+
+  /** Whether one change survives. */
+  boolean survives() {
+    return random.nextDouble() < survives;
+  }
+
+  /** How many of some changes survive, if those that do are the first ones. */
+  int prefix(int changes) {
+    if (survives()) {
+      return changes;
+    }
+    return survives == 0 || changes == 0 ? 0 : random.nextInt(changes + 1);
+  }
+
+  /** What stands where nothing was written; null: zeros. */
+  SplittableRandom noise() {
+    return noisy ? random.split() : null;
+  }
+}

@@ -1,0 +1,265 @@
+package io.echofield.swarmkit.tools.lab;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.demo.ReportFile;
+import io.echofield.swarmkit.tools.sim.AlarmSchedule;
+import io.echofield.swarmkit.tools.sim.CellsRun;
+import io.echofield.swarmkit.tools.sim.ClaimSchedule;
+import io.echofield.swarmkit.tools.sim.HealingSchedule;
+import io.echofield.swarmkit.tools.sim.RunRecorder;
+import io.echofield.swarmkit.tools.sim.Scenario;
+import io.echofield.swarmkit.tools.sim.ScenarioException;
+import io.echofield.swarmkit.tools.sim.SeedRunner;
+import io.echofield.swarmkit.tools.sim.SimRun;
+import io.echofield.swarmkit.tools.sim.StoryCampaign;
+import io.echofield.swarmkit.tools.sim.check.Checkers;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.LongFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "run",
+    customSynopsis = {
+      "echofield sim run SCENARIO|FILE [--seeds A..B] [--jobs N] [--report FILE]",
+      "       echofield sim run --random [--seeds A..B] [--nodes A..B] [--ops N]",
+      "              [--jobs N] [--report FILE]",
+      "       echofield sim run cells [--nodes N] [--cell N] [--shape SHAPE]",
+      "              [--tasks N] [--seeds N] [--report FILE]",
+      "       echofield sim run healing|alarms|claims [--seeds A..B] [--jobs N]"
+    },
+    description = {
+      "Runs a scenario or random schedules, and checks every invariant.",
+      "",
+      "The real core runs in virtual time, with real signatures, on links, brokers, disks and clocks",
+      "that fail according to the scenario or seed. The same seed gives the same run. Each failure is",
+      "shown with the command that repeats it, and the first two with the shortest scenario found that",
+      "fails in the same way, except for a failed expect of the scenario itself."
+    },
+    footerHeading = "%nExit code 0 if every invariant held, 1 if not.%n%nExamples%n",
+    footer = {
+      "  echofield sim run partition                   a scenario from sim list",
+      "  echofield sim run partition --seeds 1..50     the same with other seeds",
+      "  echofield sim run --random --seeds 1..100     a hundred random schedules",
+      "  echofield sim run --random --nodes 30..40     with more nodes than usual",
+      "  echofield sim run --random --seeds 7..7 --report day.html",
+      "  echofield sim run cells --nodes 1000 --shape tree",
+      "  echofield sim run healing --seeds 1..1000     fleets that repair themselves",
+      "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
+      "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks"
+    })
+final class SimRunCommand implements Callable<Integer> {
+  private static final String CELLS = "cells";
+  private static final String HEALING = "healing";
+  private static final String ALARMS = "alarms";
+  private static final String CLAIMS = "claims";
+  private static final int CELLS_NODES = 1_000;
+  private static final String HELP = "see echofield sim run --help";
+
+  private final Globals globals;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "SCENARIO",
+      description = "a name from sim list, or a file with statements")
+  private String name;
+
+  @Option(names = "--random", description = "schedules drawn from seeds")
+  private boolean random;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      description = "seeds to run (default: 1..20 with --random, else the scenario's own, or 1)")
+  private String seeds;
+
+  @Mixin private final SimSizes sizes = new SimSizes();
+
+  @Option(names = "--jobs", paramLabel = "N", description = "parallel runs (default: one per core)")
+  private Integer jobs;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "write an HTML page with charts of how the nodes converged, for the first seed that"
+              + " failed, or else the last one")
+  private Path report;
+
+  @Option(
+      names = "--shape",
+      paramLabel = "chain|ring|tree",
+      description = "how cells are joined (default: tree)")
+  private CellsRun.Shape shape;
+
+  @Option(names = "--cell", paramLabel = "N", description = "nodes in a cell (default: 50)")
+  private Integer cellNodes;
+
+  @Option(names = "--tasks", paramLabel = "N", description = "tasks created in cells (default: 50)")
+  private Integer tasks;
+
+  SimRunCommand(Globals globals) {
+    this.globals = globals;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (random == (name != null)) {
+      throw random
+          ? usage("--random and a scenario exclude each other")
+          : new Failure(
+              Exit.USAGE,
+              "a scenario, a file or --random is missing",
+              "echofield sim list shows the scenarios");
+    }
+    check();
+    if (globals.isDryRun()) {
+      return DryRun.say(globals, "run the simulator, which changes nothing");
+    }
+    if (HEALING.equals(name)) {
+      return story("disruptive actions", HealingSchedule::run);
+    } else if (ALARMS.equals(name)) {
+      return story("messages", AlarmSchedule::run);
+    } else if (CLAIMS.equals(name)) {
+      return story("tasks", ClaimSchedule::run);
+    }
+    return CELLS.equals(name) ? cells() : seeds();
+  }
+
+  private void check() {
+    boolean cells = CELLS.equals(name);
+    sizes.check();
+    if (jobs != null && jobs < 1) {
+      throw usage("--jobs must be 1 or more");
+    }
+    if (!random && sizes.saysOperations()) {
+      throw usage("--ops is for --random alone");
+    }
+    if (!random && !cells && sizes.saysNodes()) {
+      throw usage("a scenario has its own nodes: no --nodes");
+    }
+    if (!cells && (shape != null || cellNodes != null || tasks != null)) {
+      throw usage("--shape, --cell and --tasks are for cells alone");
+    }
+    if (cellNodes != null && cellNodes < CellsRun.CELL_NODES_MIN) {
+      throw usage("--cell must be " + CellsRun.CELL_NODES_MIN + " or more");
+    }
+    if (tasks != null && tasks < 1) {
+      throw usage("--tasks must be 1 or more");
+    }
+    if (cells && jobs != null) {
+      throw usage("cells run on one thread: no --jobs");
+    }
+    report().ifPresent(ReportFile::check);
+  }
+
+  private Optional<ReportFile> report() {
+    return Optional.ofNullable(report).map(ReportFile::new);
+  }
+
+  private int seeds() throws InterruptedException {
+    Optional<Scenario> scenario = random ? Optional.empty() : Optional.of(NamedScenario.read(name));
+    NumberRange span = span(scenario.map(Scenario::seed));
+    LongFunction<Scenario> scenarios =
+        seed -> scenario.map(one -> one.withSeed(seed)).orElseGet(() -> sizes.schedule(seed));
+    SimRun runner = SimRun.earnest(Checkers::all);
+    try {
+      SeedRunner.Summary summary = run(new SeedRunner(runner, scenarios), span);
+      CampaignAnswer answer = new CampaignAnswer(summary, this::again);
+      int exit =
+          AnswerPrinter.print(
+              globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
+      report()
+          .ifPresent(
+              to -> {
+                Scenario telling = scenarios.apply(summary.telling(span.last()));
+                to.write(RunRecorder.of(telling, runner, summary.which()));
+              });
+      return exit;
+    } catch (ScenarioException e) {
+      throw NamedScenario.meaningless(e);
+    }
+  }
+
+  private SeedRunner.Summary run(SeedRunner campaign, NumberRange span)
+      throws InterruptedException {
+    try (CampaignProgress progress = CampaignProgress.begin(globals, span.count())) {
+      return campaign.run(span.first(), span.last(), atATime(), progress);
+    }
+  }
+
+  /** Returns the first and last seed. */
+  private NumberRange span(Optional<Long> own) {
+    String usual = random ? "1..20" : own.map(seed -> Long.toString(seed)).orElse("1");
+    return NumberRange.of("--seeds", Optional.ofNullable(seeds).orElse(usual), HELP);
+  }
+
+  private String again(long seed) {
+    return random
+        ? "echofield sim replay " + seed + sizes.flags()
+        : "echofield sim replay " + ShellWord.of(name) + " --seed " + seed;
+  }
+
+  /** Runs a story with its own rules; {@code deeds}: what it counts. */
+  private int story(String deeds, LongFunction<StoryCampaign.Result> story)
+      throws InterruptedException {
+    if (report != null) {
+      throw usage(name + " has no report");
+    }
+    NumberRange span = NumberRange.of("--seeds", Optional.ofNullable(seeds).orElse("1..20"), HELP);
+    try (CampaignProgress progress = CampaignProgress.begin(globals, span.count())) {
+      StoryAnswer answer =
+          new StoryAnswer(
+              name,
+              deeds,
+              StoryCampaign.run(story, span.first(), span.last(), atATime(), progress));
+      return AnswerPrinter.print(
+          globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
+    }
+  }
+
+  private int atATime() {
+    return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+  }
+
+  private int cells() {
+    CellsRun.Options options = options();
+    CellsRun run = new CellsRun(options, report != null);
+    CellsRun.Result result = run.run();
+    CellsAnswer answer = new CellsAnswer(options, result);
+    int exit =
+        AnswerPrinter.print(globals, answer.document(), "", (doc, colours, now) -> answer.lines());
+    report().ifPresent(to -> to.write(run.page(result)));
+    return exit;
+  }
+
+  private CellsRun.Options options() {
+    NumberRange span = span(Optional.empty());
+    if (!span.isOne()) {
+      throw usage("cells run with one seed: --seeds N");
+    }
+    if (sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max()) {
+      throw usage("cells have one number of nodes: --nodes N");
+    }
+    return new CellsRun.Options(
+        sizes.saysNodes() ? sizes.nodes().min() : CELLS_NODES,
+        Optional.ofNullable(cellNodes).orElse(50),
+        Optional.ofNullable(shape).orElse(CellsRun.Shape.TREE),
+        Optional.ofNullable(tasks).orElse(50),
+        span.first());
+  }
+
+  private static Failure usage(String what) {
+    return new Failure(Exit.USAGE, what, HELP);
+  }
+}

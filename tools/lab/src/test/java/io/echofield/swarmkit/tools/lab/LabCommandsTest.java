@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.tools.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.Terminal;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The options and exit codes of the commands that simulate, crash and measure. */
+class LabCommandsTest {
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"crash-test", "sim", "sim run", "sim list", "sim replay", "bench"})
+  void everyCommandHasHelp(String command) {
+    assertThat(run((command + " --help").split(" "))).isZero();
+    assertThat(out()).startsWith("Usage: echofield " + command).contains("echofield help");
+    assertThat(out().lines()).as("a small terminal").allMatch(line -> line.length() <= 80);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "bench, which benchmark?",
+    "bench ledger-opne, there is no benchmark ledger-opne",
+    "bench --all ledger-open, exclude each other",
+    "bench ledger-open --entries 0, ledger-open: --entries must be 1 to",
+    "bench ledger-open --single 3, ledger-open: --single means nothing",
+    "bench ledger-open --rounds 0, --rounds must be 1 to 1000",
+    "crash-test kil, unknown experiment",
+    "crash-test --kills 0, the count must be positive",
+    "sim run, a scenario, a file or --random is missing",
+    "sim run nowhere.sim, there is no scenario and no file nowhere.sim",
+    "sim run --random partition, exclude each other",
+    "sim run --random --seeds 9..1, --seeds is N or A..B with A up to B, but was \"9..1\"",
+    "sim run --random --seeds 1.., --seeds is N or A..B",
+    "sim run --random --seeds 3-4, --seeds is N or A..B",
+    "sim run --random --seeds -9223372036854775808..9223372036854775807, --seeds is N or A..B",
+    "sim run --random --nodes 1..4, --nodes must be 2 to 32000",
+    "sim run --random --nodes x, --nodes is N or A..B",
+    "sim run --random --ops many, 'many' is not a whole number in range",
+    "sim run cells --nodes 20..30, one number of nodes",
+    "sim run cells --shape star, 'chain, ring or tree'",
+    "sim run cells --cell 1, --cell must be 2 or more",
+    "sim run cells --tasks 0, --tasks must be 1 or more",
+    "sim run cells --jobs 2, on one thread",
+    "sim run cells --seeds 2..3, one seed",
+    "sim run partition --shape ring, for cells alone",
+    "sim run partition --ops 5, --ops is for --random alone",
+    "sim run partition --nodes 5, a scenario has its own nodes",
+    "sim replay partition --nodes 5, a scenario has its own nodes",
+    "sim replay 99999999999999999999, a seed must fit into 64 bits",
+    "sim replay 7 --seed 5, --seed is only for scenarios",
+    "sim replay 7 --nodes 1, --nodes must be 2 to 32000",
+    "sim run partition --report day.svg, an HTML page",
+    "sim replay 7 --ops -1, --ops must be 1 or more"
+  })
+  void aWrongArgumentIsOneLineWithTheReason(String words, String expected) {
+    assertThat(run(words.split(" "))).isEqualTo(Exit.USAGE);
+    assertThat(err()).startsWith("echofield: ").contains(expected);
+    assertThat(err().strip().lines()).hasSize(1);
+    assertThat(out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/proc/none/x.html", "/proc/x.html", "/proc"})
+  void anUnwritableReportIsRefusedBeforeTheRun(String file) {
+    assertThat(run("sim", "run", "partition", "--report", file)).isEqualTo(Exit.CANNOT_CREATE);
+    assertThat(err()).containsOnlyOnce(file).contains("name a file in a folder that");
+    assertThat(err().strip().lines()).hasSize(1);
+    assertThat(out()).isEmpty();
+  }
+
+  @Test
+  void aScheduleIsPrintedAsAnEquivalentScenarioFile() {
+    assertThat(run("sim", "replay", "7", "--nodes", "3", "--ops", "2", "--statements")).isZero();
+    assertThat(out()).startsWith("seed 7\ncell c0");
+    out.reset();
+    assertThat(run("sim", "replay", "7", "--ops", "2", "--statements", "-o", "json")).isZero();
+    assertThat(out()).contains("\"statements\":[\"seed 7\"");
+  }
+
+  @Test
+  void nothingIsMeasuredThatCannotBeRecorded() {
+    assertThat(run("bench", "ledger-open", "--record", "/no/such/folder/results.md"))
+        .isEqualTo(Exit.CANNOT_CREATE);
+    assertThat(err()).startsWith("echofield: cannot write /no/such/folder/results.md");
+  }
+
+  @Test
+  void benchmarksAreListedWithTheirOptions() throws IOException {
+    assertThat(run("bench", "--list")).isZero();
+    assertThat(out()).contains("durable-append", "ledger-open", "--writers");
+    assertThat(run("bench", "--list", "-o", "json")).isZero();
+    assertThat(JSON.std.mapFrom(out())).containsEntry("schema", "echofield.bench.list/1");
+  }
+
+  private int run(String... arguments) {
+    out.reset();
+    err.reset();
+    Terminal terminal = new Terminal(print(out), print(err), false, false);
+    return CommandLineRun.run(
+        arguments,
+        terminal,
+        true,
+        globals -> {
+          throw new AssertionError("no verb of the laboratory asks an agent");
+        });
+  }
+
+  private static PrintStream print(ByteArrayOutputStream bytes) {
+    return new PrintStream(bytes, true, StandardCharsets.UTF_8);
+  }
+
+  private String out() {
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private String err() {
+    return err.toString(StandardCharsets.UTF_8);
+  }
+}
