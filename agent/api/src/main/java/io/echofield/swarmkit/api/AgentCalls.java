@@ -9,7 +9,7 @@ import java.util.Map;
  */
 public interface AgentCalls extends AutoCloseable {
   /** Returns the answer. An error of the agent is an answer too, never an exception. */
-  ApiAnswer call(String call, Map<String, Object> arguments);
+  ApiAnswer call(String name, Map<String, Object> arguments);
 
   @Override
   void close();

@@ -16,37 +16,14 @@ import java.util.NoSuchElementException;
 public record ApiAnswer(int exit, Map<String, Object> document) {
   public static final String ERROR_SCHEMA = "echofield.error/1";
 
-  private static final String UNANSWERED = "unanswered";
-
   public static ApiAnswer error(int exit, String error, String next) {
     return new ApiAnswer(
         exit, new Row().with("schema", ERROR_SCHEMA).with("error", error).withSaid("next", next));
   }
 
-  /**
-   * Returns the error of a call that changes something and was sent, but not answered.
-   *
-   * @param reason why there is no answer
-   */
-  public static ApiAnswer unanswered(String call, String reason) {
-    boolean addsTask = call.equals("task.add");
-    ApiAnswer answer =
-        error(
-            Exit.UNAVAILABLE,
-            reason
-                + (addsTask
-                    ? ", but the task may have been added"
-                    : ", but the change may have been made"),
-            addsTask
-                ? "look before you add it again: echofield task list"
-                : "check before you repeat the command");
-    answer.document().put(UNANSWERED, true);
-    return answer;
-  }
-
   /** Returns whether the agent may have done what was asked, although this is an error. */
   public boolean isUnanswered() {
-    return document.containsKey(UNANSWERED);
+    return document.containsKey(Documents.UNANSWERED);
   }
 
   public boolean isError() {

@@ -6,6 +6,8 @@ import java.util.Map;
 
 /** Builds the parts that all JSON documents of the API have in common. */
 public final class Documents {
+  /** The field of an error whose call may have been carried out. */
+  public static final String UNANSWERED = "unanswered";
 
   private Documents() {}
 

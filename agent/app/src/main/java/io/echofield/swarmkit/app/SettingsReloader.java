@@ -76,7 +76,7 @@ final class SettingsReloader {
     Jobs fresh = next.getInstance(Jobs.class);
     // Not interruptible: the driver takes the jobs whether or not anybody waits.
     NodeDriver driver = first.getInstance(NodeDriver.class);
-    if (!driver.reloader(factory, fresh).join()) {
+    if (!driver.reload(factory, fresh).join()) {
       fresh.stop(0);
       return false;
     }

@@ -354,8 +354,8 @@ final class CommitLoop implements NodeLoop {
     return !runningJobs.running().isEmpty();
   }
 
-  /** See {@link NodeDriver#reloader}. */
-  void reloader(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
+  /** See {@link NodeDriver#reload}. */
+  void reload(NodeFactory otherFactory, Jobs otherJobs, CompletableFuture<Boolean> done) {
     refits.add(() -> done.complete(refitNow(otherFactory, otherJobs)));
   }
 

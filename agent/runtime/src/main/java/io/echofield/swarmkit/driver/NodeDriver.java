@@ -101,9 +101,9 @@ public final class NodeDriver {
    * action runs, a frame is half taken or the store takes no writes. The caller stops the jobs that
    * are no longer used.
    */
-  public CompletableFuture<Boolean> reloader(NodeFactory factory, Jobs jobs) {
+  public CompletableFuture<Boolean> reload(NodeFactory factory, Jobs jobs) {
     CompletableFuture<Boolean> done = promises.make();
-    inbox.put(l -> loop.reloader(factory, jobs, done));
+    inbox.put(l -> loop.reload(factory, jobs, done));
     return done;
   }
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.call;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.time.Spans;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class HttpAgentCalls implements AgentCalls {
     } catch (IOException e) {
       return IdempotentCalls.contains(call, arguments)
           ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e))
-          : ApiAnswer.unanswered(call, reason(e));
+          : unanswered(call, reason(e));
     }
   }
 
@@ -89,5 +90,26 @@ public final class HttpAgentCalls implements AgentCalls {
         status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
       return new ApiAnswer(exit, JSON.std.mapFrom(in));
     }
+  }
+
+  /**
+   * Returns the error of a call that changes something and was sent, but not answered.
+   *
+   * @param reason why there is no answer
+   */
+  private static ApiAnswer unanswered(String call, String reason) {
+    boolean addsTask = call.equals("task.add");
+    ApiAnswer answer =
+        ApiAnswer.error(
+            Exit.UNAVAILABLE,
+            reason
+                + (addsTask
+                    ? ", but the task may have been added"
+                    : ", but the change may have been made"),
+            addsTask
+                ? "look before you add it again: echofield task list"
+                : "check before you repeat the command");
+    answer.document().put(Documents.UNANSWERED, true);
+    return answer;
   }
 }

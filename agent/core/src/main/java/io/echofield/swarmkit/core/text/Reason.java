@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * Why something is as it is: a code and its fields, without words. Code decides by the code; only
- * {@code api.Words} turns a reason into sentences.
+ * {@code api.MessageCatalog} turns a reason into sentences.
  *
  * @param fields each a {@code String}, {@code Long}, {@code List<String>}, {@link Time}, {@link
  *     Span} or another reason
