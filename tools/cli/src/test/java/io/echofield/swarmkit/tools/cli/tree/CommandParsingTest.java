@@ -46,7 +46,7 @@ class CommandParsingTest {
   }
 
   @ParameterizedTest
-  @MethodSource("verbs")
+  @MethodSource("commands")
   void everyCommandIsInTheOverviewAndHasHelp(String command) {
     assertThat(run((command + " --help").split(" "))).isZero();
     assertThat(out()).startsWith("Usage: echofield " + command);
