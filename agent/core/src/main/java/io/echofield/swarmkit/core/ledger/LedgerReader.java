@@ -26,7 +26,10 @@ public interface LedgerReader {
    */
   List<StoredEntry> log(LogId log, long fromSeq, long toSeq, int max);
 
-  /** Returns the live entries of a task, in the order of IDs; empty if it is unknown. */
+  /**
+   * Returns the live entries of a task, in the order of IDs; empty if it is unknown. Read those of
+   * the roster with {@link RosterEntries}: they may be very many, and a store lists only few.
+   */
   List<StoredEntry> live(TaskKey key);
 
   /** Returns all entries of a task in the order of arrival, after {@code afterArrival}. */

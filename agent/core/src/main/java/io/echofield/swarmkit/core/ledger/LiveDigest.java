@@ -1,11 +1,17 @@
 package io.echofield.swarmkit.core.ledger;
 
+import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.util.List;
 
 /** Number and sum of the IDs of the live set. */
 public record LiveDigest(long count, IdSum sum) {
   public static final LiveDigest EMPTY = new LiveDigest(0, IdSum.ZERO);
+
+  /** Returns the digest with one more entry. */
+  LiveDigest plus(EntryId id) {
+    return new LiveDigest(count + 1, sum.plus(id));
+  }
 
   /** Returns the digest after the live entries of one task changed; both lists ascend by ID. */
   LiveDigest changed(List<StoredEntry> before, List<StoredEntry> after) {

@@ -5,7 +5,9 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,7 +19,10 @@ import java.util.TreeMap;
  * are here with valid signatures. The result depends only on the set of roster entries. The key of
  * a revoked member stays known, because all nodes must judge its signatures alike, whenever they
  * receive them. An open swarm has no roster. There a node learns keys from any peer, which is safe
- * because a key ID is the hash of its key. One thread.
+ * because a key ID is the hash of its key.
+ *
+ * <p>Each version is applied once, when it is complete. Only a late item of a version in force,
+ * which takes two authorities, makes it apply all versions again, from the heap. One thread.
  */
 public final class RosterState implements Roster {
   /**
@@ -31,14 +36,20 @@ public final class RosterState implements Roster {
   private final Verifier verifier;
   private final Optional<Bytes> authorityKey;
   private final Optional<Author> authority;
-  // folded
-  private long version;
+  private final Author self;
+  // arrived
+  private final SortedMap<Integer, RosterVersion> versions = new TreeMap<>();
+  private int items;
+  private boolean outdated;
+  // in force
+  private int version;
+  private int keyVersion;
   private final SortedMap<Author, Member> members = new TreeMap<>();
   private final SortedMap<Author, Long> since = new TreeMap<>();
   private final SortedMap<Author, Bytes> named = new TreeMap<>();
   private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
   private final SortedMap<Author, Member> former = new TreeMap<>();
-  private final SortedMap<Author, List<KeyGrant>> grants = new TreeMap<>();
+  private final List<KeyGrant> grants = new ArrayList<>();
   private int pauseVersion;
   private boolean paused;
   // learned
@@ -46,8 +57,8 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, Bytes> own = new TreeMap<>();
 
   /**
-   * A swarm key for one member, from the roster in force. Two authorities may issue the same
-   * version at the same time: all members then use the key of the greater epoch.
+   * A swarm key for this node, from the roster in force. Two authorities may issue the same version
+   * at the same time: all members then use the key of the greater epoch.
    *
    * @param epoch of the authority's log, as an unsigned number
    */
@@ -66,6 +77,7 @@ public final class RosterState implements Roster {
     this.verifier = verifier;
     this.authorityKey = authorityKey;
     this.authority = authorityKey.map(verifier::author);
+    this.self = self.author();
     own.put(self.author(), self.publicKey());
   }
 
@@ -127,9 +139,22 @@ public final class RosterState implements Roster {
     return open() || authority.get().equals(author) || named.containsKey(author);
   }
 
-  /** Returns the swarm keys for a member in the roster in force, the newest last. */
-  public List<KeyGrant> keyGrants(Author member) {
-    return grants.getOrDefault(member, List.of()).stream().sorted().toList();
+  /** Returns the swarm keys for this node in the roster in force, the newest last. */
+  public List<KeyGrant> keyGrants() {
+    return grants.stream().sorted().toList();
+  }
+
+  /** Returns the greatest version of a swarm key in the roster in force; 0 if there is none. */
+  public int keyVersion() {
+    return keyVersion;
+  }
+
+  /**
+   * Returns the number of the authority's items, in force or not. The roster changes only when it
+   * grows.
+   */
+  public int items() {
+    return items;
   }
 
   /** Returns the revoked authors with the ends of the prefixes that stay accepted. */
@@ -162,20 +187,57 @@ public final class RosterState implements Roster {
   }
 
   /** Recomputes the roster from all its entries; returns whether the roster in force changed. */
-  public boolean refold(List<StoredEntry> rosterEntries) {
-    SortedMap<Integer, List<Entry>> versions = new TreeMap<>();
-    for (StoredEntry stored : rosterEntries) {
-      if (authoritative(stored)) {
-        versions
-            .computeIfAbsent(item(stored.entry()).version(), v -> new ArrayList<>())
-            .add(stored.entry());
+  boolean refold(List<StoredEntry> rosterEntries) {
+    versions.clear();
+    items = 0;
+    rosterEntries.forEach(this::add);
+    return applyAll();
+  }
+
+  /** Takes an entry that is new here; returns whether {@link #update} has something to do. */
+  public boolean add(StoredEntry stored) {
+    if (isAuthoritative(stored)) {
+      int number = versionOf(stored.entry());
+      RosterVersion its = versions.computeIfAbsent(number, any -> new RosterVersion());
+      boolean changes = its.add(stored, self);
+      items++;
+      if (number <= version) {
+        outdated |= changes || !its.isComplete();
+        keyVersion = Math.max(keyVersion, its.keyVersion());
       }
     }
-    long before = version;
+    return outdated || isNextComplete();
+  }
+
+  /** Applies the entries that were added; returns whether the roster in force changed. */
+  public boolean update() {
+    return outdated ? applyAll() : applyNext();
+  }
+
+  private boolean isNextComplete() {
+    RosterVersion next = versions.get(version + 1);
+    return next != null && next.isComplete();
+  }
+
+  private boolean applyNext() {
+    int before = version;
+    while (isNextComplete()) {
+      version++;
+      RosterVersion next = versions.get(version);
+      next.changes().forEach(this::enforce);
+      keyVersion = Math.max(keyVersion, next.keyVersion());
+    }
+    return version != before;
+  }
+
+  private boolean applyAll() {
+    int before = version;
     boolean pausedBefore = paused;
     List<Member> membersBefore = members();
     SortedMap<Author, List<Body.RosterItem.Head>> revokedBefore = new TreeMap<>(revoked);
+    outdated = false;
     version = 0;
+    keyVersion = 0;
     members.clear();
     since.clear();
     named.clear();
@@ -184,10 +246,7 @@ public final class RosterState implements Roster {
     grants.clear();
     pauseVersion = 0;
     paused = false;
-    while (versions.containsKey((int) version + 1) && complete(versions.get((int) version + 1))) {
-      version++;
-      versions.get((int) version).forEach(this::enforce);
-    }
+    applyNext();
     return version != before
         || paused != pausedBefore
         || !members().equals(membersBefore)
@@ -195,10 +254,45 @@ public final class RosterState implements Roster {
   }
 
   /**
+   * Reads the authority's items from a version on, in the order of versions. Ends with the version
+   * in which their number reaches {@code enough}.
+   */
+  public List<Entry> read(LedgerReader reader, int fromVersion, int enough) {
+    int count = 0;
+    int last = fromVersion;
+    long firstArrival = Long.MAX_VALUE;
+    for (Map.Entry<Integer, RosterVersion> each : versions.tailMap(fromVersion).entrySet()) {
+      if (count < enough) {
+        last = each.getKey();
+        count += each.getValue().items();
+        firstArrival = Math.min(firstArrival, each.getValue().firstArrival());
+      }
+    }
+    if (count == 0) {
+      return List.of();
+    }
+    int toVersion = last;
+    return RosterEntries.after(firstArrival - 1, reader::history)
+        .filter(this::isAuthoritative)
+        .map(StoredEntry::entry)
+        .filter(entry -> versionOf(entry) >= fromVersion && versionOf(entry) <= toVersion)
+        .limit(count)
+        .sorted(
+            Comparator.comparingInt(RosterState::versionOf)
+                .thenComparing(Entry::log)
+                .thenComparingLong(Entry::seq))
+        .toList();
+  }
+
+  private static int versionOf(Entry item) {
+    return ((Body.RosterItem) item.body()).version();
+  }
+
+  /**
    * Returns whether an entry is an item signed by the authority of this swarm. The authority's key
    * never changes, so the result from the entry's arrival remains correct.
    */
-  private boolean authoritative(StoredEntry stored) {
+  public boolean isAuthoritative(StoredEntry stored) {
     Entry entry = stored.entry();
     return entry.body() instanceof Body.RosterItem
         && authority.filter(entry.author()::equals).isPresent()
@@ -230,31 +324,20 @@ public final class RosterState implements Roster {
     return verifier.verify(publicKey, hash.entrySignInput(entry.unsignedPart()), entry.signature());
   }
 
-  private static Body.RosterItem item(Entry entry) {
-    return (Body.RosterItem) entry.body();
-  }
-
-  private static boolean complete(List<Entry> items) {
-    return items.size() >= item(items.get(0)).items();
-  }
-
-  private void enforce(Entry entry) {
-    Body.RosterItem.Item item = item(entry).item();
+  private void enforce(RosterVersion.Change change) {
+    Body.RosterItem.Item item = change.item();
     if (item instanceof Body.RosterItem.Member member) {
       Author author = verifier.author(member.publicKey());
       named.put(author, member.publicKey());
       revoked.remove(author);
       former.remove(author);
-      since.putIfAbsent(author, entry.hlc().wallMillis());
+      since.putIfAbsent(author, change.wallMillis());
       members.put(
           author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
     } else if (item instanceof Body.RosterItem.Revoke revoke) {
       revoke(revoke);
     } else if (item instanceof Body.RosterItem.WrappedKey key) {
-      long epoch = Integer.toUnsignedLong(entry.log().epoch());
-      grants
-          .computeIfAbsent(key.member(), m -> new ArrayList<>())
-          .add(new KeyGrant(key.keyVersion(), epoch, key.wrapped()));
+      grants.add(new KeyGrant(key.keyVersion(), change.epoch(), key.wrapped()));
     } else if (item instanceof Body.RosterItem.Pause pause && pause.version() >= pauseVersion) {
       paused = pause.paused() || (paused && pause.version() == pauseVersion);
       pauseVersion = pause.version();

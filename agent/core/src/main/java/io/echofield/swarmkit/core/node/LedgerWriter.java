@@ -140,6 +140,7 @@ final class LedgerWriter {
 
   /** Takes entries of a snapshot, or new ones of the roster. */
   void takeImported(List<Entry> entries) {
+    node.ledger.expect(entries);
     for (Entry entry : entries) {
       Optional<Ledger.Merged> merged = node.ledger.merge(entry);
       merged.ifPresent(added -> added(added, Optional.empty(), Optional.empty(), false));

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RosterStateTest {
@@ -19,20 +22,21 @@ class RosterStateTest {
   private final ToyKeys b = ToyKeys.of("b");
   private final ToyKeys c = ToyKeys.of("c");
   private final RosterState book = swarm.roster(a);
+  private final Set<EntryId> added = new TreeSet<>();
 
   @Test
   @Shows("K-2")
   void aVersionIsAcceptedOnceAllItsItemsHaveArrived() {
     List<Entry> roster = swarm.roster(1, List.of(a, b), 1);
-    assertThat(refold(roster.subList(0, 1))).isFalse();
+    assertThat(update(roster.subList(0, 1))).isFalse();
     assertThat(book.version()).isZero();
     assertThat(book.members()).isEmpty();
-    assertThat(refold(roster)).isTrue();
+    assertThat(update(roster)).isTrue();
     assertThat(book.version()).isEqualTo(1);
     assertThat(book.members()).extracting(Member::author).contains(a.author(), b.author());
     assertThat(book.member(a.author()).orElseThrow().may(Capability.OPERATOR)).isTrue();
     assertThat(book.member(b.author()).orElseThrow().may(Capability.OPERATOR)).isFalse();
-    assertThat(refold(roster)).isFalse();
+    assertThat(update(roster)).isFalse();
   }
 
   @Test
@@ -42,11 +46,11 @@ class RosterStateTest {
     List<Entry> third = swarm.roster(3, List.of(c), 0);
     List<Entry> known = new ArrayList<>(first);
     known.addAll(third);
-    refold(known);
+    update(known);
     assertThat(book.version()).isEqualTo(1);
     known.addAll(swarm.roster(2, List.of(b), 0));
     Collections.reverse(known);
-    refold(known);
+    update(known);
     assertThat(book.version()).isEqualTo(3);
     assertThat(book.members()).hasSize(3);
   }
@@ -57,9 +61,9 @@ class RosterStateTest {
     Body.RosterItem.Item item =
         new Body.RosterItem.Member(
             new NodeId("evil"), b.publicKey(), List.of(Capability.OPERATOR), List.of(), 0);
-    refold(List.of(swarm.rosterItem(b, 1, 1, 1, item)));
+    update(List.of(swarm.rosterItem(b, 1, 1, 1, item)));
     assertThat(book.version()).isZero();
-    refold(List.of(swarm.rosterItem(b.forging(swarm.authority().author()), 1, 1, 1, item)));
+    update(List.of(swarm.rosterItem(b.forging(swarm.authority().author()), 1, 1, 1, item)));
     assertThat(book.version()).isZero();
     assertThat(book.publicKey(b.author())).isEmpty();
   }
@@ -69,7 +73,7 @@ class RosterStateTest {
   void aRevokedMemberLosesMembershipButItsKeyStaysKnown() {
     List<Entry> known = new ArrayList<>(swarm.roster(1, List.of(a, b), 1));
     known.add(swarm.rosterItem(2, 1, new Body.RosterItem.Revoke(b.author(), List.of())));
-    refold(known);
+    update(known);
     assertThat(book.version()).isEqualTo(2);
     assertThat(book.member(b.author())).isEmpty();
     assertThat(book.publicKey(b.author())).contains(b.publicKey());
@@ -80,10 +84,10 @@ class RosterStateTest {
   void itVouchesForPresentAndFormerMembersAndInAnOpenSwarmForAll() {
     assertThat(book.vouchesFor(a.author())).isFalse();
     List<Entry> known = new ArrayList<>(swarm.roster(1, List.of(a, b), 1));
-    refold(known.subList(0, 1));
+    update(known.subList(0, 1));
     assertThat(book.vouchesFor(a.author())).isFalse();
     known.add(swarm.rosterItem(2, 1, new Body.RosterItem.Revoke(b.author(), List.of())));
-    refold(known);
+    update(known);
     assertThat(book.vouchesFor(a.author())).isTrue();
     assertThat(book.vouchesFor(b.author())).isTrue();
     assertThat(book.vouchesFor(c.author())).isFalse();
@@ -94,9 +98,9 @@ class RosterStateTest {
   @Test
   void moreItemsThanAnnouncedAreNoticedWithoutANewVersion() {
     List<Entry> known = new ArrayList<>(swarm.roster(1, List.of(a), 1));
-    refold(known);
+    update(known);
     known.addAll(swarm.roster(1, List.of(b), 0));
-    assertThat(refold(known)).isTrue();
+    assertThat(update(known)).isTrue();
     assertThat(book.members()).hasSize(2);
   }
 
@@ -111,7 +115,8 @@ class RosterStateTest {
     assertThat(open.learn(Bytes.EMPTY)).isFalse();
     assertThat(open.publicKey(b.author())).contains(b.publicKey());
     assertThat(open.member(b.author())).isEmpty();
-    open.refold(stored(swarm.roster(1, List.of(a, b), 2)));
+    stored(swarm.roster(1, List.of(a, b), 2)).forEach(open::add);
+    open.update();
     assertThat(open.members()).isEmpty();
     assertThat(book.learn(b.publicKey())).isFalse();
   }
@@ -125,8 +130,10 @@ class RosterStateTest {
     assertThat(open.learn(b.publicKey())).isFalse();
   }
 
-  private boolean refold(List<Entry> entries) {
-    return book.refold(stored(entries));
+  /** Adds those of the entries that are new; returns whether the roster changed. */
+  private boolean update(List<Entry> entries) {
+    stored(entries).stream().filter(each -> added.add(each.entry().id())).forEach(book::add);
+    return book.update();
   }
 
   /**

@@ -75,16 +75,10 @@ public final class RosterComposer {
 
   /** Reads the state that a change starts from, on the node's thread. */
   public Base base(RosterState roster, Ledger ledger, SwarmKeys keys) {
-    int keyVersion = keys.keyVersion();
-    for (Member member : roster.members()) {
-      for (RosterState.KeyGrant grant : roster.keyGrants(member.author())) {
-        keyVersion = Math.max(keyVersion, grant.keyVersion());
-      }
-    }
     return new Base(
         roster.version(),
         roster.members(),
-        keyVersion,
+        Math.max(keys.keyVersion(), roster.keyVersion()),
         keys.currentSwarmKey(),
         ledger.log(log).maxSeq() + 1);
   }

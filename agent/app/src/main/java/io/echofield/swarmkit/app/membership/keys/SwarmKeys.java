@@ -107,7 +107,7 @@ public final class SwarmKeys implements FrameKeySource {
    * @return whether there was one
    */
   public boolean follow(RosterState roster, long nowMono) {
-    List<KeyGrant> grants = roster.keyGrants(self.author());
+    List<KeyGrant> grants = roster.keyGrants();
     if (grants.equals(seen)) {
       return false;
     }

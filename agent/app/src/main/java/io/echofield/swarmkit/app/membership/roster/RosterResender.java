@@ -5,12 +5,11 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.RosterState;
-import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -21,8 +20,9 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +73,17 @@ public final class RosterResender {
   /** Most requests remembered, so that a repeated copy gets no answer. */
   static final int NONCES_MAX = 1_024;
 
+  /**
+   * An answer ends with the version in which it has this many entries, about 2 MB. A member that is
+   * further behind asks again.
+   */
+  static final int ANSWER_ENTRIES = 8_192;
+
+  /** Bytes of an answer that are sent together, so that the queues on the way do not overflow. */
+  private static final int BURST_BYTES = 131_072;
+
+  private static final long BURST_PAUSE_MILLIS = 250;
+
   private static final Logger LOG = LoggerFactory.getLogger(RosterResender.class);
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -81,12 +92,6 @@ public final class RosterResender {
 
   /** Tag and length of an entry. */
   private static final int FIELD_BYTES = 3;
-
-  /** The order in which roster entries are applied. */
-  private static final Comparator<Entry> BY_VERSION =
-      Comparator.comparingInt(RosterResender::version)
-          .thenComparing(Entry::log)
-          .thenComparingLong(Entry::seq);
 
   // fixed
   private final KeyRequests requests;
@@ -111,6 +116,8 @@ public final class RosterResender {
   // answers of this node
   private final SortedMap<LinkName, Answer> answers = new TreeMap<>();
   private final SortedMap<LinkName, Long> answeredMono = new TreeMap<>();
+  private final SortedMap<LinkName, Deque<Bytes>> unsent = new TreeMap<>();
+  private long burstMono = Long.MIN_VALUE;
   private final SortedSet<LinkName> yielded = new TreeSet<>();
   private final Map<Bytes, Boolean> nonces =
       new LinkedHashMap<>() {
@@ -180,11 +187,12 @@ public final class RosterResender {
     }
     ask(driver, node, mono);
     answer(driver, node, mono);
+    sendBurst(driver, mono);
     return inbox.isEmpty() ? dueMono() : mono;
   }
 
   private long dueMono() {
-    long due = Math.min(askMono, awaitMono);
+    long due = Math.min(Math.min(askMono, awaitMono), unsent.isEmpty() ? NEVER : burstMono);
     for (Answer answer : answers.values()) {
       due = Math.min(due, answer.atMono());
     }
@@ -203,7 +211,7 @@ public final class RosterResender {
       LinkName link, EnrolMessage.KeyRequest request, SwarmNode node, long mono) {
     RosterState roster = node.roster();
     boolean hasAsMany =
-        request.rosterVersion() >= roster.version() && request.rosterItems() >= roster(node).size();
+        request.rosterVersion() >= roster.version() && request.rosterItems() >= roster.items();
     // After two changes during a partition, both sides have equal versions but different keys.
     boolean apart = others && request.rosterVersion() == roster.version();
     if ((hasAsMany && !apart)
@@ -280,7 +288,7 @@ public final class RosterResender {
       pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
-      driver.postAll(EnrolWire.encode(requests.make(version, roster(node).size(), random)));
+      driver.postAll(EnrolWire.encode(requests.make(version, node.roster().items(), random)));
     }
   }
 
@@ -291,24 +299,37 @@ public final class RosterResender {
         answers.remove(link);
         yielded.remove(link);
         answeredMono.put(link, mono);
-        List<Entry> entries =
-            roster(node).stream().filter(e -> version(e) >= answer.fromVersion()).toList();
+        List<Entry> entries = missing(node, answer.fromVersion());
         driver.links().stream()
             .filter(candidate -> candidate.name().equals(link))
             .findFirst()
-            .ifPresent(to -> send(driver, to, (int) node.roster().version(), entries));
+            .ifPresent(to -> queue(to, (int) node.roster().version(), entries));
       }
     }
   }
 
-  private static void send(NodeDriver driver, Link link, int version, List<Entry> entries) {
+  /**
+   * Returns the entries for a member that has this version in force. Those of that version come
+   * last: the member lacks some only if two authorities wrote it.
+   */
+  private static List<Entry> missing(SwarmNode node, int version) {
+    LedgerReader reader = node.ledger().reader();
+    List<Entry> entries = new ArrayList<>(node.roster().read(reader, version + 1, ANSWER_ENTRIES));
+    if (version > 0) {
+      entries.addAll(node.roster().read(reader, version, 1));
+    }
+    return entries;
+  }
+
+  private void queue(Link link, int version, List<Entry> entries) {
     int bytesMax = link.limits().frameBytesMax() - ANSWER_BYTES;
+    Deque<Bytes> messages = new ArrayDeque<>();
     List<Bytes> message = new ArrayList<>();
     int bytes = 0;
     for (Entry entry : entries) {
       int more = entry.canonical().size() + FIELD_BYTES;
       if (bytes + more > bytesMax && !message.isEmpty()) {
-        driver.post(link.name(), EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
+        messages.add(EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
         message.clear();
         bytes = 0;
       }
@@ -316,23 +337,26 @@ public final class RosterResender {
       bytes += more;
     }
     if (!message.isEmpty()) {
-      driver.post(link.name(), EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
+      messages.add(EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
     }
+    unsent.put(link.name(), messages);
     LOG.info(
         "link={} action=send-roster entries={} roster={}", link.name(), entries.size(), version);
   }
 
-  /** Returns the authority's verified roster entries, in the order of versions. */
-  private List<Entry> roster(SwarmNode node) {
-    return node.ledger().reader().live(TaskKey.ROSTER).stream()
-        .filter(StoredEntry::proven)
-        .map(StoredEntry::entry)
-        .filter(entry -> entry.author().equals(authority))
-        .sorted(BY_VERSION)
-        .toList();
-  }
-
-  private static int version(Entry entry) {
-    return entry.body() instanceof Body.RosterItem item ? item.version() : 0;
+  private void sendBurst(NodeDriver driver, long mono) {
+    if (unsent.isEmpty() || mono < burstMono) {
+      return;
+    }
+    burstMono = mono + BURST_PAUSE_MILLIS;
+    unsent.forEach(
+        (link, messages) -> {
+          int bytes = 0;
+          while (bytes < BURST_BYTES && !messages.isEmpty()) {
+            bytes += messages.element().size();
+            driver.post(link, messages.remove());
+          }
+        });
+    unsent.values().removeIf(Deque::isEmpty);
   }
 }

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Follows the roster of a closed swarm: changes to new swarm keys, makes brokers forget what they
@@ -21,7 +23,7 @@ public final class RosterWatch implements AfterCommitHook {
   private final RosterResender courier;
 
   // at the last call
-  private long arrivals = -1;
+  private int items = -1;
   private List<Member> members = List.of();
 
   public RosterWatch(SwarmKeys keys, RosterResender courier) {
@@ -31,9 +33,8 @@ public final class RosterWatch implements AfterCommitHook {
 
   @Override
   public long attend(NodeDriver driver, SwarmNode node, Now now) {
-    // Only an entry can change the roster.
-    if (node.ledger().arrivals() != arrivals) {
-      arrivals = node.ledger().arrivals();
+    if (node.roster().items() != items) {
+      items = node.roster().items();
       follow(driver, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {
@@ -53,7 +54,7 @@ public final class RosterWatch implements AfterCommitHook {
 
   /** Returns the names that no member has any more. */
   private List<NodeId> gone(RosterState roster) {
-    List<NodeId> names = roster.members().stream().map(Member::name).toList();
+    Set<NodeId> names = roster.members().stream().map(Member::name).collect(Collectors.toSet());
     return members.stream().map(Member::name).filter(name -> !names.contains(name)).toList();
   }
 }

@@ -82,7 +82,8 @@ class SwarmGenesisTest {
     RosterState book = new RosterState(hash, verifier, Optional.of(authorityKey), one);
     List<StoredEntry> stored =
         swarm.roster().stream().map(entry -> new StoredEntry(entry, 1, book.valid(entry))).toList();
-    assertThat(book.refold(stored)).isTrue();
+    stored.forEach(book::add);
+    assertThat(book.update()).isTrue();
     assertThat(book.version()).isEqualTo(1);
     assertThat(book.member(two.author()).orElseThrow().may(Capability.R1)).isTrue();
     assertThat(book.member(two.author()).orElseThrow().may(Capability.R2)).isFalse();

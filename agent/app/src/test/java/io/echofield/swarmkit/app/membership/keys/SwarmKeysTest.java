@@ -43,16 +43,15 @@ class SwarmKeysTest {
   private Ed25519Signer authority;
   private EntryCodec codec;
   private RosterState book;
+  private SwarmHash hash;
 
   @BeforeEach
   void makeSwarm() throws Exception {
     SwarmGenesis ceremony = new SwarmGenesis(new Random(4), id -> new EntryWire(new SwarmHash(id)));
     swarm = ceremony.make("swarm", List.of(member("base", base), member("van", van)), NOW);
-    SwarmHash hash = new SwarmHash(swarm.credentials().swarmId());
+    hash = new SwarmHash(swarm.credentials().swarmId());
     codec = new EntryWire(hash);
-    book =
-        new RosterState(
-            hash, new Ed25519Verifier(), swarm.credentials().authorityPublicKey(), base);
+    book = book(base);
     merge(swarm.roster());
     PrivateFiles.folder(temporary.resolve("keys"));
     swarm.keepAuthority(temporary.resolve("keys"));
@@ -177,14 +176,27 @@ class SwarmKeysTest {
   /** Returns the keys as after a start. */
   private SwarmKeys keys(Ed25519Signer node) {
     SwarmKeys keys = new SwarmKeys(swarm.credentials(), SwarmKeys.FIRST_VERSION, node);
-    keys.begin(book);
+    keys.begin(book(node));
     return keys;
   }
 
   private void merge(List<Entry> more) {
     entries.addAll(more);
-    boolean unused =
-        book.refold(entries.stream().map(e -> new StoredEntry(e, 1, book.valid(e))).toList());
+    add(book, more);
+  }
+
+  /** Returns the roster as a node has it after a start. */
+  private RosterState book(Ed25519Signer node) {
+    RosterState its =
+        new RosterState(
+            hash, new Ed25519Verifier(), swarm.credentials().authorityPublicKey(), node);
+    add(its, entries);
+    return its;
+  }
+
+  private static void add(RosterState to, List<Entry> more) {
+    more.forEach(entry -> to.add(new StoredEntry(entry, 1, to.valid(entry))));
+    to.update();
   }
 
   private static RosterItem.Member member(String name, Ed25519Signer key) {

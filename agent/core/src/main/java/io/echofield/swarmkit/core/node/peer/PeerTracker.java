@@ -31,6 +31,7 @@ public final class PeerTracker {
   private final NodeContext node;
   private final Predicate<LinkName> radio;
   private final Map<Author, Long> peerWrittenMono = new TreeMap<>();
+  private int rosterItems;
   private long rosterVersion;
   private SortedSet<Author> revoked = new TreeSet<>();
 
@@ -42,6 +43,10 @@ public final class PeerTracker {
 
   /** Drops the peers that a new roster removed, and expects the new members. */
   public void followRoster() {
+    if (rosterItems == node.roster.items()) {
+      return;
+    }
+    rosterItems = node.roster.items();
     if (rosterVersion != node.roster.version() || !revoked.equals(node.roster.revoked().keySet())) {
       dropRemoved();
     }

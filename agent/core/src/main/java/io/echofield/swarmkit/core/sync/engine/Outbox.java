@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -396,6 +397,7 @@ final class Outbox implements MessageSender {
     return stored
         .entry()
         .key()
+        .filter(key -> !key.equals(TaskKey.ROSTER)) // its entries stay live
         .map(key -> reader.live(key).stream().anyMatch(e -> e.arrival() == stored.arrival()))
         .orElse(true);
   }

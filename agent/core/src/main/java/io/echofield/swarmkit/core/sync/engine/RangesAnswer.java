@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveIndex;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
@@ -255,6 +256,7 @@ public final class RangesAnswer {
       loser
           .entry()
           .key()
+          .filter(key -> !key.equals(TaskKey.ROSTER)) // none of its entries supersedes another
           .ifPresent(
               key -> context.ledger().reader().live(key).forEach(live -> push(live.entry().id())));
     }

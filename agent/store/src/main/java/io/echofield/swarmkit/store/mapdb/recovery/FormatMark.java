@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.recovery;
 
+import io.echofield.swarmkit.core.ledger.RosterEntries;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.checksum.CheckedText;
@@ -22,7 +23,11 @@ import java.util.regex.Pattern;
  */
 public final class FormatMark {
   static final int FIRST = 2;
-  public static final int NEWEST = 2;
+
+  /** The roster may have no live list; see {@link RosterEntries#LISTED_MAX}. */
+  static final int LONG_ROSTER = 3;
+
+  public static final int NEWEST = 3;
   private static final Pattern LINE = Pattern.compile("echofield-store ([0-9]{1,6})\n(?s:.*)");
 
   private FormatMark() {}

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LiveSelection;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.RosterEntries;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.node.event.Restored;
@@ -104,9 +105,13 @@ public final class LostParts {
 
   /** Selects the live entries of each task from its whole history. */
   private void live() throws StoreException {
-    long count = 0;
-    IdSum sum = IdSum.ZERO;
-    List<TaskKey> page = tasksWithHistory(Optional.empty());
+    RosterEntries roster = RosterEntries.of(tables::history);
+    long count = roster.digest().count();
+    IdSum sum = roster.digest().sum();
+    if (count > 0) {
+      write(new Write.Live(TaskKey.ROSTER, roster.liveList()));
+    }
+    List<TaskKey> page = tasksWithHistory(Optional.of(TaskKey.ROSTER));
     while (!page.isEmpty()) {
       for (TaskKey task : page) {
         List<StoredEntry> live = LiveSelection.select(tables.history(task, 0, Integer.MAX_VALUE));

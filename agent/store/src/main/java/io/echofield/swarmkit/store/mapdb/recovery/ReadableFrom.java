@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.recovery;
 
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Write;
 
 /**
@@ -24,9 +25,11 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
     return FormatMark.FIRST;
   }
 
+  /** Programs of the first format would take a roster without a list for none. */
   @Override
   public Integer live(Write.Live live) {
-    return FormatMark.FIRST;
+    boolean unlisted = live.task().equals(TaskKey.ROSTER) && live.entries().isEmpty();
+    return unlisted ? FormatMark.LONG_ROSTER : FormatMark.FIRST;
   }
 
   @Override

@@ -221,7 +221,7 @@ public final class Tables {
   }
 
   /** Returns the arrival numbers of a task's live entries, sorted by ID. */
-  long[] live(TaskKey task) {
+  public long[] live(TaskKey task) {
     byte[] key = CellKeys.live(task);
     byte[] value = cells.get(key);
     return value == null ? new long[0] : live(new Cell(key, value));

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LiveSelection;
+import io.echofield.swarmkit.core.ledger.RosterEntries;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.text.Texts;
@@ -44,6 +45,13 @@ final class LiveCheck {
             tables -> {
               long count = 0;
               IdSum sum = IdSum.ZERO;
+              RosterEntries roster = RosterEntries.of(tables::history);
+              if (!roster.isListed() && tables.live(TaskKey.ROSTER).length == 0) {
+                tasks++;
+                count = roster.digest().count();
+                sum = roster.digest().sum();
+                seen = count;
+              }
               Iterator<Cell> lists = tables.cells().table(CellKeys.LIVE);
               while (lists.hasNext()) {
                 Cell list = lists.next();

@@ -1,0 +1,74 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The roster's entries in a ledger, accepted or not: their digest, and how they are read.
+ *
+ * <p>Each removal adds an entry for every member, and all of them stay live. So they are read page
+ * by page from the history, and only a short roster also has a live list in the store. One thread.
+ */
+public final class RosterEntries {
+  /**
+   * Most entries of a roster that has a live list. A list is written anew in each commit, and only
+   * programs that know no store format after 2 read it.
+   */
+  public static final int LISTED_MAX = 4_096;
+
+  private static final int PAGE_ENTRIES = 512;
+
+  /** Reads as {@link LedgerReader#history} does. */
+  public interface History {
+    List<StoredEntry> read(TaskKey key, long afterArrival, int max);
+  }
+
+  private LiveDigest digest = LiveDigest.EMPTY;
+  private final ArrayList<EntryId> listed = new ArrayList<>();
+
+  /** Returns the roster's entries that arrived after this one, in the order of arrival. */
+  public static Stream<StoredEntry> after(long arrival, History history) {
+    return Stream.iterate(
+            history.read(TaskKey.ROSTER, arrival, PAGE_ENTRIES),
+            page -> !page.isEmpty(),
+            page -> history.read(TaskKey.ROSTER, page.get(page.size() - 1).arrival(), PAGE_ENTRIES))
+        .flatMap(List::stream);
+  }
+
+  /** Counts all entries of the roster in a ledger. */
+  public static RosterEntries of(History history) {
+    RosterEntries all = new RosterEntries();
+    after(0, history).forEach(stored -> all.add(stored.entry().id()));
+    return all;
+  }
+
+  /** Counts an entry that was not counted before. */
+  void add(EntryId id) {
+    digest = digest.plus(id);
+    if (isListed()) {
+      listed.add(-Collections.binarySearch(listed, id) - 1, id);
+    } else {
+      listed.clear();
+      listed.trimToSize();
+    }
+  }
+
+  /** Returns the roster's part of the digest of LIVE. */
+  public LiveDigest digest() {
+    return digest;
+  }
+
+  /** Returns whether the roster is short enough to have a live list. */
+  public boolean isListed() {
+    return digest.count() <= LISTED_MAX;
+  }
+
+  /** Returns the live list for the store, in the order of IDs; empty if the roster has none. */
+  public List<EntryId> liveList() {
+    return List.copyOf(listed);
+  }
+}

@@ -1,0 +1,75 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.EntryId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The items of one version of the roster that have arrived. The swarm keys of other members, which
+ * are nearly all items, are only counted. One thread.
+ */
+final class RosterVersion {
+  /**
+   * An item that this node applies.
+   *
+   * @param wallMillis when it was written, by the authority's clock
+   * @param epoch of the authority's log, as an unsigned number
+   */
+  record Change(EntryId id, Body.RosterItem.Item item, long wallMillis, long epoch) {}
+
+  private final List<Change> changes = new ArrayList<>(2);
+  private int items;
+  private int keyVersion;
+  private long firstArrival = Long.MAX_VALUE;
+
+  // Two authorities may write the same version: the entry with the lowest ID states its size.
+  private Optional<EntryId> lowest = Optional.empty();
+  private int announcedItems;
+
+  /** Takes a new item; returns whether it is one of the {@link #changes} for this node. */
+  boolean add(StoredEntry stored, Author self) {
+    Entry entry = stored.entry();
+    Body.RosterItem body = (Body.RosterItem) entry.body();
+    items++;
+    firstArrival = Math.min(firstArrival, stored.arrival());
+    if (lowest.isEmpty() || entry.id().compareTo(lowest.get()) < 0) {
+      lowest = Optional.of(entry.id());
+      announcedItems = body.items();
+    }
+    if (body.item() instanceof Body.RosterItem.WrappedKey key) {
+      keyVersion = Math.max(keyVersion, key.keyVersion());
+      if (!key.member().equals(self)) {
+        return false;
+      }
+    }
+    long epoch = Integer.toUnsignedLong(entry.log().epoch());
+    changes.add(new Change(entry.id(), body.item(), entry.hlc().wallMillis(), epoch));
+    return true;
+  }
+
+  boolean isComplete() {
+    return items >= announcedItems;
+  }
+
+  /** Returns the changes in the order in which they apply. */
+  List<Change> changes() {
+    changes.sort(Comparator.comparing(Change::id));
+    return changes;
+  }
+
+  int items() {
+    return items;
+  }
+
+  /** Returns the greatest version of a swarm key, for any member; 0 if there is none. */
+  int keyVersion() {
+    return keyVersion;
+  }
+
+  long firstArrival() {
+    return firstArrival;
+  }
+}
