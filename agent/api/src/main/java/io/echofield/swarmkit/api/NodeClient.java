@@ -42,6 +42,35 @@ public final class NodeClient {
     }
   }
 
+  /**
+   * Like {@link #untilTrue}, for a step that needs all tasks to be computed.
+   *
+   * @throws CallRefusal if the disk has no room for them
+   */
+  public void untilAllTasks(Function<SwarmNode, Boolean> step) {
+    while (!ask(step)) {
+      if (ask(node -> node.ledger().lacksRoom())) {
+        throw new CallRefusal(
+            Exit.CANNOT_CREATE, "the disk has no room for the index of old tasks", MAKE_SPACE);
+      }
+    }
+  }
+
+  /** Returns the answer to a question about the list of all tasks, once that is complete. */
+  public <T> T askList(Function<SwarmNode, T> question) {
+    Optional<T> answer = Optional.empty();
+    while (answer.isEmpty()) {
+      untilAllTasks(node -> node.ledger().listNext());
+      // The question itself may find a task file damaged.
+      answer =
+          ask(
+              node ->
+                  Optional.of(question.apply(node))
+                      .filter(any -> node.ledger().unreadEntries() == 0));
+    }
+    return answer.get();
+  }
+
   /** Reads tasks a few at a time. The node does other work between the steps. */
   public <T> void inSlices(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
     for (int from = 0; from < tasks.size(); from += SLICE_TASKS) {

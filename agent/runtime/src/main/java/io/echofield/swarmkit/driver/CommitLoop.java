@@ -368,7 +368,7 @@ final class CommitLoop implements NodeLoop {
     try {
       next = otherFactory.create(store.restored(), store.reader(), keeper.look());
       // Otherwise it would compute every task again.
-      long unused = next.ledger().recall(node.ledger().remember());
+      next.ledger().takeOver(node.ledger());
     } catch (UncheckedIOException e) {
       batch.breakOff(e);
       return false;

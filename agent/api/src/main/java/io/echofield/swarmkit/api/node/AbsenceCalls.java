@@ -56,7 +56,8 @@ final class AbsenceCalls {
     client.run(node -> requireRight(node, machine, "when %s is away"));
     String call = state == State.AWAY ? "node.away" : "node.back";
     boolean changes =
-        state == State.AWAY || client.ask(node -> alarmIndex.away(machine).isPresent());
+        state == State.AWAY
+            || client.ask(node -> alarmIndex.away(machine).isPresent() || alarmIndex.isPartial());
     long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -48,6 +49,9 @@ import java.util.function.Supplier;
  */
 public final class AgentApi implements AgentCalls {
   private static final long STREAM_ENTRIES = 32;
+
+  /** {@code status} waits for the ledger hash if that costs at most so many tasks: some 50 ms. */
+  private static final long HASH_COST_MAX = 1_024;
 
   private final NodeDriver driver;
 
@@ -118,25 +122,36 @@ public final class AgentApi implements AgentCalls {
   /**
    * Returns a step towards the ledger hash, to repeat before a call that needs it. It leaves the
    * hash out once entries stream in, which change it faster than the steps compute it.
+   *
+   * @param exact false: the call can do with an earlier hash and without old tasks, if these cost
+   *     much
    */
-  private static Function<SwarmNode, Boolean> towardsHash() {
+  private static Function<SwarmNode, Boolean> towardsHash(boolean exact) {
     AtomicLong first = new AtomicLong(Long.MAX_VALUE);
     return node -> {
-      long arrivals = node.ledger().arrivals();
+      Ledger ledger = node.ledger();
+      long arrivals = ledger.arrivals();
       boolean streams = arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAM_ENTRIES;
-      return streams ? node.ledger().listNext() : node.ledger().hashNext();
+      if (exact) {
+        return streams ? ledger.listNext() : ledger.hashNext();
+      }
+      return ledger.recentNext()
+          && (streams
+              || ledger.hashCost() > HASH_COST_MAX
+              || ledger.lacksRoom()
+              || ledger.hashNext());
     };
   }
 
   /** Computes the hash and reads changed tasks, in as few steps as possible. */
   private void readAll() {
-    Function<SwarmNode, Boolean> hash = towardsHash();
+    Function<SwarmNode, Boolean> hash = towardsHash(false);
     client.untilTrue(
         node -> hash.apply(node) && (!info.live() || memory.alarmIndex().follow(node)));
   }
 
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
-    client.untilTrue(towardsHash());
+    client.untilAllTasks(towardsHash(true));
     return answer.get();
   }
 
@@ -159,7 +174,7 @@ public final class AgentApi implements AgentCalls {
 
   /** Reads changed tasks in small steps. */
   private void readTasks() {
-    client.untilTrue(node -> node.ledger().listNext() && memory.alarmIndex().follow(node));
+    client.untilTrue(node -> node.ledger().recentNext() && memory.alarmIndex().follow(node));
   }
 
   /** Answers with the list of problems, which on a running node depends on all tasks. */
@@ -228,7 +243,7 @@ public final class AgentApi implements AgentCalls {
    */
   private ApiAnswer overview(Arguments arguments) {
     if (!arguments.flag("quick")) {
-      client.untilTrue(towardsHash());
+      client.untilTrue(towardsHash(false));
       readTasks();
     }
     return problemsNow((snapshot, all) -> OverviewDocument.of(snapshot, all).ok());
@@ -245,7 +260,7 @@ public final class AgentApi implements AgentCalls {
 
   /** Reads the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
-    client.untilTrue(node -> node.ledger().listNext());
+    client.untilTrue(node -> node.ledger().recentNext());
     List<TaskSortKey> newest =
         ask(
             node ->

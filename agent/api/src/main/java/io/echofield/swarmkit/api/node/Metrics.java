@@ -188,7 +188,11 @@ final class Metrics {
 
   private void ledger(SwarmNode node) {
     out.begin("echofield_tasks", "Tasks of the swarm by status.");
-    node.ledger().statuses().forEach((status, tasks) -> out.sample(tasks, "status", status.word()));
+    if (node.ledger().unreadEntries() == 0) {
+      node.ledger()
+          .statuses()
+          .forEach((status, tasks) -> out.sample(tasks, "status", status.word()));
+    }
     out.single(
         "echofield_ledger_entries",
         "Entries that this node stores.",

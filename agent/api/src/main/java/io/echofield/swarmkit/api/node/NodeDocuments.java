@@ -35,6 +35,9 @@ import java.util.Optional;
 
 /** A node, its peers and its health as JSON documents. Called on the node's thread. */
 final class NodeDocuments {
+  /** As in health reports, until the first ledger hash is computed. */
+  private static final String NO_HASH = "00000000";
+
   /** The most forked logs that {@code status} lists. */
   private static final int FORKS_MAX = 64;
 
@@ -74,7 +77,7 @@ final class NodeDocuments {
     document.put("data_dir", info.dataDir().toString());
     document.withSaid("broker", info.broker().get());
     document.put("uptime_s", node.uptimeSeconds());
-    document.put("ledger", brief(node.ledger().recentHash().orElseGet(node.ledger()::hash)));
+    document.put("ledger", node.ledger().recentHash().map(NodeDocuments::brief).orElse(NO_HASH));
     document.put("tasks_open", node.ledger().openTasks());
     document.put("double_runs", node.ledger().doubleRuns());
     document.put("forks", forks());

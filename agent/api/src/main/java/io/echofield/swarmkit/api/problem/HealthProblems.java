@@ -39,7 +39,7 @@ final class HealthProblems {
   HealthProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
     this.node = snapshot.node();
-    boolean listed = node.ledger().listNext();
+    boolean listed = node.ledger().recentNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     if (listed) {
       stalledTasks.addAll(StalledTask.all(node, snapshot.nowMillis() - FAILED_MILLIS));

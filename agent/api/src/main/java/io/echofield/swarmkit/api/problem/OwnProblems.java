@@ -41,6 +41,15 @@ final class OwnProblems {
     if (node.clockSuspects() > 0) {
       add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
     }
+    long unread = node.ledger().unreadEntries();
+    if (node.ledger().lacksRoom()) {
+      add(ProblemCode.INDEX_LACKS_ROOM.reason());
+    } else if (unread > 0 && !node.ledger().isSmall()) {
+      add(
+          ProblemCode.INDEXING
+              .reason()
+              .with("percent", 100 - unread * 100 / node.ledger().arrivals()));
+    }
     long lately = snapshot.nowMillis() - REFUSED_MILLIS;
     node.rejections()
         .counts()

@@ -171,7 +171,7 @@ public final class TaskCalls {
     Optional<ActionName> action = arguments.optionalText("action").map(ActionName::new);
     int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    client.untilTrue(node -> node.ledger().listNext());
+    client.untilAllTasks(node -> node.ledger().listNext());
     boolean internal = !arguments.flag("hide_internal");
     TaskFilter filter =
         new TaskFilter(
@@ -196,7 +196,7 @@ public final class TaskCalls {
   }
 
   private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
-    List<TaskSortKey> page = client.ask(node -> node.ledger().page(filter, after, limit + 1));
+    List<TaskSortKey> page = client.askList(node -> node.ledger().page(filter, after, limit + 1));
     return page.size() > limit
         ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
         : new TaskSearch.Found(page, Optional.empty());

@@ -35,7 +35,9 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   /** Reads the ledger in small steps. Any thread but the node's own. */
   static SharedVersions read(NodeDriver driver) {
     while (!ask(driver, node -> node.ledger().listNext())) {
-      // continue until all tasks are computed
+      if (ask(driver, node -> node.ledger().lacksRoom())) {
+        throw new IllegalStateException("the disk has no room for the index of tasks");
+      }
     }
     SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
     Map<Author, Rollout> ignored = new TreeMap<>();

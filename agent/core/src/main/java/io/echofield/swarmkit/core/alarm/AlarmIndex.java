@@ -79,14 +79,24 @@ public final class AlarmIndex {
 
   private long rosterVersion;
 
+  /** Whether the lists lacked older tasks when they were read. */
+  private boolean partial;
+
+  private OutdatedRecords outdated = new OutdatedRecords(KEPT_MILLIS);
+
   private record Speaks(boolean sends, HybridTime at) {}
+
+  /** Whether older records may be missing, because the node is still computing its older tasks. */
+  public boolean isPartial() {
+    return partial;
+  }
 
   /** Reads what is new. Returns false if more is left than one call may read. */
   public boolean follow(SwarmNode node) {
     if (unread.isEmpty() && unlisted.isEmpty()) {
       findChanged(node);
     }
-    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().listNext()) {
+    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().recentNext()) {
       list(node);
     }
     for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
@@ -111,6 +121,7 @@ public final class AlarmIndex {
     replace(announced, other.announced);
     replace(known, other.known);
     unfinished.addAll(other.unfinished);
+    outdated = other.outdated;
   }
 
   private static <K, V> void replace(Map<K, V> old, Map<K, V> next) {
@@ -123,8 +134,11 @@ public final class AlarmIndex {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a failure of the store, there may also be fewer entries than before.
-    if (arrival > newest || rosterVersion != node.roster().version()) {
+    if (arrival > newest
+        || rosterVersion != node.roster().version()
+        || (partial && ledger.unreadEntries() == 0)) {
       arrival = -1;
+      partial = false;
     }
     if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
       draft = arrival < 0 ? Optional.of(new AlarmIndex()) : Optional.empty();
@@ -153,10 +167,11 @@ public final class AlarmIndex {
 
   /** Lists tasks until a page is full or none is left. */
   private void list(SwarmNode node) {
+    partial |= node.ledger().unreadEntries() > 0;
     while (!unlisted.isEmpty()) {
       TaskFilter filter =
           new TaskFilter(Optional.empty(), Optional.of(unlisted.getFirst()), Optional.empty());
-      List<TaskSortKey> page = node.ledger().page(filter, listed, PAGE_TASKS);
+      List<TaskSortKey> page = node.ledger().records(filter, listed, PAGE_TASKS);
       page.stream()
           .map(TaskSortKey::task)
           .filter(key -> node.ledger().changedAt(key) > listedAfter || incidents.containsKey(key))
@@ -185,10 +200,14 @@ public final class AlarmIndex {
     unfinished.remove(key);
     ActionName action = task.body().action();
     if (action.equals(AlarmTasks.ALARM)) {
-      AlarmTasks.alarm(task).ifPresent(incident -> incidents.put(key, incident));
+      Optional<Incident> incident = AlarmTasks.alarm(task);
+      incident.ifPresent(each -> incidents.put(key, each));
+      incident.ifPresent(each -> outdated.incident(node, task, each));
       incidents.computeIfPresent(
           key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlarmTasks.NOTICES)) {
+      AlarmTasks.notices(task)
+          .ifPresent(any -> outdated.latest(node, task, "notices " + task.creator()));
       AlarmTasks.notices(task)
           .ifPresent(
               sends ->
@@ -212,6 +231,7 @@ public final class AlarmIndex {
                         || node.ledger().operator(task.creator()));
     Optional<Acknowledgement> word = AlarmTasks.known(task);
     if (machine.isPresent() && word.isPresent()) {
+      outdated.latest(node, task, "known " + machine.get() + " " + word.get().about());
       known
           .computeIfAbsent(machine.get(), each -> new TreeMap<>())
           .merge(
@@ -221,6 +241,7 @@ public final class AlarmIndex {
     }
     Optional<Announcement> what = AlarmTasks.presence(task);
     if (machine.isPresent() && what.isPresent()) {
+      outdated.latest(node, task, "is " + machine.get() + " " + what.get().state().subject());
       announced
           .computeIfAbsent(machine.get(), each -> new TreeMap<>())
           .merge(

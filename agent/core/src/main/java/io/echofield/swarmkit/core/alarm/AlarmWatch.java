@@ -111,7 +111,7 @@ public final class AlarmWatch {
 
   /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
   public boolean catchUp(SwarmNode node) {
-    return node.ledger().listNext() && alarmIndex.follow(node);
+    return node.ledger().recentNext() && alarmIndex.follow(node);
   }
 
   /**

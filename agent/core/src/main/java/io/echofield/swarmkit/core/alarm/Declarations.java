@@ -17,7 +17,7 @@ public final class Declarations {
    * @param comesAndGoes whether its silence should raise no alert
    */
   public Optional<List<Command>> missing(SwarmNode node, boolean sends, boolean comesAndGoes) {
-    if (!alarmIndex.follow(node)) {
+    if (!alarmIndex.follow(node) || alarmIndex.isPartial()) {
       return Optional.empty();
     }
     List<Command> missing = new ArrayList<>();

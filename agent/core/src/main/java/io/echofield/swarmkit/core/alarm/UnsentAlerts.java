@@ -72,6 +72,9 @@ final class UnsentAlerts {
   private long rosterVersion;
   private boolean backlog;
 
+  /** Whether the lists lacked older tasks when they were read. */
+  private boolean partial;
+
   UnsentAlerts(Set<RuleAlert.Cause> causes) {
     this.causes = causes;
   }
@@ -94,11 +97,13 @@ final class UnsentAlerts {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a failure of the store, there may also be fewer entries than before.
-    if (arrival > newest || rosterVersion != node.roster().version()) {
+    if (arrival > newest
+        || rosterVersion != node.roster().version()
+        || (partial && ledger.unreadEntries() == 0)) {
       arrival = -1;
     }
     if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
-      if (!ledger.listNext()) {
+      if (!ledger.recentNext()) {
         return false;
       }
       findInLists(node);
@@ -124,6 +129,7 @@ final class UnsentAlerts {
 
   private void findInLists(SwarmNode node) {
     backlog = true;
+    partial = (partial && arrival >= 0) || node.ledger().unreadEntries() > 0;
     rosterVersion = node.roster().version();
     sendsSinceMillis = sendsSinceMillis(node);
     unread.addAll(unsent.keySet());
@@ -148,7 +154,7 @@ final class UnsentAlerts {
             Optional.empty(),
             Optional.of(AlarmTasks.NOTICES),
             Optional.of(Collections.singleton(node.self().toString())));
-    return node.ledger().page(own, Optional.empty(), 1).stream()
+    return node.ledger().records(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(task -> AlarmTasks.notices(task).orElse(false))
         .mapToLong(task -> task.create().hlc().wallMillis())

@@ -4,10 +4,15 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * The canonical bytes of several task states, as the ledger hash covers them: each after its length
@@ -24,10 +29,62 @@ final class CanonicalTasks {
     this.merged = all;
   }
 
-  static void append(ByteArrayOutputStream all, Bytes canonical) {
-    all.write(canonical.size() >> 8);
-    all.write(canonical.size());
-    all.writeBytes(canonical.toArray());
+  /** A position among the tasks of one part. */
+  private static final class Cursor {
+    private final ByteBuffer all;
+    private int at;
+    private long key;
+
+    Cursor(byte[] all) {
+      this.all = ByteBuffer.wrap(all);
+    }
+
+    /** Goes to a position; returns whether a task begins there. */
+    boolean moveTo(int position) {
+      at = position;
+      key = at < all.limit() ? key(all, at) : 0;
+      return at < all.limit();
+    }
+  }
+
+  /**
+   * Returns the hash of a bucket whose tasks are spread over these parts: SHA-256 over all of them
+   * in the order of keys, or 32 zero bytes if there is none.
+   */
+  static Bytes hash(List<CanonicalTasks> parts) {
+    // All keys have the same sign.
+    PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparingLong(one -> one.key));
+    for (CanonicalTasks part : parts) {
+      Cursor cursor = new Cursor(part.all());
+      if (cursor.moveTo(0)) {
+        cursors.add(cursor);
+      }
+    }
+    if (cursors.isEmpty()) {
+      return Bytes.copyOf(new byte[32]);
+    }
+    MessageDigest digest = SwarmHash.sha256();
+    while (!cursors.isEmpty()) {
+      Cursor first = cursors.remove();
+      int end = cursors.isEmpty() ? first.all.limit() : end(first.all, first.at);
+      digest.update(first.all.array(), first.at, end - first.at);
+      if (first.moveTo(end)) {
+        cursors.add(first);
+      }
+    }
+    return Bytes.copyOf(digest.digest());
+  }
+
+  /** Returns a copy with the tasks whose keys pass a test. */
+  CanonicalTasks only(LongPredicate test) {
+    ByteBuffer all = ByteBuffer.wrap(all());
+    ByteArrayOutputStream some = new ByteArrayOutputStream(all.limit());
+    for (int at = 0; at < all.limit(); at = end(all, at)) {
+      if (test.test(key(all, at))) {
+        some.write(all.array(), at, end(all, at) - at);
+      }
+    }
+    return new CanonicalTasks(some.toByteArray());
   }
 
   /** Replaces or adds one task. */
@@ -75,9 +132,13 @@ final class CanonicalTasks {
     fresh.clear();
   }
 
-  /** A task's bytes begin with its ID, and the ID with its key. */
   private static int compare(ByteBuffer all, int at, TaskKey key) {
-    return Long.compareUnsigned(all.getLong(at + Short.BYTES), key.bytes().longAt(0));
+    return Long.compareUnsigned(key(all, at), key.bytes().longAt(0));
+  }
+
+  /** A task's bytes begin with its ID, and the ID with its key. */
+  private static long key(ByteBuffer all, int at) {
+    return all.getLong(at + Short.BYTES);
   }
 
   private static int end(ByteBuffer all, int at) {

@@ -1,148 +1,326 @@
 package io.echofield.swarmkit.core.ledger;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.ToIntBiFunction;
 
 /**
  * The computed states of all tasks, kept so that later reads cost only what changed: the ledger
  * hash, a few counts, and for each task a row for lists.
  *
- * <p>Tasks fall into 256 {@link TaskBucket}s. The ledger hash is SHA-256 over their hashes. One
- * thread.
+ * <p>Unsettled and recent tasks are in 256 {@link TaskBucket}s in heap, the others in {@link
+ * FiledTasks}. The ledger hash is SHA-256 over the hashes of the buckets. To compute all tasks, the
+ * entries are read in the order of arrival, the newest first, so lists are of use long before they
+ * are complete. One thread.
  */
 final class FoldedTasks {
-  static final int BUCKETS = 256;
-
   /** Tasks computed in one step: some 10 ms. */
   static final int STEP_TASKS = 128;
 
-  /** Canonical bytes kept of a bucket, 16 MiB in total: some 250,000 tasks. */
-  private static final int CANONICAL_BYTES_MAX = 65_536;
+  /** Entries that are read together; most tasks have all of theirs among these. */
+  private static final int PAGE_ENTRIES = 256;
+
+  /** The tasks of so many newest entries are computed before anything is answered: some 0.5 s. */
+  static final int RECENT_ENTRIES = 16_384;
+
+  /** Hashing so many bytes takes as long as reading and computing one task. */
+  private static final int HASHED_BYTES_A_TASK = 4_096;
 
   /** First pages that are kept while nothing changes: timers ask for the same few. */
   private static final int FIRST_PAGES_MAX = 4;
 
   private static final int FIRST_PAGE_TASKS_MAX = 100;
+  private static final int HASH_BYTES = 32;
 
   private record FirstPage(TaskFilter filter, int max) {}
 
+  /**
+   * Where tasks come from.
+   *
+   * @param views returns the state of a task from its live entries
+   * @param arrivals returns the number of the last arrival
+   * @param liveSum returns the {@link TaskRows#liveSum} that all tasks must have
+   */
+  record Source(
+      LedgerReader reader,
+      BiFunction<TaskKey, List<StoredEntry>, Optional<TaskView>> views,
+      TaskFold fold,
+      Predicate<Author> revoked,
+      LongSupplier arrivals,
+      LongSupplier liveSum) {}
+
   // fixed
-  private final LongSupplier arrivals;
-  private final LongSupplier liveSum;
-  private final TaskBucket[] buckets = new TaskBucket[BUCKETS];
+  private final Source source;
+  private final List<TaskBucket> buckets = new ArrayList<>();
+  private final FiledTasks filed = new FiledTasks();
+
+  /** Until anything is asked, nothing is computed. */
+  private boolean begun;
+
+  /** Tasks whose create arrived up to this number are missing, unless they changed since. */
+  private long unreadTo;
+
+  /** The recent tasks are computed when {@link #unreadTo} has come down to this. */
+  private long recentAfter;
+
+  // the arrivals that recalled states do not include yet
+  private long missedAfter;
+  private long missedTo;
+
+  /** Whether states of an earlier process are in use and not yet compared with the store. */
+  private boolean recalled;
+
+  /** Tasks computed since finished ones were last offered to {@link #filed}. */
+  private int unfiled;
 
   /** The hash when it was last computed. */
   private Optional<Bytes> value = Optional.empty();
 
   private boolean stale = true;
 
-  /** Whether states of an earlier process are in use and not yet compared with the store. */
-  private boolean recalled;
-
   private final Map<FirstPage, List<TaskSortKey>> firstPages = new LinkedHashMap<>();
   private long firstPagesArrival;
 
-  /**
-   * Creates the collection without any computed task.
-   *
-   * @param liveSum returns the {@link TaskRows#liveSum} that all tasks must have
-   */
-  FoldedTasks(TaskBucket.Source source, LongSupplier liveSum) {
-    this.arrivals = source.arrivals();
-    this.liveSum = liveSum;
-    Arrays.setAll(buckets, i -> new TaskBucket(i, CANONICAL_BYTES_MAX, source));
+  /** Creates the collection without any computed task. */
+  FoldedTasks(Source source) {
+    this.source = source;
+    for (int i = 0; i < TaskBucket.COUNT; i++) {
+      buckets.add(new TaskBucket());
+    }
+  }
+
+  FiledTasks filed() {
+    return filed;
   }
 
   private TaskBucket bucket(TaskKey key) {
-    return buckets[key.bytes().at(0) & 0xff];
+    return buckets.get(TaskBucket.of(key));
   }
 
   void forget(TaskKey key) {
-    stale = true;
-    bucket(key).forget(key);
+    // A row for the roster would spoil the sum by which a later process checks the rows.
+    if (begun && !key.equals(TaskKey.ROSTER)) {
+      stale = true;
+      bucket(key).forget(key);
+    }
   }
 
+  /** Computes all tasks again: first the unsettled ones and the records, then the newest. */
   void forgetAll() {
+    if (begun) {
+      restart();
+    }
+  }
+
+  private void restart() {
+    begun = true;
     stale = true;
-    Arrays.stream(buckets).forEach(TaskBucket::forgetAll);
-  }
-
-  /** Computes a task that has changed, if that is all it takes. */
-  void foldNow(TaskKey key) {
+    recalled = false;
     firstPages.clear();
-    bucket(key).foldNow(key);
+    filed.clear();
+    buckets.forEach(TaskBucket::forgetAll);
+    unreadTo = source.arrivals().getAsLong();
+    recentAfter = Math.max(0, unreadTo - RECENT_ENTRIES);
+    missedAfter = missedTo;
   }
 
-  /**
-   * Returns what {@link #value} costs now, in computed tasks; 0 if none changed.
-   *
-   * @param unknown estimate for a bucket that was not computed yet
-   */
-  long cost(long unknown) {
-    return stale ? Arrays.stream(buckets).mapToLong(bucket -> bucket.cost(unknown)).sum() : 0;
+  /** Computes a task now if it has changed. */
+  void foldNow(TaskKey key) {
+    TaskBucket bucket = bucket(key);
+    if (!bucket.changed().contains(key)) {
+      return;
+    }
+    List<StoredEntry> live = source.reader().live(key);
+    if (bucket.rows().find(key) < 0) {
+      filed.giveBack(key, TaskRows.createArrival(live), bucket.rows());
+    }
+    put(key, live);
+    bucket.changed().remove(key);
+    restartIfDamaged();
+    fileIfDue();
   }
 
-  /**
-   * Computes some of the changed tasks.
-   *
-   * @return whether all rows are up to date, which is all that lists need
-   */
-  boolean listNext() {
-    return next(TaskBucket::isListed, TaskBucket::listNext) && (!recalled || holds());
+  private void put(TaskKey key, List<StoredEntry> live) {
+    firstPages.clear();
+    unfiled++;
+    bucket(key)
+        .put(
+            key,
+            live,
+            source.views().apply(key, live),
+            source.fold(),
+            source.arrivals().getAsLong());
   }
 
-  /** Like {@link #listNext}, for the hash. */
-  boolean hashNext() {
-    return listNext() && next(bucket -> bucket.hash().isPresent(), TaskBucket::hashNext);
+  private void fileIfDue() {
+    if (unfiled >= filed.sizes().fileTasks() / 4 && !filed.takeFrom(buckets, unreadTo)) {
+      unfiled = 0;
+    }
   }
 
-  private boolean next(Predicate<TaskBucket> done, ToIntBiFunction<TaskBucket, Integer> step) {
-    int left = STEP_TASKS;
+  private boolean restartIfDamaged() {
+    boolean damaged = filed.isDamaged();
+    if (damaged) {
+      restart();
+    }
+    return damaged;
+  }
+
+  /** Returns about what {@link #value} costs now, in computed tasks; 0 if none changed. */
+  long cost() {
+    if (!stale) {
+      return 0;
+    }
+    long known = missedTo - missedAfter;
     for (TaskBucket bucket : buckets) {
-      while (!done.test(bucket)) {
-        if (left <= 0) {
-          return false;
+      known += bucket.hash().isPresent() ? 0 : Math.max(1, bucket.changed().size() + cost(bucket));
+    }
+    long unread = unread();
+    long unknown = (unread + TaskBucket.COUNT - 1) / TaskBucket.COUNT * TaskBucket.COUNT;
+    return begun ? Math.max(known, unknown) : unknown;
+  }
+
+  private long cost(TaskBucket bucket) {
+    return (bucket.canonical().roughBytes() + filed.bucketBytes()) / HASHED_BYTES_A_TASK;
+  }
+
+  /** Returns the number of entries that must still be read before the lists have all tasks. */
+  long unread() {
+    return begun ? unreadTo : source.arrivals().getAsLong();
+  }
+
+  /** {@link Ledger#recentNext}. */
+  boolean recentNext() {
+    return next(false);
+  }
+
+  /** {@link Ledger#listNext}. */
+  boolean listNext() {
+    if (filed.lacksRoom()) {
+      boolean unused = filed.takeFrom(buckets, unreadTo);
+    }
+    return filed.lacksRoom() ? next(false) && unreadTo == 0 : next(true);
+  }
+
+  private boolean next(boolean all) {
+    if (!begun) {
+      restart();
+    }
+    int left = STEP_TASKS;
+    while (true) {
+      for (TaskBucket bucket : buckets) {
+        for (; !bucket.changed().isEmpty(); left--) {
+          if (left <= 0) {
+            return false;
+          }
+          foldNow(bucket.changed().first());
         }
-        firstPages.clear();
-        left -= step.applyAsInt(bucket, left);
+      }
+      if (missedAfter == missedTo && unreadTo <= (all ? 0 : recentAfter)) {
+        // A damaged file marks tasks of all buckets as changed.
+        return buckets.stream().allMatch(bucket -> bucket.changed().isEmpty())
+            && (!recalled || unreadTo > 0 || holds());
+      } else if (left <= 0) {
+        return false;
+      }
+      left -= missedAfter < missedTo ? readMissed() : readOlder();
+    }
+  }
+
+  /** Marks the tasks of the next missed entries as changed; returns the cost. */
+  private int readMissed() {
+    int entries = (int) Math.min(PAGE_ENTRIES, missedTo - missedAfter);
+    List<StoredEntry> page = source.reader().arrivals(missedAfter, entries);
+    missedAfter += entries;
+    page.forEach(stored -> stored.entry().key().ifPresent(this::forget));
+    // An entry of a revoked author may change which others are accepted.
+    if (page.stream().anyMatch(stored -> source.revoked().test(stored.entry().author()))) {
+      restart();
+    }
+    return 1 + entries / 16;
+  }
+
+  /** Computes the tasks that the newest unread entries created; returns the cost. */
+  private int readOlder() {
+    long after = Math.max(0, unreadTo - PAGE_ENTRIES);
+    Map<Long, StoredEntry> page = new LinkedHashMap<>();
+    Set<TaskKey> keys = new LinkedHashSet<>();
+    for (StoredEntry stored : source.reader().arrivals(after, (int) (unreadTo - after))) {
+      page.put(stored.arrival(), stored);
+      stored.entry().key().filter(key -> !key.equals(TaskKey.ROSTER)).ifPresent(keys::add);
+    }
+    for (TaskKey key : keys) {
+      if (bucket(key).rows().find(key) < 0) {
+        List<StoredEntry> live = source.reader().live(key);
+        long created = TaskRows.createArrival(live);
+        if (created == 0 || (created > after && created <= unreadTo)) {
+          put(key, live);
+        }
       }
     }
-    return true;
+    unreadTo = after;
+    fileIfDue();
+    return Math.max(keys.size(), 1 + page.size() / 16);
   }
 
   /**
    * Compares the live entries behind the recalled and computed states with those of the store. If
-   * they differ, all states are dropped.
+   * they differ, all tasks are computed again.
    */
   private boolean holds() {
-    long sum = Arrays.stream(buckets).mapToLong(bucket -> bucket.rows().liveSum()).sum();
+    long sum = buckets.stream().mapToLong(bucket -> bucket.rows().liveSum()).sum();
     recalled = false;
-    if (sum != liveSum.getAsLong()) {
-      forgetAll();
+    if (sum + filed.liveSum() != source.liveSum().getAsLong()) {
+      restart();
       return false;
+    }
+    return true;
+  }
+
+  /** Like {@link #listNext}, for the hash. */
+  boolean hashNext() {
+    return listNext() && hashBuckets();
+  }
+
+  private boolean hashBuckets() {
+    long left = STEP_TASKS;
+    for (int i = 0; i < TaskBucket.COUNT; i++) {
+      TaskBucket bucket = buckets.get(i);
+      if (bucket.hash().isEmpty()) {
+        if (left <= 0) {
+          return false;
+        }
+        List<CanonicalTasks> parts = filed.canonical(i);
+        if (restartIfDamaged()) {
+          return false;
+        }
+        parts.add(bucket.canonical());
+        bucket.hashed(CanonicalTasks.hash(parts));
+        left -= Math.max(1, cost(bucket));
+      }
     }
     return true;
   }
 
   Bytes value() {
     if (stale) {
-      while (!hashNext()) {
+      while (!next(true) || !hashBuckets()) {
         // continue until all tasks are computed
       }
       MessageDigest all = SwarmHash.sha256();
-      Arrays.stream(buckets).forEach(bucket -> bucket.hash().orElseThrow().into(all));
+      buckets.forEach(bucket -> bucket.hash().orElseThrow().into(all));
       value = Optional.of(Bytes.copyOf(all.digest()));
       stale = false;
     }
@@ -154,28 +332,31 @@ final class FoldedTasks {
     return value;
   }
 
-  /** Returns the number of tasks whose flags pass a test. */
+  /** Returns the number of tasks whose flags pass a test, without those that are still unread. */
   long count(Predicate<TaskRows.Flags> test) {
-    while (!listNext()) {
-      // continue until all tasks are computed
+    while (!recentNext()) {
+      // continue until the recent tasks are computed
     }
-    return Arrays.stream(buckets).mapToLong(bucket -> bucket.rows().count(test)).sum();
+    return buckets.stream().mapToLong(bucket -> bucket.rows().count(test)).sum()
+        + filed.count(test);
   }
 
   /** Returns the place of a task in lists; empty if it has no row. */
   Optional<TaskSortKey> place(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
-    return row < 0
-        ? Optional.empty()
-        : Optional.of(TaskSortKey.of(rows, row, arrivals.getAsLong()));
+    long arrivals = source.arrivals().getAsLong();
+    Optional<TaskSortKey> place =
+        row < 0 ? filed.place(key, arrivals) : Optional.of(TaskSortKey.of(rows, row, arrivals));
+    restartIfDamaged();
+    return place;
   }
 
   /** {@link Ledger#changedAt}. */
   long changedAt(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
-    return row < 0 ? 0 : rows.changed(row);
+    return row < 0 ? filed.lastChange() : rows.changed(row);
   }
 
   /** {@link Ledger#page}. */
@@ -183,52 +364,109 @@ final class FoldedTasks {
     if (after.isPresent() || max > FIRST_PAGE_TASKS_MAX) {
       return page(filter, SearchTerms.NONE, after, max);
     }
-    if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != arrivals.getAsLong()) {
+    if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != source.arrivals().getAsLong()) {
       firstPages.clear();
-      firstPagesArrival = arrivals.getAsLong();
+      firstPagesArrival = source.arrivals().getAsLong();
     }
-    return firstPages.computeIfAbsent(
-        new FirstPage(filter, max), any -> page(filter, SearchTerms.NONE, after, max));
+    FirstPage which = new FirstPage(filter, max);
+    List<TaskSortKey> page = firstPages.get(which);
+    if (page == null) {
+      page = page(filter, SearchTerms.NONE, after, max);
+      firstPages.put(which, page);
+    }
+    return page;
   }
 
   /** {@link Ledger#search}. */
   List<TaskSortKey> page(
       TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
-    PriorityQueue<TaskSortKey> first = new PriorityQueue<>(Collections.reverseOrder());
-    TaskSortKey start = after.orElseGet(() -> TaskSortKey.start(arrivals.getAsLong()));
-    for (TaskBucket bucket : buckets) {
-      TaskRows rows = bucket.rows();
-      for (int row = 0; row < rows.size(); row++) {
-        boolean late = first.size() == max && first.element().isBefore(rows, row);
-        if (!late && rows.mayFit(row, filter) && rows.mayHave(row, words)) {
-          start.next(rows, row).ifPresent(first::add);
-          if (first.size() > max) {
-            first.remove();
+    TaskPage page = new TaskPage(filter, words, after.orElseGet(this::start), max);
+    buckets.forEach(bucket -> page.offer(bucket.rows(), row -> true));
+    filed.fill(page);
+    restartIfDamaged();
+    return page.places();
+  }
+
+  /** {@link Ledger#records}. */
+  List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
+    TaskPage page = new TaskPage(filter, SearchTerms.NONE, after.orElseGet(this::start), max);
+    buckets.forEach(bucket -> page.offer(bucket.rows(), row -> bucket.rows().flags(row).record()));
+    return page.places();
+  }
+
+  private TaskSortKey start() {
+    return TaskSortKey.start(source.arrivals().getAsLong());
+  }
+
+  /** {@link Ledger#outdate}. */
+  void outdate(TaskKey key) {
+    unfiled += bucket(key).rows().outdate(key) ? 1 : 0;
+    fileIfDue();
+  }
+
+  /** Returns the next keys of unsettled tasks, in ascending order. */
+  List<TaskKey> unsettled(Optional<TaskKey> after, int max) {
+    List<TaskKey> keys = new ArrayList<>();
+    for (int i = after.map(TaskBucket::of).orElse(0); i < TaskBucket.COUNT; i++) {
+      TaskRows rows = buckets.get(i).rows();
+      for (int row = 0; row < rows.size() && keys.size() < max; row++) {
+        if (rows.unsettled(row)) {
+          TaskKey key = TaskRows.taskKey(rows.key(row));
+          if (after.isEmpty() || key.compareTo(after.get()) > 0) {
+            keys.add(key);
           }
         }
       }
     }
-    return first.stream().sorted().toList();
+    return keys;
   }
 
   /** Returns the number of bytes that {@link #save} writes. */
   int savedBytes() {
-    return Arrays.stream(buckets).mapToInt(TaskBucket::savedBytes).sum();
+    return 3 * Long.BYTES
+        + 1
+        + HASH_BYTES
+        + buckets.stream().mapToInt(TaskBucket::savedBytes).sum()
+        + filed.savedBytes();
   }
 
-  /** Writes the up-to-date buckets, for {@link #recall} in a later process. */
+  /** Writes what is computed so far, for {@link #recall} in a later process. */
   void save(ByteBuffer to) {
-    Arrays.stream(buckets).forEach(bucket -> bucket.save(to));
+    to.putLong(missedAfter < missedTo ? missedAfter : source.arrivals().getAsLong());
+    to.putLong(unread()).putLong(begun ? recentAfter : Math.max(0, unread() - RECENT_ENTRIES));
+    to.put((byte) (value.isPresent() ? 1 : 0));
+    to.put(value.map(Bytes::toArray).orElse(new byte[HASH_BYTES]));
+    buckets.forEach(bucket -> bucket.save(to));
+    filed.save(to);
   }
 
   /**
-   * Takes the buckets that an earlier process saved, except those computed since. The caller then
-   * calls {@link #forget} for tasks that changed after they were saved.
+   * Takes what an earlier process saved, in place of all that is computed here.
+   *
+   * @param valid whether it is of this store and standing; if not, it only shows which tasks to
+   *     compute first
+   * @param missedMax with more new entries than this it is not valid either
+   * @return the last arrival that it includes; 0 if it is not valid
    */
-  void recall(ByteBuffer from) {
-    firstPages.clear();
-    for (TaskBucket bucket : buckets) {
-      recalled |= bucket.recall(from);
+  long recall(ByteBuffer from, boolean valid, long missedMax) {
+    long included = from.getLong();
+    unreadTo = from.getLong();
+    recentAfter = from.getLong();
+    boolean hashed = from.get() == 1;
+    byte[] hash = new byte[HASH_BYTES];
+    from.get(hash);
+    buckets.replaceAll(any -> TaskBucket.load(from));
+    missedTo = source.arrivals().getAsLong();
+    if (!filed.load(from) || !valid || missedTo - included > missedMax) {
+      restart();
+      return 0;
     }
+    missedAfter = included;
+    begun = true;
+    stale = true;
+    recalled = true;
+    firstPages.clear();
+    value = hashed ? Optional.of(Bytes.copyOf(hash)) : Optional.empty();
+    return included;
   }
 }

@@ -8,6 +8,8 @@ import java.util.List;
  * hide them.
  */
 public final class InternalTasks {
+  private static final String NOTIFY = "swarm-notify";
+
   /**
    * No prefix decides, because a script may be called {@code swarm-update}. Stored {@link TaskRows}
    * depend on this list: a change needs a new {@code Ledger.MEMORY_FORMAT}.
@@ -16,7 +18,7 @@ public final class InternalTasks {
       List.of(
           "swarm-alarm",
           "swarm-notices",
-          "swarm-notify",
+          NOTIFY,
           "swarm-presence",
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());
@@ -26,6 +28,11 @@ public final class InternalTasks {
   /** Returns whether a task is internal. A failed one never is, because it needs a person. */
   public static boolean has(ActionName action, TaskStatus status) {
     return status != TaskStatus.FAILED && ACTIONS.contains(action.text());
+  }
+
+  /** Returns whether tasks with this action record a state, which applies however old they are. */
+  static boolean isRecord(ActionName action) {
+    return ACTIONS.contains(action.text()) && !action.text().equals(NOTIFY);
   }
 
   public static boolean has(TaskView task) {

@@ -39,13 +39,16 @@ public final class Ledger implements Trust {
   /** Heads in one revoke, so that it fits in an entry. */
   public static final int HEADS_MAX = 16;
 
-  /** Most entries that may have arrived after an earlier process saved its task states. */
-  public static final int RECALL_ENTRIES_MAX = 10_000;
+  /**
+   * Most entries that may have arrived after an earlier process saved its task states. With more,
+   * computing the newest tasks again gives the first answer sooner.
+   */
+  private static final int RECALL_ENTRIES_MAX = 100_000;
 
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 3;
+  private static final int MEMORY_FORMAT = 4;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
@@ -103,7 +106,8 @@ public final class Ledger implements Trust {
     this.liveIndex = new LiveIndex(reader);
     this.folded =
         new FoldedTasks(
-            new TaskBucket.Source(reader, this::view, fold, this::arrivals), this::taskSum);
+            new FoldedTasks.Source(
+                reader, this::view, fold, revoked::revoked, this::arrivals, this::taskSum));
     roster.refold(reader.live(TaskId.ROSTER.key()));
   }
 
@@ -245,7 +249,7 @@ public final class Ledger implements Trust {
    * never computed are estimated by the number of entries.
    */
   public long hashCost() {
-    return folded.cost((arrivals + FoldedTasks.BUCKETS - 1) / FoldedTasks.BUCKETS);
+    return folded.cost();
   }
 
   /** Returns whether {@link #hash} fits into one step of the node. */
@@ -272,6 +276,58 @@ public final class Ledger implements Trust {
     return folded.listNext();
   }
 
+  /**
+   * As {@link #listNext}, but costs the same for a ledger of any size: lists and counts may still
+   * lack the finished or unknown tasks of the {@link #unreadEntries}.
+   */
+  public boolean recentNext() {
+    return folded.recentNext();
+  }
+
+  /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
+  public long unreadEntries() {
+    return folded.unread();
+  }
+
+  /** Whether {@link #listNext} cannot go on, because the disk takes no more task files. */
+  public boolean lacksRoom() {
+    return folded.filed().lacksRoom() && folded.unread() > 0;
+  }
+
+  /**
+   * Keeps finished tasks in files from now on, and recalls the task states that were saved there.
+   *
+   * @return as {@link #recall}
+   */
+  public long use(TaskFiles files) {
+    return use(files, FiledTasks.Sizes.USUAL);
+  }
+
+  long use(TaskFiles files, FiledTasks.Sizes sizes) {
+    folded.filed().use(files, sizes);
+    return files.memory().map(this::recall).orElse(0L);
+  }
+
+  /** Returns the numbers of the files that {@link #remember} refers to. */
+  public List<Long> taskFiles() {
+    return folded.filed().numbers();
+  }
+
+  /** Continues with the task states of another ledger on the same, fully committed store. */
+  public void takeOver(Ledger earlier) {
+    FiledTasks filed = earlier.folded.filed();
+    filed.port().ifPresent(files -> folded.filed().use(files, filed.sizes()));
+    long unused = recall(earlier.remember());
+  }
+
+  /** Uses the task files of a ledger whose uncommitted changes are void, unless it has them. */
+  public void resume(Ledger earlier) {
+    FiledTasks filed = earlier.folded.filed();
+    if (folded.filed().port().isEmpty() && filed.port().isPresent()) {
+      long unused = use(filed.port().get(), filed.sizes());
+    }
+  }
+
   /** Returns the lowest word of the sum over all live entries of tasks. */
   private long taskSum() {
     return live.sum().w3() - TaskRows.liveSum(reader.live(TaskKey.ROSTER));
@@ -279,7 +335,7 @@ public final class Ledger implements Trust {
 
   /**
    * Returns the task states computed so far, for {@link #recall} in a later process. Without them
-   * that process computes every task before it can return the ledger hash or list a task.
+   * that process computes every task before it can return the ledger hash or list old tasks.
    */
   public ByteBuffer remember() {
     ByteBuffer memory =
@@ -299,26 +355,18 @@ public final class Ledger implements Trust {
    * <p>Before they are used, their live entries are compared with those of the store: a wrong
    * memory costs time and nothing else.
    *
-   * @param memory from {@link #remember} of the same program version
+   * @param memory from {@link #remember}
    * @return the last arrival that it includes, 0 if it is refused
    */
   public long recall(ByteBuffer memory) {
-    if (memory.getInt() != MEMORY_FORMAT || memory.getLong() != standing()) {
+    if (memory.getInt() != MEMORY_FORMAT) {
       return 0;
     }
+    long standing = memory.getLong();
     long last = memory.getLong();
-    if (last > arrivals || memory.getLong() != idAt(last)) {
-      return 0;
-    }
-    List<StoredEntry> since = reader.arrivals(last, RECALL_ENTRIES_MAX + 1);
-    // An entry of a revoked author may change which others are accepted.
-    if (since.size() > RECALL_ENTRIES_MAX
-        || since.stream().anyMatch(stored -> revoked.revoked(stored.entry().author()))) {
-      return 0;
-    }
-    folded.recall(memory);
-    since.forEach(stored -> stored.entry().key().ifPresent(folded::forget));
-    return last;
+    long lastId = memory.getLong();
+    boolean valid = standing == standing() && last <= arrivals && lastId == idAt(last);
+    return folded.recall(memory, valid, RECALL_ENTRIES_MAX);
   }
 
   /** Returns a number that differs if the roster or the set of verifiable signatures differs. */
@@ -342,7 +390,8 @@ public final class Ledger implements Trust {
 
   /**
    * Returns the next tasks of a list in its order, at most {@code max}. Computes none: some may no
-   * longer be known or fit the filter.
+   * longer be known or fit the filter. If it finds a task file damaged, the page is incomplete and
+   * there are {@link #unreadEntries} afterwards.
    */
   public List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     return folded.page(filter, after, max);
@@ -355,29 +404,50 @@ public final class Ledger implements Trust {
   }
 
   /**
+   * As {@link #page}, for the {@link InternalTasks} that record a state and are not outdated. Reads
+   * no file.
+   */
+  public List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
+    return folded.records(filter, after, max);
+  }
+
+  /** Leaves a task out of the {@link #records} until it is computed again: it no longer applies. */
+  public void outdate(TaskKey key) {
+    folded.outdate(key);
+  }
+
+  /**
+   * Returns the next task keys in ascending order. In a large ledger whose lists are up to date,
+   * only those of unsettled tasks.
+   */
+  public List<TaskKey> mayBeUnsettled(Optional<TaskKey> after, int max) {
+    return !isSmall() && listNext() ? folded.unsettled(after, max) : reader.tasks(after, max);
+  }
+
+  /**
    * Returns the arrival number at which the status, holder or target of a task last changed in
-   * lists; 0 if they do not have it.
+   * lists. For a task that has left the heap it may be a later one.
    */
   public long changedAt(TaskKey key) {
     return folded.changedAt(key);
   }
 
-  /** Returns how many tasks failed and have no attempt left. Costs as much as {@link #listNext}. */
+  /** Returns how many tasks failed and have no attempt left. Counts after {@link #recentNext}. */
   public long givenUpTasks() {
     return folded.count(TaskRows.Flags::givenUp);
   }
 
-  /** Returns how many tasks are not settled. Costs as much as {@link #listNext}. */
+  /** Returns how many tasks are not settled. Counts after {@link #recentNext}. */
   public long openTasks() {
     return folded.count(TaskRows.Flags::open);
   }
 
-  /** Returns how many tasks have a known create. Costs as much as {@link #listNext}. */
+  /** Returns how many tasks have a known create. Counts after {@link #recentNext}. */
   public long taskCount() {
     return folded.count(any -> true);
   }
 
-  /** Returns how many tasks have each status in lists. Costs as much as {@link #listNext}. */
+  /** Returns how many tasks have each status in lists. Counts after {@link #recentNext}. */
   public SortedMap<TaskStatus, Long> statuses() {
     return statuses(true);
   }
@@ -409,8 +479,8 @@ public final class Ledger implements Trust {
   }
 
   /**
-   * Returns how many tasks have a double run in their current generation. Costs as much as {@link
-   * #listNext}.
+   * Returns how many tasks have a double run in their current generation. Counts after {@link
+   * #recentNext}.
    */
   public long doubleRuns() {
     return folded.count(TaskRows.Flags::doubleRun);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.ledger;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.nio.ByteBuffer;
@@ -7,10 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * One row for each task, so that lists and counts need not compute it: 56 bytes, in the order of
+ * One row for each task, so that lists and counts need not compute it: 64 bytes, in the order of
  * keys.
  *
  * <p>Texts are stored as hashes: a row that seems to fit a filter may not fit. A key also has a row
@@ -18,9 +20,10 @@ import java.util.function.Predicate;
  */
 final class TaskRows {
   /**
-   * Key; time of creation and flags; change and action; nodes; sum of live entries; mark of words.
+   * Key; time of creation and flags; change and action; nodes; sum of live entries; arrival of the
+   * create; mark of words.
    */
-  static final int WORDS = 5 + SearchTerms.MARK_WORDS;
+  private static final int WORDS = 6 + SearchTerms.MARK_WORDS;
 
   private static final int TIME_SHIFT = 16;
   private static final int STATUS_MASK = 7;
@@ -29,6 +32,8 @@ final class TaskRows {
   private static final int OPEN = 32;
   private static final int DOUBLE_RUN = 64;
   private static final int INTERNAL = 128;
+  private static final int RECORD = 256;
+  private static final int FLAGS_MASK = (1 << TIME_SHIFT) - 1;
 
   /** Statuses by their numbers in rows. */
   private static final List<TaskStatus> STATUSES = List.of(TaskStatus.values());
@@ -52,6 +57,16 @@ final class TaskRows {
       return (bits & INTERNAL) != 0;
     }
 
+    /** Whether the task is one of the {@link Ledger#records}. */
+    boolean record() {
+      return (bits & RECORD) != 0;
+    }
+
+    /** Whether the task is needed too often to be moved to a file, or has no create yet. */
+    boolean staysInHeap() {
+      return (bits & (UNSETTLED | RECORD)) != 0 || (bits & KNOWN) == 0;
+    }
+
     /** Whether the task failed and has no attempt left. */
     boolean givenUp() {
       return status() == TaskStatus.FAILED && (bits & UNSETTLED) == 0;
@@ -71,6 +86,39 @@ final class TaskRows {
   /** Returns the first 8 bytes of the key. */
   long key(int row) {
     return words[row * WORDS];
+  }
+
+  static TaskKey taskKey(long key) {
+    return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(TaskKey.BYTES).putLong(key).array()));
+  }
+
+  Flags flags(int row) {
+    return new Flags((int) words[row * WORDS + 1] & FLAGS_MASK);
+  }
+
+  /** Returns the flags and the action of a row as one number. */
+  long kind(int row) {
+    return pair((int) words[row * WORDS + 1] & FLAGS_MASK, (int) words[row * WORDS + 2]);
+  }
+
+  static Flags flagsOf(long kind) {
+    return new Flags((int) (kind >>> Integer.SIZE));
+  }
+
+  long createArrival(int row) {
+    return words[row * WORDS + 5];
+  }
+
+  /** Returns the arrival number of a task's first create, which stays live; 0 if there is none. */
+  static long createArrival(List<StoredEntry> live) {
+    long first = 0;
+    for (StoredEntry stored : live) {
+      if (stored.entry().body() instanceof Body.Create
+          && (first == 0 || stored.arrival() < first)) {
+        first = stored.arrival();
+      }
+    }
+    return first;
   }
 
   /** Returns the hybrid time of the create. */
@@ -96,10 +144,6 @@ final class TaskRows {
     return words[row * WORDS + 2] >>> Integer.SIZE;
   }
 
-  private TaskStatus status(int row) {
-    return STATUSES.get((int) words[row * WORDS + 1] & STATUS_MASK);
-  }
-
   long count(Predicate<Flags> test) {
     long count = 0;
     for (int at = 0; at < counts.length; at += 2) {
@@ -109,7 +153,7 @@ final class TaskRows {
   }
 
   private void tally(int row, int more) {
-    int flags = (int) words[row * WORDS + 1] & ((1 << TIME_SHIFT) - 1);
+    int flags = (int) words[row * WORDS + 1] & FLAGS_MASK;
     int at = 0;
     while (at < counts.length && counts[at] != flags) {
       at += 2;
@@ -125,9 +169,13 @@ final class TaskRows {
   long liveSum() {
     long sum = 0;
     for (int row = 0; row < size; row++) {
-      sum += words[row * WORDS + 4];
+      sum += liveSum(row);
     }
     return sum;
+  }
+
+  long liveSum(int row) {
+    return words[row * WORDS + 4];
   }
 
   static long liveSum(List<StoredEntry> live) {
@@ -141,17 +189,22 @@ final class TaskRows {
 
   /** Returns whether a task may fit the filter; false if it certainly does not. */
   boolean mayFit(int row, TaskFilter filter) {
-    int action = (int) words[row * WORDS + 2];
     return known(row)
-        && (filter.internal() || !has(row, INTERNAL))
-        && (filter.status().isEmpty() || filter.status().get() == status(row))
-        && (filter.action().isEmpty() || filter.action().get().text().hashCode() == action)
+        && kindMayFit(kind(row), filter)
         && (filter.nodes().isEmpty() || mayBeAt(row, filter.nodes().get()));
+  }
+
+  /** Returns whether tasks of a {@link #kind} may fit the filter. */
+  static boolean kindMayFit(long kind, TaskFilter filter) {
+    int flags = (int) (kind >>> Integer.SIZE);
+    return (filter.internal() || (flags & INTERNAL) == 0)
+        && (filter.status().isEmpty() || filter.status().get() == STATUSES.get(flags & STATUS_MASK))
+        && (filter.action().isEmpty() || filter.action().get().text().hashCode() == (int) kind);
   }
 
   /** Returns whether a task may have all words; false if it certainly does not. */
   boolean mayHave(int row, SearchTerms wanted) {
-    return wanted.mayBeIn(key(row), words, row * WORDS + 5);
+    return wanted.mayBeIn(key(row), words, row * WORDS + 6);
   }
 
   private boolean mayBeAt(int row, Set<String> nodes) {
@@ -168,50 +221,81 @@ final class TaskRows {
   /**
    * Adds or replaces the row of a task.
    *
-   * @param before rows that may have its earlier row; perhaps these
    * @param arrivals the number of the last arrival
    */
-  void put(
-      TaskKey key,
-      List<StoredEntry> live,
-      Optional<TaskView> view,
-      TaskRows before,
-      long arrivals) {
+  void put(TaskKey key, List<StoredEntry> live, Optional<TaskView> view, long arrivals) {
     long[] row = new long[WORDS];
     row[0] = key.bytes().longAt(0);
     row[4] = liveSum(live);
+    row[5] = createArrival(live);
     int action = 0;
     if (view.isPresent()) {
       TaskView task = view.get();
-      row[1] = task.create().hlc().bits() << TIME_SHIFT | flags(task);
+      row[1] = task.create().hlc().bits() << TIME_SHIFT | flagBits(task);
       row[3] = pair(TaskFilter.place(task).hashCode(), TaskFilter.holder(task).hashCode());
       action = task.body().action().text().hashCode();
-      System.arraycopy(SearchTerms.mark(task), 0, row, 5, SearchTerms.MARK_WORDS);
+      System.arraycopy(SearchTerms.mark(task), 0, row, 6, SearchTerms.MARK_WORDS);
     }
-    int old = before.find(row[0]);
+    int old = find(row[0]);
     boolean same =
         old >= 0
-            && before.words[old * WORDS + 1] == row[1]
-            && before.words[old * WORDS + 3] == row[3];
-    row[2] = pair((int) (same ? before.changed(old) : arrivals), action);
-    int at = find(row[0]);
+            && (words[old * WORDS + 1] | RECORD) == (row[1] | RECORD)
+            && words[old * WORDS + 3] == row[3];
+    row[2] = pair((int) (same ? changed(old) : arrivals), action);
+    put(row, 0);
+  }
+
+  /** Adds or replaces a row with one of other rows. */
+  void copy(TaskRows from, int row) {
+    put(from.words, row * WORDS);
+  }
+
+  private void put(long[] row, int offset) {
+    int at = find(row[offset]);
     if (at < 0) {
       at = -at - 1;
       insert(at);
     } else {
       tally(at, -1);
     }
-    System.arraycopy(row, 0, words, at * WORDS, WORDS);
+    System.arraycopy(row, offset, words, at * WORDS, WORDS);
     tally(at, 1);
   }
 
-  private static int flags(TaskView task) {
+  /** Returns a copy with the rows that pass a test. */
+  TaskRows only(IntPredicate test) {
+    TaskRows some = new TaskRows();
+    some.words = new long[size * WORDS];
+    for (int row = 0; row < size; row++) {
+      if (test.test(row)) {
+        System.arraycopy(words, row * WORDS, some.words, some.size * WORDS, WORDS);
+        some.tally(some.size++, 1);
+      }
+    }
+    some.words = Arrays.copyOf(some.words, some.size * WORDS);
+    return some;
+  }
+
+  /** Makes a record an ordinary task until it is put again; returns whether it was a record. */
+  boolean outdate(TaskKey key) {
+    int row = find(key);
+    if (row < 0 || !has(row, RECORD)) {
+      return false;
+    }
+    tally(row, -1);
+    words[row * WORDS + 1] &= ~(long) RECORD;
+    tally(row, 1);
+    return true;
+  }
+
+  private static int flagBits(TaskView task) {
     return STATUSES.indexOf(task.status())
         | KNOWN
         | (task.settled() ? 0 : UNSETTLED)
         | (task.settled() || !task.counts() ? 0 : OPEN)
         | (task.doubleRun() ? DOUBLE_RUN : 0)
-        | (InternalTasks.has(task) ? INTERNAL : 0);
+        | (InternalTasks.has(task) ? INTERNAL : 0)
+        | (InternalTasks.isRecord(task.body().action()) ? RECORD : 0);
   }
 
   private static long pair(int high, int low) {
@@ -222,7 +306,7 @@ final class TaskRows {
    * Returns the row of a key, or its insertion point as in {@link Arrays#binarySearch(long[],
    * long)}.
    */
-  private int find(long key) {
+  int find(long key) {
     int low = 0;
     int high = size - 1;
     while (low <= high) {
@@ -245,20 +329,23 @@ final class TaskRows {
     size++;
   }
 
-  /** Writes {@link #size} times {@value #WORDS} words. */
-  void save(ByteBuffer to) {
-    for (int i = 0; i < size * WORDS; i++) {
-      to.putLong(words[i]);
-    }
+  /** Returns the number of bytes that {@link #save} writes. */
+  int savedBytes() {
+    return Integer.BYTES + size * WORDS * Long.BYTES;
   }
 
-  static TaskRows load(ByteBuffer from, int size) {
+  void save(ByteBuffer to) {
+    to.putInt(size).asLongBuffer().put(words, 0, size * WORDS);
+    to.position(to.position() + size * WORDS * Long.BYTES);
+  }
+
+  static TaskRows load(ByteBuffer from) {
+    int size = from.getInt();
     TaskRows rows = new TaskRows();
     rows.words = new long[size * WORDS];
     rows.size = size;
-    for (int i = 0; i < rows.words.length; i++) {
-      rows.words[i] = from.getLong();
-    }
+    from.asLongBuffer().get(rows.words);
+    from.position(from.position() + size * WORDS * Long.BYTES);
     for (int row = 0; row < size; row++) {
       rows.tally(row, 1);
     }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.ledger;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -40,8 +39,7 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
 
   /** Returns the key of the task at this place. */
   public TaskKey task() {
-    byte[] bytes = ByteBuffer.allocate(TaskKey.BYTES).putLong(key).array();
-    return new TaskKey(Bytes.copyOf(bytes));
+    return TaskRows.taskKey(key);
   }
 
   /** Returns whether a row certainly comes after this place. Cheaper than {@link #next}. */

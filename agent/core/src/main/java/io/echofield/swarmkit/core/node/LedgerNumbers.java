@@ -90,6 +90,8 @@ final class LedgerNumbers {
     if (overtaken ? ledger.listNext() : ledger.hashNext()) {
       folding = false;
       renew(overtaken ? hash : Optional.of(ledger.hash()));
+    } else if (ledger.lacksRoom()) {
+      folding = false;
     }
   }
 

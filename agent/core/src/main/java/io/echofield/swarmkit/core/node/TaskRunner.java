@@ -182,11 +182,14 @@ final class TaskRunner {
 
   /** Searches the next part of the ledger for due tasks. */
   private void seek(Now now) {
-    List<TaskKey> page = node.ledger.reader().tasks(soughtTo, tickTasks());
+    if (!node.ledger.isSmall() && !node.ledger.listNext() && !node.ledger.lacksRoom()) {
+      return;
+    }
+    List<TaskKey> page = node.ledger.mayBeUnsettled(soughtTo, tickTasks());
     for (TaskKey key : page) {
       if (!due.contains(key)) {
         toDo(key).ifPresent(task -> found(task, now));
-      } else if (hasMany()) {
+      } else if (hasMany() && node.ledger.isSmall()) {
         due.look(key);
       }
     }
@@ -194,6 +197,10 @@ final class TaskRunner {
       soughtTo = Optional.of(page.get(page.size() - 1));
     } else {
       seeking = false;
+      if (hasMany() && !node.ledger.isSmall()) {
+        // The search has left out due tasks that are settled now.
+        due.lookAtAll();
+      }
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
   }

@@ -6,72 +6,16 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.testkit.TaskHistories;
-import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** However the steps and the changes of tasks are mixed, the result is that of one computation. */
 class TaskBucketLawsTest {
   private static final int TASKS = 600;
   private static final int ENTRIES = 900;
-
-  @ParameterizedTest(name = "keeping {0} bytes")
-  @ValueSource(ints = {0, 150, 65_536})
-  void bucketsComputedInSmallStepsGiveTheHashOfTheLedger(int canonicalBytesMax) {
-    TaskHistories histories = new TaskHistories(canonicalBytesMax);
-    LedgerOnHeap under = new LedgerOnHeap(histories, roster(histories));
-    Ledger ledger = under.ledger;
-    TaskBucket.Source source =
-        new TaskBucket.Source(
-            ledger.reader(),
-            (key, live) -> ledger.task(key),
-            new TaskFold(histories.swarm.hash()),
-            ledger::arrivals);
-    TaskBucket[] buckets = new TaskBucket[FoldedTasks.BUCKETS];
-    Arrays.setAll(buckets, i -> new TaskBucket(i, canonicalBytesMax, source));
-
-    for (Entry entry : histories.shuffled(histories.ofTasks(TASKS, ENTRIES))) {
-      under.merge(entry);
-      TaskKey key = entry.key().orElseThrow();
-      TaskBucket bucket = buckets[key.bytes().at(0) & 0xff];
-      bucket.forget(key);
-      for (int steps = histories.random().nextInt(5); steps > 0; steps--) {
-        anyStep(bucket, key, histories.random().nextInt(12));
-      }
-      if (bucket.isListed()) {
-        assertThat(bucket.rows().find(key)).isNotNegative();
-      }
-    }
-
-    MessageDigest all = SwarmHash.sha256();
-    long open = 0;
-    for (TaskBucket bucket : buckets) {
-      while (bucket.hash().isEmpty()) {
-        assertThat(bucket.hashNext(2)).isPositive();
-      }
-      bucket.hash().orElseThrow().into(all);
-      open += bucket.rows().count(TaskRows.Flags::open);
-    }
-    assertThat(Bytes.copyOf(all.digest())).isEqualTo(ledger.hash());
-    assertThat(open)
-        .isEqualTo(tasks(under).stream().filter(task -> task.counts() && !task.settled()).count());
-  }
-
-  private static void anyStep(TaskBucket bucket, TaskKey key, int choice) {
-    if (choice == 0) {
-      bucket.forgetAll();
-    } else if (choice < 4) {
-      bucket.foldNow(key);
-    } else if (bucket.hash().isEmpty()) {
-      assertThat(bucket.hashNext(1 + choice % 2)).isPositive();
-    }
-  }
 
   @Test
   void aLargeLedgerThatComputesTasksAsTheyArriveEqualsOneThatComputesThemLater() {

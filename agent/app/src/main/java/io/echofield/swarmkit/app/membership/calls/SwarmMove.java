@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
+import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -145,6 +146,7 @@ public final class SwarmMove {
         // It describes the old store and would be wrong beside a new one.
         move(folders.continuity(), past.continuity());
         move(folders.foldedTasks(), past.foldedTasks());
+        FolderRemoval.remove(FoldedTasksFile.folderBeside(folders.foldedTasks()));
         move(folders.kept(), past.kept());
         move(folders.shared(), past.shared());
         move(folders.entered(), past.entered());

@@ -141,16 +141,18 @@ public final class Compactor {
     List<Run> runs = new ArrayList<>();
     try {
       long count = 0;
+      long bloomKeys = 0;
       for (BatchRange span : neighbours) {
-        Run run = Run.open(files, span);
+        Run run = Run.openToMerge(files, span);
         runs.add(run);
         count += run.count();
+        bloomKeys += run.bloomKeys();
       }
       Collections.reverse(runs);
       List<Iterator<Cell>> newestFirst = new ArrayList<>();
       runs.forEach(run -> newestFirst.add(run.from(new byte[0], true)));
       Iterator<Cell> cells = kept(new MergedCells(newestFirst), oldest, count, progress);
-      boolean built = RunBuilder.build(files, whole, cells, count, cancelled);
+      boolean built = RunBuilder.build(files, whole, cells, bloomKeys, cancelled);
       return built ? Optional.of(whole) : Optional.empty();
     } finally {
       runs.forEach(Run::close);

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import org.mapdb.BTreeMap;
 import org.mapdb.DB;
 import org.mapdb.DBException;
@@ -23,21 +24,29 @@ public final class Run implements AutoCloseable {
   static final String BLOOM = "bloom";
   static final String COUNT = "count";
 
+  /** Earlier versions neither write nor read it. */
+  static final String BLOOM_KEYS = "bloom-keys";
+
   private final BatchRange span;
   private final long bytes;
   private final DB db;
   private final BTreeMap<byte[], byte[]> cells;
-  private final Bloom bloom;
   private final long count;
   private final long firstArrival;
   private final long lastArrival;
 
-  private Run(BatchRange span, long bytes, DB db) {
+  /** Empty if the run is only read in order. */
+  private final Optional<Bloom> bloom;
+
+  private Run(BatchRange span, long bytes, DB db, boolean lookUps) {
     this.span = span;
     this.bytes = bytes;
     this.db = db;
     this.cells = db.treeMap(CELLS, Serializer.BYTE_ARRAY_DELTA, Serializer.BYTE_ARRAY).open();
-    this.bloom = Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get());
+    this.bloom =
+        lookUps
+            ? Optional.of(Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get()))
+            : Optional.empty();
     this.count = db.atomicLong(COUNT).open().get();
     byte[] first = cells.ceilingKey(CellKeys.first(CellKeys.ENTRY));
     boolean hasEntries = first != null && first[0] == CellKeys.ENTRY;
@@ -54,13 +63,22 @@ public final class Run implements AutoCloseable {
    * @throws IOException also if MapDB cannot read it
    */
   public static Run open(RunFiles files, BatchRange span) throws IOException {
+    return open(files, span, true);
+  }
+
+  /** As {@link #open}, without the heap for the Bloom filter. */
+  static Run openToMerge(RunFiles files, BatchRange span) throws IOException {
+    return open(files, span, false);
+  }
+
+  private static Run open(RunFiles files, BatchRange span, boolean lookUps) throws IOException {
     try {
       DB db =
           DBMaker.volumeDB(RunBuilder.volume(files.data(span), true), true)
               .concurrencyDisable()
               .readOnly()
               .make();
-      return new Run(span, files.bytes(span), db);
+      return new Run(span, files.bytes(span), db, lookUps);
     } catch (DBException | InternalError e) {
       throw new IOException("MapDB cannot open " + files.data(span) + ": " + e, e);
     }
@@ -78,6 +96,11 @@ public final class Run implements AutoCloseable {
   /** The number of cells, removed ones included. */
   long count() {
     return count;
+  }
+
+  /** Returns an upper bound of the number of keys in the Bloom filter. */
+  long bloomKeys() {
+    return db.exists(BLOOM_KEYS) ? db.atomicLong(BLOOM_KEYS).open().get() : count;
   }
 
   /** The greatest arrival number of an entry in this run, 0 if it has none. */
@@ -127,6 +150,6 @@ public final class Run implements AutoCloseable {
       long arrival = CellKeys.arrival(key);
       return arrival >= firstArrival && arrival <= lastArrival;
     }
-    return !inBloom(key) || bloom.mayContain(hash);
+    return !inBloom(key) || bloom.isEmpty() || bloom.get().mayContain(hash);
   }
 }

@@ -46,6 +46,7 @@ public final class RunBuilder {
   private final BatchRange span;
   private final BooleanSupplier cancelled;
   private long count;
+  private long bloomKeys;
 
   private RunBuilder(RunFiles files, BatchRange span, BooleanSupplier cancelled) {
     this.files = files;
@@ -65,7 +66,7 @@ public final class RunBuilder {
    * Builds and seals a run.
    *
    * @param cells sorted, each key once
-   * @param cellsMax upper bound of the number of cells
+   * @param bloomKeysMax upper bound of the number of keys that are {@link Run#inBloom}
    * @param cancelled polled regularly; true ends the build
    * @return false if it was cancelled; nothing is left then
    * @throws IOException if the disk fails or is full; no valid run has changed
@@ -74,10 +75,10 @@ public final class RunBuilder {
       RunFiles files,
       BatchRange span,
       Iterator<Cell> cells,
-      long cellsMax,
+      long bloomKeysMax,
       BooleanSupplier cancelled)
       throws IOException {
-    return new RunBuilder(files, span, cancelled).build(cells, cellsMax);
+    return new RunBuilder(files, span, cancelled).build(cells, bloomKeysMax);
   }
 
   /** Builds and seals a run with all cells of a memtable, which does not change. */
@@ -86,14 +87,14 @@ public final class RunBuilder {
         build(files, span, memtable.from(new byte[0], true), memtable.size(), () -> false);
   }
 
-  private boolean build(Iterator<Cell> cells, long cellsMax) throws IOException {
+  private boolean build(Iterator<Cell> cells, long bloomKeysMax) throws IOException {
     files.makeFolder();
     Path temporary = files.temporary(span);
     boolean whole = false;
     try (DiskFile file = files.disk().openToWrite(temporary)) {
       try {
         file.setLength(0);
-        whole = fill(file, temporary, cells, cellsMax);
+        whole = fill(file, temporary, cells, bloomKeysMax);
         if (whole) {
           file.force();
           files.seal(span, RunChecksums.of(file, span));
@@ -112,7 +113,7 @@ public final class RunBuilder {
     return whole;
   }
 
-  private boolean fill(DiskFile file, Path temporary, Iterator<Cell> cells, long cellsMax)
+  private boolean fill(DiskFile file, Path temporary, Iterator<Cell> cells, long bloomKeysMax)
       throws IOException {
     Space space = new Space(file);
     space.upTo(FIRST_BYTES);
@@ -120,7 +121,7 @@ public final class RunBuilder {
     try {
       DB db = DBMaker.volumeDB(volume, false).concurrencyDisable().fileSyncDisable().make();
       StoreDirect store = (StoreDirect) db.getStore();
-      Bloom bloom = Bloom.forKeys(cellsMax);
+      Bloom bloom = Bloom.forKeys(bloomKeysMax);
       if (!pump(db, store, volume, space, bloom, cells)) {
         return false;
       }
@@ -128,6 +129,7 @@ public final class RunBuilder {
       volume.ensureAvailable(space.allocated);
       db.atomicVar(Run.BLOOM, Serializer.BYTE_ARRAY, bloom.bits()).create();
       db.atomicLong(Run.COUNT, count).create();
+      db.atomicLong(Run.BLOOM_KEYS, bloomKeys).create();
       long used = store.getTotalSize();
       db.close();
       file.setLength(used);
@@ -169,6 +171,7 @@ public final class RunBuilder {
       }
       if (Run.inBloom(cell.key())) {
         bloom.add(cell.key());
+        bloomKeys++;
       }
       sink.put(cell.key(), cell.value());
       count++;

@@ -1,0 +1,173 @@
+package io.echofield.swarmkit.app.ledger;
+
+import io.echofield.swarmkit.core.ledger.TaskFiles;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps computed task states on disk: the ledger's memory in one file, and the files of finished
+ * tasks in a folder beside it.
+ *
+ * <p>Every file begins with a table that has the position, length and CRC-32 of each of its parts.
+ * Any thread.
+ */
+final class TaskFileFolder implements TaskFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskFileFolder.class);
+  private static final int TABLE_ROW_BYTES = 3 * Integer.BYTES;
+
+  /** Disk space that is left to the store. */
+  private static final long FREE_BYTES_MIN = 64L << 20;
+
+  /** More was not written by a node with this heap. */
+  private static final long READ_BYTES_MAX =
+      Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 3);
+
+  private final Path memory;
+  private final Path folder;
+
+  TaskFileFolder(Path memory, Path folder) {
+    this.memory = memory;
+    this.folder = folder;
+  }
+
+  @Override
+  public Optional<ByteBuffer> memory() {
+    return Files.exists(memory) ? read(memory, 0, 1).map(parts -> parts.get(0)) : Optional.empty();
+  }
+
+  @Override
+  public OptionalLong add(Supplier<List<ByteBuffer>> parts) {
+    long number = ThreadLocalRandom.current().nextLong();
+    try {
+      requireRoom();
+      Files.createDirectories(folder);
+      write(path(number), parts.get());
+      return OptionalLong.of(number);
+    } catch (IOException e) {
+      LOG.debug("folded-tasks=not-kept reason=\"{}\"", e.toString());
+      return OptionalLong.empty();
+    }
+  }
+
+  @Override
+  public boolean has(long file) {
+    return Files.isRegularFile(path(file));
+  }
+
+  @Override
+  public Optional<List<ByteBuffer>> read(long file, int firstPart, int parts) {
+    return read(path(file), firstPart, parts);
+  }
+
+  /** Replaces the memory, once the new files that it refers to are durable. */
+  void save(ByteBuffer content, Collection<Long> newFiles) throws IOException {
+    requireRoom();
+    for (long file : newFiles) {
+      if (has(file)) {
+        force(path(file));
+      }
+    }
+    Path written = memory.resolveSibling(memory.getFileName() + ".new");
+    write(written, List.of(content));
+    force(written);
+    Files.move(written, memory, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Returns all files of finished tasks, also those that are no longer used. */
+  List<Path> list() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  Path path(long file) {
+    return folder.resolve(HexFormat.of().toHexDigits(file));
+  }
+
+  private void requireRoom() throws IOException {
+    if (memory.toAbsolutePath().getParent().toFile().getUsableSpace() < FREE_BYTES_MIN) {
+      throw new IOException("the disk is nearly full");
+    }
+  }
+
+  private static void write(Path file, List<ByteBuffer> parts) throws IOException {
+    ByteBuffer table = ByteBuffer.allocate(parts.size() * TABLE_ROW_BYTES);
+    int at = table.capacity();
+    for (ByteBuffer part : parts) {
+      table.putInt(at).putInt(part.remaining()).putInt(checksum(at, part));
+      at += part.remaining();
+    }
+    try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+      out.write(table.array());
+      for (ByteBuffer part : parts) {
+        out.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+      }
+    } catch (IOException e) {
+      Files.deleteIfExists(file);
+      throw e;
+    }
+  }
+
+  private static void force(Path file) throws IOException {
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+      open.getFD().sync();
+    }
+  }
+
+  private static Optional<List<ByteBuffer>> read(Path file, int firstPart, int parts) {
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
+      ByteBuffer table = read(open, firstPart * TABLE_ROW_BYTES, parts * TABLE_ROW_BYTES);
+      List<ByteBuffer> found = new ArrayList<>();
+      while (table.hasRemaining()) {
+        int at = table.getInt();
+        ByteBuffer part = read(open, at, table.getInt());
+        if (table.getInt() != checksum(at, part)) {
+          throw new IOException("it is damaged, or of another version");
+        }
+        found.add(part);
+      }
+      return Optional.of(found);
+    } catch (IOException e) {
+      LOG.info("folded-tasks=not-read file={} reason=\"{}\"", file, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static ByteBuffer read(RandomAccessFile file, int at, int bytes) throws IOException {
+    if (at < 0 || bytes < 0 || bytes > READ_BYTES_MAX || (long) at + bytes > file.length()) {
+      throw new IOException("it is damaged, or of another version");
+    }
+    byte[] content = new byte[bytes];
+    file.seek(at);
+    file.readFully(content);
+    return ByteBuffer.wrap(content);
+  }
+
+  /** Includes the position, so that a table of zeros does not pass for one of empty parts. */
+  private static int checksum(int at, ByteBuffer part) {
+    CRC32 checksum = new CRC32();
+    checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(at).array());
+    checksum.update(part.duplicate());
+    return (int) checksum.getValue();
+  }
+}

@@ -1,0 +1,276 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/**
+ * The finished tasks that were moved from the heap to {@link TaskFile}s. A task is either in heap
+ * or in one file.
+ *
+ * <p>The newest tasks of each status stay in heap, so first pages of lists read no file. After a
+ * failed read all results are incomplete, and {@link #isDamaged} says so. One thread.
+ */
+final class FiledTasks {
+  /** After so many damaged files no more are written: the disk does not keep them. */
+  private static final int DAMAGES_MAX = 3;
+
+  /**
+   * Bounds, in tasks. One takes some 140 bytes, in heap as in a file.
+   *
+   * @param fileTasks a file is written when so many can leave the heap
+   * @param newestTasks so many with the same flags stay in heap
+   * @param waitingTasksMax with so many that find no room on the disk, no older ones are computed
+   */
+  record Sizes(int fileTasks, int newestTasks, int waitingTasksMax) {
+    static final Sizes USUAL = new Sizes(16_384, 1_024, 131_072);
+  }
+
+  private Optional<TaskFiles> port = Optional.empty();
+  private Sizes sizes = Sizes.USUAL;
+  private final List<TaskFile> files = new ArrayList<>();
+  private long canonicalBytes;
+  private boolean damaged;
+  private int damages;
+  private boolean lacksRoom;
+
+  /** Moves tasks to these files from now on; without any, all stay in heap. */
+  void use(TaskFiles newPort, Sizes newSizes) {
+    port = Optional.of(newPort);
+    sizes = newSizes;
+  }
+
+  Optional<TaskFiles> port() {
+    return port;
+  }
+
+  Sizes sizes() {
+    return sizes;
+  }
+
+  List<Long> numbers() {
+    return files.stream().map(TaskFile::number).toList();
+  }
+
+  boolean isDamaged() {
+    return damaged;
+  }
+
+  /** Whether the last {@link #takeFrom} had to leave too many tasks in heap. */
+  boolean lacksRoom() {
+    return lacksRoom;
+  }
+
+  void clear() {
+    damages += damaged ? 1 : 0;
+    damaged = false;
+    lacksRoom = false;
+    files.clear();
+    canonicalBytes = 0;
+  }
+
+  /**
+   * Moves one file's worth of the oldest finished tasks out of the heap, if there are so many.
+   *
+   * @param unreadTo tasks whose create arrived up to this number stay
+   * @return whether it did
+   */
+  boolean takeFrom(List<TaskBucket> buckets, long unreadTo) {
+    lacksRoom = false;
+    long finished =
+        buckets.stream().mapToLong(b -> b.rows().count(flags -> !flags.staysInHeap())).sum();
+    if (port.isEmpty() || finished < sizes.fileTasks()) {
+      return false;
+    }
+    Choice choice = new Choice(buckets, unreadTo);
+    if (choice.movable < sizes.fileTasks()) {
+      return false;
+    }
+    List<TaskBucket> moved = new ArrayList<>();
+    OptionalLong number =
+        damages >= DAMAGES_MAX
+            ? OptionalLong.empty()
+            : port.get()
+                .add(
+                    () -> {
+                      buckets.forEach(each -> moved.add(each.only(choice.moves(each.rows()))));
+                      return TaskFile.parts(moved);
+                    });
+    if (number.isEmpty()) {
+      lacksRoom = choice.movable >= sizes.waitingTasksMax();
+      return false;
+    }
+    add(TaskFile.of(port.get(), number.getAsLong(), moved));
+    buckets.forEach(each -> each.keepOnly(choice.moves(each.rows()).negate()));
+    return true;
+  }
+
+  private void add(TaskFile file) {
+    files.add(file);
+    canonicalBytes += file.canonicalBytes();
+  }
+
+  /** Selects the tasks for the next file. */
+  private final class Choice {
+    private final long unreadTo;
+
+    /** By flags: the hybrid time of the newest task that may leave the heap. */
+    private final SortedMap<Integer, Long> newest = new TreeMap<>();
+
+    private final int movable;
+
+    /** The hybrid time of the newest task that fits into the file. */
+    private final long last;
+
+    Choice(List<TaskBucket> buckets, long unreadTo) {
+      this.unreadTo = unreadTo;
+      SortedMap<Integer, LongStream.Builder> times = new TreeMap<>();
+      for (TaskBucket bucket : buckets) {
+        TaskRows rows = bucket.rows();
+        for (int row = 0; row < rows.size(); row++) {
+          if (mayLeave(rows, row)) {
+            times
+                .computeIfAbsent(rows.flags(row).bits(), any -> LongStream.builder())
+                .add(rows.created(row));
+          }
+        }
+      }
+      LongStream.Builder older = LongStream.builder();
+      times.forEach(
+          (flags, ofFlags) -> {
+            long[] sorted = ofFlags.build().sorted().toArray();
+            for (int i = 0; i < sorted.length - sizes.newestTasks(); i++) {
+              older.add(sorted[i]);
+              newest.put(flags, sorted[i]);
+            }
+          });
+      long[] all = older.build().sorted().toArray();
+      movable = all.length;
+      last = movable < sizes.fileTasks() ? -1 : all[sizes.fileTasks() - 1];
+    }
+
+    private boolean mayLeave(TaskRows rows, int row) {
+      return !rows.flags(row).staysInHeap() && rows.createArrival(row) > unreadTo;
+    }
+
+    IntPredicate moves(TaskRows rows) {
+      return row ->
+          mayLeave(rows, row)
+              && rows.created(row) <= last
+              && rows.created(row) <= newest.getOrDefault(rows.flags(row).bits(), -1L);
+    }
+  }
+
+  /** Moves the row of a task back to the heap, if it is in a file. */
+  void giveBack(TaskKey key, long createArrival, TaskRows heap) {
+    find(key, file -> file.mayHave(createArrival))
+        .ifPresent(
+            found -> {
+              heap.copy(found.rows(), found.row());
+              found.file().giveBack(found.rows(), found.row());
+              if (found.file().isEmpty()) {
+                files.remove(found.file());
+                canonicalBytes -= found.file().canonicalBytes();
+              }
+            });
+  }
+
+  /** Returns the place of a task in lists; empty if it is in no file. */
+  Optional<TaskSortKey> place(TaskKey key, long arrivals) {
+    return find(key, any -> true).map(found -> TaskSortKey.of(found.rows(), found.row(), arrivals));
+  }
+
+  private record Found(TaskFile file, TaskRows rows, int row) {}
+
+  private Optional<Found> find(TaskKey key, Predicate<TaskFile> mayHave) {
+    for (TaskFile file : files) {
+      if (mayHave.test(file) && !file.hasReturned(key.bytes().longAt(0))) {
+        for (TaskRows rows : checked(file.rows(TaskBucket.of(key), 1)).orElse(List.of())) {
+          if (rows.find(key) >= 0) {
+            return Optional.of(new Found(file, rows, rows.find(key)));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Offers a page the rows of those files that may have a task for it. */
+  void fill(TaskPage page) {
+    record Fitting(TaskFile file, long newest) {}
+    List<Fitting> newestFirst =
+        files.stream()
+            .map(file -> new Fitting(file, file.newest(page.filter())))
+            .filter(each -> each.newest() >= 0)
+            .sorted(Comparator.comparingLong(Fitting::newest).reversed())
+            .toList();
+    for (Fitting each : newestFirst) {
+      if (page.mayTakeSettled(each.file().oldest(), each.newest())) {
+        LongPredicate returned = each.file()::hasReturned;
+        for (TaskRows rows : checked(each.file().rows(0, TaskBucket.COUNT)).orElse(List.of())) {
+          page.offer(rows, row -> !returned.test(rows.key(row)));
+        }
+      }
+    }
+  }
+
+  /** Reads a bucket's canonical bytes from all files. */
+  List<CanonicalTasks> canonical(int bucket) {
+    List<CanonicalTasks> all = new ArrayList<>();
+    files.forEach(file -> checked(file.canonical(bucket)).ifPresent(all::add));
+    return all;
+  }
+
+  private <T> Optional<T> checked(Optional<T> read) {
+    damaged |= read.isEmpty();
+    return read;
+  }
+
+  /** Returns about how many canonical bytes the files have of each bucket. */
+  long bucketBytes() {
+    return canonicalBytes / TaskBucket.COUNT;
+  }
+
+  long count(Predicate<TaskRows.Flags> test) {
+    return files.stream().mapToLong(file -> file.count(test)).sum();
+  }
+
+  long liveSum() {
+    return files.stream().mapToLong(TaskFile::liveSum).sum();
+  }
+
+  /** Returns the latest arrival number at which a task in a file changed; 0 without files. */
+  long lastChange() {
+    return files.stream().mapToLong(TaskFile::lastChange).max().orElse(0);
+  }
+
+  /** Returns the number of bytes that {@link #save} writes. */
+  int savedBytes() {
+    return Integer.BYTES + files.stream().mapToInt(TaskFile::savedBytes).sum();
+  }
+
+  void save(ByteBuffer to) {
+    to.putInt(files.size());
+    files.forEach(file -> file.save(to));
+  }
+
+  /** Takes the saved summaries in place of the own ones; returns false if a file is missing. */
+  boolean load(ByteBuffer from) {
+    clear();
+    int saved = from.getInt();
+    for (int i = 0; i < saved && port.isPresent(); i++) {
+      add(TaskFile.load(port.get(), from));
+    }
+    return files.size() == saved && files.stream().allMatch(file -> port.get().has(file.number()));
+  }
+}

@@ -1,0 +1,32 @@
+package io.echofield.swarmkit.core.ledger;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/**
+ * Port: keeps computed task states outside the heap. All of them can be computed again, so a lost
+ * file only costs time.
+ *
+ * <p>A file has a number and parts, and never changes. No method throws. Called only from the
+ * thread that owns the node.
+ */
+public interface TaskFiles {
+  /** Returns what was last saved of {@link Ledger#remember}; empty if it is missing or damaged. */
+  Optional<ByteBuffer> memory();
+
+  /**
+   * Writes a file.
+   *
+   * @param parts not called if the disk has no room
+   * @return a number that no file had before; empty if it was not written
+   */
+  OptionalLong add(Supplier<List<ByteBuffer>> parts);
+
+  boolean has(long file);
+
+  /** Returns consecutive parts of a file; empty if one of them is missing or damaged. */
+  Optional<List<ByteBuffer>> read(long file, int firstPart, int parts);
+}

@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.core.ledger;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.IntPredicate;
+
+/** Collects the first tasks of a list after a place, from rows in any order. One thread. */
+final class TaskPage {
+  private final TaskFilter filter;
+  private final SearchTerms words;
+  private final TaskSortKey start;
+  private final int max;
+  private final PriorityQueue<TaskSortKey> first = new PriorityQueue<>(Collections.reverseOrder());
+
+  TaskPage(TaskFilter filter, SearchTerms words, TaskSortKey start, int max) {
+    this.filter = filter;
+    this.words = words;
+    this.start = start;
+    this.max = max;
+  }
+
+  TaskFilter filter() {
+    return filter;
+  }
+
+  /** Takes those of the rows that pass a test and belong on this page. */
+  void offer(TaskRows rows, IntPredicate test) {
+    for (int row = 0; row < rows.size(); row++) {
+      boolean late = first.size() == max && first.element().isBefore(rows, row);
+      if (!late && rows.mayFit(row, filter) && rows.mayHave(row, words) && test.test(row)) {
+        start.next(rows, row).ifPresent(first::add);
+        if (first.size() > max) {
+          first.remove();
+        }
+      }
+    }
+  }
+
+  /** Returns false if no settled task that was created between two hybrid times belongs here. */
+  boolean mayTakeSettled(long oldest, long newest) {
+    boolean early = !start.unsettled() && oldest > start.created();
+    boolean late =
+        first.size() == max && (first.element().unsettled() || first.element().created() > newest);
+    return !early && !late;
+  }
+
+  List<TaskSortKey> places() {
+    return first.stream().sorted().toList();
+  }
+}
