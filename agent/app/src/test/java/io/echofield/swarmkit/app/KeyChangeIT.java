@@ -7,16 +7,22 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.membership.keys.KeyWrap;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -34,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +107,54 @@ class KeyChangeIT {
       add(base, "van", "after the change");
       await(PATIENCE).until(() -> done(base) == 1 && hash(base).equals(hash(van)));
     }
+  }
+
+  @Test
+  @Shows("K-13")
+  void aLongRosterReachesALateMemberAndOneThatJoinsByFile() throws Exception {
+    String link = "file:" + folder.resolve("drop");
+    try (Agent base = start("base", link)) {
+      assertThat(base.take(longVersion(), List.of())).isEqualTo(RosterFile.ENTRIES_MAX);
+      TestAgents.ok(base, "swarm.remove", Map.of("node", "old"));
+      ApiAnswer invited =
+          TestAgents.ok(base, "swarm.invite", Map.of("node", "new", "offline", true));
+      assertThat(invited.document()).containsEntry("roster_complete", false);
+      try (Agent joiner = start("new", "file:" + folder.resolve("alone"))) {
+        ApiAnswer taken =
+            TestAgents.ok(joiner, "join", Map.of("membership", invited.text("membership")));
+        ApiAnswer read = TestAgents.ok(base, "roster.read", Map.of());
+        while (read.document().containsKey("page")) {
+          assertThat(taken.document()).containsEntry("roster_complete", false);
+          taken = TestAgents.ok(joiner, "roster.take", Map.of("page", read.text("page")));
+          read = TestAgents.ok(base, "roster.read", Map.of("after", read.document().get("last")));
+        }
+        assertThat(taken.document()).containsEntry("roster_complete", true);
+        assertThat(rows(joiner, "swarm.members", "members"))
+            .extracting(row -> row.get("node"))
+            .containsExactly("base", "new", "van");
+      }
+    }
+    // A folder that has no frame under the old key.
+    String later = "file:" + folder.resolve("later");
+    try (Agent base = start("base", later);
+        Agent van = start("van", later)) {
+      add(base, "van", "after the change");
+      await(PATIENCE).until(() -> done(van) == 1);
+    }
+  }
+
+  /** Returns a version with as many entries as a roster file holds: keys of earlier members. */
+  private List<Entry> longVersion() throws Exception {
+    Ed25519Signer authority = NewSwarm.authority(keysOf("base")).orElseThrow();
+    EntryWire codec = new EntryWire(new SwarmHash(swarm.credentials().swarmId()));
+    LogId log = new LogId(authority.author(), 1);
+    RosterItem.Item key =
+        new RosterItem.WrappedKey(1, authority.author(), Bytes.copyOf(new byte[KeyWrap.BYTES]));
+    RosterItem item = new RosterItem(2, RosterFile.ENTRIES_MAX, key);
+    return LongStream.rangeClosed(1, RosterFile.ENTRIES_MAX)
+        .mapToObj(seq -> new Draft(log, seq, 0, TaskId.ROSTER.bytes(), NOW, item))
+        .map(draft -> codec.compose(draft, authority))
+        .toList();
   }
 
   private void check(String link) throws Exception {

@@ -78,6 +78,8 @@ final class CommandCalls {
                   flag("rename").onlyWith("membership"))
               .changing("join the swarm of the invitation"),
           call("join.progress"),
+          call("roster.read", number("after")),
+          call("roster.take", text("page").upTo(FILE_CHARACTERS_MAX)).changing("store the roster"),
           call("broker.account.add", NAME, list("read"), list("write")).changing("add the account"),
           call("broker.account.list"),
           call("broker.account.remove", NAME).changing("remove the account"),

@@ -26,6 +26,8 @@ final class IdempotentCalls {
           "outbox.show",
           "overview",
           "page.link",
+          "roster.read",
+          "roster.take",
           "status",
           "stop",
           "swarm.members",

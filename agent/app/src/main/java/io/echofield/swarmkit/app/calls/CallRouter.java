@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.ReadingLimits;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.membership.calls.MembershipFile;
 import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
 import io.echofield.swarmkit.app.membership.calls.SwarmCreation;
 import io.echofield.swarmkit.app.membership.calls.SwarmInvite;
@@ -65,6 +66,9 @@ public final class CallRouter implements AgentCalls {
     SwarmJoin join = new SwarmJoin(agent);
     verbs.put("join", join::join);
     verbs.put("join.progress", join::progress);
+    MembershipFile file = new MembershipFile(agent);
+    verbs.put("roster.read", file::readPage);
+    verbs.put("roster.take", file::takePage);
     SwarmInvite invite = new SwarmInvite(agent);
     verbs.put("swarm.invite", invite::invite);
     verbs.put("swarm.withdraw", invite::withdraw);

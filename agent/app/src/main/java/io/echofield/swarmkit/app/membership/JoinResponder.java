@@ -136,7 +136,12 @@ public final class JoinResponder implements AutoCloseable {
               .formatted(self, name, name));
     }
     authority.admit(name, wish.publicKey());
-    invitations.joined(invitation, author);
+    try {
+      invitations.joined(invitation, author);
+    } catch (KeyException e) {
+      // The machine is a member already, so it must get its answer.
+      LOG.warn("join node={} invitations=not-stored reason=\"{}\"", name, e.getMessage());
+    }
     joined.run();
     LOG.info("join node={} key={}", name, author);
     return grant(name, here);

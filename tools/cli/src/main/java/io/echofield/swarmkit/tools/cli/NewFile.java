@@ -27,6 +27,7 @@ public final class NewFile implements AutoCloseable {
   private final Path path;
   private final FileChannel channel;
   private boolean isWritten;
+  private long secretBytes;
 
   private NewFile(Path path, FileChannel channel) {
     this.path = path;
@@ -81,15 +82,36 @@ public final class NewFile implements AutoCloseable {
 
   public void write(String text) {
     try {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
       channel.position(0);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.truncate(channel.position());
+      append(text);
+      secretBytes = channel.position();
+      channel.truncate(secretBytes);
       channel.force(true);
       FolderSync.force(path.toAbsolutePath().getParent());
       isWritten = true;
+    } catch (IOException e) {
+      throw failure(path, e);
+    }
+  }
+
+  /** Adds text after the secret; no space is reserved for it. */
+  public void append(String text) throws IOException {
+    ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
+  }
+
+  /** Makes what was appended durable. */
+  public void keepAppended() throws IOException {
+    channel.force(true);
+  }
+
+  /** Leaves only the secret in the file. */
+  public void dropAppended() {
+    try {
+      channel.truncate(secretBytes);
+      channel.force(true);
     } catch (IOException e) {
       throw failure(path, e);
     }

@@ -3,8 +3,13 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.machine.FileText;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -16,8 +21,11 @@ public final class SecretText {
   /** Longest invitation code or recovery file. */
   public static final int BYTES_MAX = 64 * 1024;
 
-  /** A membership contains the whole roster. */
+  /** Longest membership, without the pages of a long roster after it. */
   public static final int MEMBERSHIP_BYTES_MAX = 2_000_000;
+
+  /** Begins each line with a page of the roster. */
+  public static final String ROSTER_MARK = "#roster ";
 
   private static final String STANDARD_INPUT = "-";
 
@@ -29,15 +37,39 @@ public final class SecretText {
    * @param what name for messages: {@code recovery file}
    */
   public static String file(Globals globals, String name, String what) {
-    return file(globals, name, what, BYTES_MAX);
+    try (Secret secret = open(globals, name, what, BYTES_MAX)) {
+      return secret.text();
+    }
   }
 
-  private static String file(Globals globals, String name, String what, int bytesMax) {
+  /** A secret, and the open rest of its file: the pages of a long roster after a membership. */
+  public record Secret(String text, InputStream rest) implements AutoCloseable {
+    Secret(String text) {
+      this(text, InputStream.nullInputStream());
+    }
+
+    @Override
+    public void close() {
+      try {
+        rest.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private static Secret open(Globals globals, String name, String what, int bytesMax) {
     if (name.equals(STANDARD_INPUT)) {
       return read(globals.terminal().in(), "standard input", what, bytesMax);
     }
-    try (InputStream in = Files.newInputStream(PathArgument.parse(name))) {
-      return read(in, name, what, bytesMax);
+    try {
+      InputStream in = Files.newInputStream(PathArgument.parse(name));
+      try {
+        return read(in, name, what, bytesMax);
+      } catch (Failure e) {
+        in.close();
+        throw e;
+      }
     } catch (NoSuchFileException e) {
       throw new Failure(
           Exit.USAGE,
@@ -57,28 +89,29 @@ public final class SecretText {
    * Returns the code of an invitation: the word itself, the content of the file with this name, or
    * standard input. Without a word it asks at the terminal. Returns a membership unchanged.
    */
-  public static String code(Globals globals, Optional<String> given) {
-    String text;
+  public static Secret code(Globals globals, Optional<String> given) {
+    Secret secret;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
-      text = Prompt.line(globals, "Paste the code of the invitation: ");
+      secret = new Secret(Prompt.line(globals, "Paste the code of the invitation: "));
     } else {
       String word = given.orElse(STANDARD_INPUT);
-      text =
+      secret =
           word.equals(STANDARD_INPUT) || isFile(word)
-              ? file(globals, word, "code", MEMBERSHIP_BYTES_MAX)
-              : word;
+              ? open(globals, word, "code", MEMBERSHIP_BYTES_MAX)
+              : new Secret(word);
     }
-    if (MembershipText.isOne(text)) {
-      return text;
+    if (MembershipText.isOne(secret.text())) {
+      return secret;
     }
-    String code = bare(text);
+    secret.close();
+    String code = bare(secret.text());
     if (code.isEmpty()) {
       throw new Failure(
           Exit.USAGE,
           "no code was given",
           "run echofield swarm invite on a member, and paste its line here");
     }
-    return code;
+    return new Secret(code);
   }
 
   /** Returns the bare code. Users paste the whole command, and mail programs break the line. */
@@ -96,10 +129,16 @@ public final class SecretText {
     }
   }
 
-  private static String read(InputStream in, String from, String what, int bytesMax) {
+  private static Secret read(InputStream in, String from, String what, int bytesMax) {
     try {
+      byte[] first = in.readNBytes(bytesMax + 1);
+      int pages = new String(first, StandardCharsets.ISO_8859_1).indexOf("\n" + ROSTER_MARK);
+      int end = pages < 0 ? first.length : pages + 1;
+      String text = FileText.read(new ByteArrayInputStream(first, 0, end), bytesMax);
+      InputStream more = new ByteArrayInputStream(first, end, first.length - end);
       // Text that was pasted into a file often begins with an empty line.
-      return FileText.read(in, bytesMax).stripLeading();
+      return new Secret(
+          text.stripLeading(), new BufferedInputStream(new SequenceInputStream(more, in)));
     } catch (FileText.TooLongException e) {
       throw new Failure(
           Exit.USAGE, from + " is too long to be a " + what, "check that it is the right one", e);

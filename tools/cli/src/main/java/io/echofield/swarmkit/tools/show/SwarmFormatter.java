@@ -108,12 +108,26 @@ public final class SwarmFormatter {
 
   /** Explains the membership file, which gives its holder the node's identity. */
   public static List<String> membershipWritten(AnswerFields answer) {
-    return answer.lines(
-        "{node} is a member of \"{title}\" now.",
-        "Whoever has the file {file} is {node}: carry it yourself,",
-        "and delete it afterwards. On the new machine, without any network:",
-        "  {command}",
-        "If it is lost: echofield swarm remove {node}");
+    return new Lines()
+        .all(
+            answer.lines(
+                "{node} is a member of \"{title}\" now.",
+                "Whoever has the file {file} is {node}: carry it yourself,",
+                "and delete it afterwards. On the new machine, without any network:",
+                "  {command}",
+                "If it is lost: echofield swarm remove {node}"))
+        .all(missingRoster(answer))
+        .list();
+  }
+
+  /** Says that a membership file is valid, but did not carry the roster. */
+  private static List<String> missingRoster(AnswerFields answer) {
+    return answer.has("roster_problem")
+        ? answer.lines(
+            "The roster was not copied: {roster_problem}.",
+            "{node} runs no tasks until it has the roster, from its first link or from a",
+            "file that a member writes with: echofield sync export")
+        : List.of();
   }
 
   /** Says how the invited machine reaches this one. */
@@ -165,6 +179,7 @@ public final class SwarmFormatter {
     if (answer.flag("by_file")) {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
+      lines.all(missingRoster(answer));
     } else if (renamed) {
       lines.all(
           answer.lines(

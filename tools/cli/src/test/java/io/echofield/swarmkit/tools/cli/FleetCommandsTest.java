@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +170,42 @@ class FleetCommandsTest {
             .replace("{\"schema\"", "{\"member_already\":true,\"schema\""));
     assertThat(agent.run("swarm", "invite", "van-2")).isZero();
     assertThat(agent.err()).contains("van-2 is a member", "echofield swarm replace van-2 van-2");
+  }
+
+  @Test
+  void aLongRosterFollowsTheMembershipInPages() throws IOException {
+    agent.answers("join", JOINED.replace("{\"schema\"", "{" + WITHOUT_ROSTER + ",\"schema\""));
+    agent.answers("roster.take", "{\"roster_complete\":true}");
+    String text = "echofield-membership: 1\n";
+    List<String> pages = List.of("A".repeat(1_400_000), "B".repeat(1_400_000));
+    Path file = Files.writeString(folder.resolve("van-2.key"), text);
+    assertThat(agent.run("join", file.toString())).isZero();
+    assertThat(agent.out()).contains("van-2 is a member", "The roster was not copied");
+
+    agent.asked.clear();
+    Files.writeString(file, text + "#roster " + String.join("\r\n#roster ", pages));
+    assertThat(agent.run("join", file.toString(), "-o", "json")).isZero();
+    assertThat(agent.asked)
+        .containsExactly(
+            "join {membership=%s}".formatted(text),
+            "roster.take {page=%s}".formatted(pages.get(0)),
+            "roster.take {page=%s}".formatted(pages.get(1)));
+    assertThat(agent.out()).containsPattern("\"roster_complete\": ?true");
+  }
+
+  @Test
+  void aMembershipIsKeptIfItsRosterCannotBeRead() throws IOException {
+    agent.answers(
+        "swarm.invite",
+        "{\"node\":\"van-2\",\"title\":\"North Sea\",\"membership\":\"secret\","
+            + WITHOUT_ROSTER
+            + "}");
+    agent.answers("roster.read", "{\"schema\":\"echofield.error/1\",\"error\":\"it stopped\"}");
+    Path file = folder.resolve("van-2.key");
+    assertThat(agent.run("swarm", "invite", "van-2", "--offline", "--file", file.toString()))
+        .isZero();
+    assertThat(file).hasContent("secret");
+    assertThat(agent.out()).contains("van-2 is a member", "The roster was not copied: it stopped.");
   }
 
   @Test
@@ -364,6 +401,7 @@ class FleetCommandsTest {
           + "\",\"command\":\"echofield join "
           + CODE
           + "\",\"node\":\"van-2\",\"uses\":1,\"expires\":\"%s\",\"reach\":[\"10.77.0.1:8883\"]}";
+  private static final String WITHOUT_ROSTER = "\"by_file\":true,\"roster_complete\":false";
   private static final String JOINED =
       """
       {"schema":"echofield.join/1","title":"North Sea","swarm":"swarm","node":"van-2",

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.NodeFolders;
@@ -10,13 +12,15 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.RosterEntries;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -28,11 +32,17 @@ import java.util.Optional;
 /**
  * Adds a machine to a closed swarm by a file, without any link: one half runs on the member with
  * the authority, the other on the new machine.
+ *
+ * <p>A roster that is too long for the membership's text follows it in pages, so that no process
+ * holds all of it. Without them the new member gets it from its first link or carried file.
  */
-final class MembershipFile {
+public final class MembershipFile {
+  /** Entries in a page of the roster: the longest ones still fit in one call. */
+  private static final int PAGE_ENTRIES = 1_024;
+
   private final NodeHost agent;
 
-  MembershipFile(NodeHost agent) {
+  public MembershipFile(NodeHost agent) {
     this.agent = agent;
   }
 
@@ -48,24 +58,68 @@ final class MembershipFile {
     }
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
     node.authority().admit(name, key.publicKey());
+    List<Entry> roster = shortRoster(node);
     MembershipText text =
         new MembershipText(
-            name,
-            key,
-            swarm.withKey(node.identity().keys()),
-            node.settings().cell(),
-            node.driver().query(MembershipFile::roster).join());
+            name, key, swarm.withKey(node.identity().keys()), node.settings().cell(), roster);
     return Documents.of("swarm.invite")
         .with("node", name.text())
         .with("title", swarm.title())
+        .with("roster_complete", !roster.isEmpty())
         .with("membership", text.text());
   }
 
-  private static List<Entry> roster(SwarmNode node) {
-    return node.ledger().reader().live(TaskKey.ROSTER).stream()
-        .map(StoredEntry::entry)
-        .filter(entry -> entry.body() instanceof Body.RosterItem && node.roster().valid(entry))
-        .toList();
+  /** Returns the whole roster, or nothing if it is too long or cannot be read now. */
+  private static List<Entry> shortRoster(AgentNode node) {
+    return node.driver()
+        .query(
+            n ->
+                n.roster().items() > RosterFile.ENTRIES_MAX
+                    ? List.<Entry>of()
+                    : n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE))
+        // The machine is a member already, so it must get its key.
+        .handle(
+            (all, failure) -> failure == null && MembershipText.holds(all) ? all : List.<Entry>of())
+        .join();
+  }
+
+  /** Answers {@code roster.read}: the next page of the roster, and none after the last. */
+  public Map<String, Object> readPage(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    ClosedSwarm unused = Preconditions.closed(node);
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    List<StoredEntry> page =
+        NodeAnswers.await(
+            node.driver()
+                .query(
+                    n ->
+                        RosterEntries.after(after, n.ledger().reader()::history)
+                            .filter(n.roster()::isAuthoritative)
+                            .limit(PAGE_ENTRIES)
+                            .toList()));
+    Map<String, Object> document = Documents.of("roster.read");
+    if (!page.isEmpty()) {
+      document.put("page", RosterFile.text(page.stream().map(StoredEntry::entry).toList()));
+      document.put("last", page.get(page.size() - 1).arrival());
+    }
+    return document;
+  }
+
+  /** Answers {@code roster.take}: stores a page, and says whether the roster names this node. */
+  public Map<String, Object> takePage(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    ClosedSwarm unused = Preconditions.closed(node);
+    EntryWire codec = new EntryWire(node.identity().hash());
+    List<Entry> page =
+        RosterFile.parse(MembershipText.SOURCE, arguments.text("page"), codec).stream()
+            .filter(entry -> entry.body() instanceof Body.RosterItem)
+            .toList();
+    if (NodeAnswers.await(node.driver().command(new Command.ImportEntries(page)))
+        instanceof Reply.Refused refused) {
+      throw new KeyException("cannot store the roster: " + refused.reason());
+    }
+    boolean named = NodeAnswers.await(node.driver().query(n -> n.roster().vouchesFor(n.self())));
+    return Documents.of("roster.take").with("roster_complete", named);
   }
 
   /**
@@ -116,6 +170,7 @@ final class MembershipFile {
     document.put("links", List.of());
     document.put("member_already", false);
     document.put("by_file", true);
+    document.put("roster_complete", !membership.roster().isEmpty());
     left.ifPresent(old -> document.put("left", old));
     SwarmMove.enter(
         agent,

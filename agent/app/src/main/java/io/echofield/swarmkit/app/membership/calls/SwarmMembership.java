@@ -29,9 +29,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Lists, removes and replaces the members of this node's closed swarm. */
 public final class SwarmMembership {
+  /** Most members that an error message lists. */
+  private static final int NAMES_SHOWN_MAX = 20;
+
   private final NodeHost agent;
 
   public SwarmMembership(NodeHost agent) {
@@ -169,9 +173,13 @@ public final class SwarmMembership {
             .filter(each -> each.name().text().equals(typed) || isKey(each.author(), typed))
             .toList();
     if (found.size() != 1) {
-      List<String> names = members.stream().map(each -> each.name().text()).toList();
-      throw new IllegalArgumentException(
-          "there is no member \"%s\"; members: %s".formatted(typed, String.join(", ", names)));
+      String known =
+          members.size() > NAMES_SHOWN_MAX
+              ? "see: echofield swarm members"
+              : members.stream()
+                  .map(each -> each.name().text())
+                  .collect(Collectors.joining(", ", "members: ", ""));
+      throw new IllegalArgumentException("there is no member \"%s\"; %s".formatted(typed, known));
     }
     return found.get(0);
   }

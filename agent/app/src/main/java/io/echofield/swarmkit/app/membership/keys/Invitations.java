@@ -100,8 +100,10 @@ public final class Invitations {
     for (Invitation each : all) {
       next.add(each.id().equals(invitation.id()) ? each.with(author) : each);
     }
-    store(next, nowMillis);
+    // Even if the file cannot be written, the use counts; the next write stores it.
+    all = next;
     answered.put(invitation.id(), nowMillis);
+    store(next, nowMillis);
   }
 
   /**

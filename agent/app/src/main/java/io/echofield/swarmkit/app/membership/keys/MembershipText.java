@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.membership.keys;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
@@ -9,7 +8,6 @@ import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 
@@ -18,9 +16,16 @@ import java.util.function.Function;
  * roster. Whoever has the text can act as that node.
  *
  * @param cell the cell of the swarm's nodes
+ * @param roster empty if it is too long to be in the text
  */
 public record MembershipText(
     NodeId node, Ed25519Signer signer, ClosedSwarm swarm, String cell, List<Entry> roster) {
+  /** Where such a text comes from, for messages. */
+  public static final Path SOURCE = Path.of("membership file");
+
+  /** Most bytes of a roster in the text, which in base64 then stays below the 2 MB of one call. */
+  private static final int ROSTER_BYTES_MAX = 1_400_000;
+
   private static final String KIND = "echofield-membership";
   private static final String NODE = "node";
   private static final String SEED = "seed";
@@ -36,20 +41,25 @@ public record MembershipText(
     return text.startsWith(KIND + ":");
   }
 
+  /** Whether a roster is short enough to be in the text. */
+  public static boolean holds(List<Entry> roster) {
+    return roster.size() <= RosterFile.ENTRIES_MAX
+        && roster.stream().mapToLong(entry -> entry.canonical().size()).sum() <= ROSTER_BYTES_MAX;
+  }
+
   /**
    * Formats the file.
    *
    * @throws KeyException if the roster is too long
    */
   public String text() throws KeyException {
-    String entries = Base64.getEncoder().encodeToString(RosterFile.encode(roster).toArray());
     return KeyText.format(
             KIND,
             KeyText.line(NODE, node.text()),
             KeyText.line(SEED, signer.seed().hex()),
             SwarmKeyFile.lines(swarm),
             KeyText.line(CELL, cell),
-            KeyText.line(ROSTER, entries))
+            KeyText.line(ROSTER, RosterFile.text(roster)))
         + "# Whoever has this file is the node "
         + node
         + ". On its machine type: echofield join FILE\n"
@@ -64,10 +74,9 @@ public record MembershipText(
    */
   public static MembershipText parse(String text, Function<SwarmHash, EntryCodec> codecs)
       throws KeyException {
-    Path name = Path.of("membership file");
     List<String> names = new ArrayList<>(List.of(NODE, SEED, CELL, ROSTER));
     names.addAll(2, SwarmKeyFile.NAMES);
-    KeyText fields = KeyText.parse(name, text, KIND, names);
+    KeyText fields = KeyText.parse(SOURCE, text, KIND, names);
     try {
       ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
       return new MembershipText(
@@ -75,13 +84,13 @@ public record MembershipText(
           Ed25519Signer.ofSeed(fields.hex(SEED, Ed25519Signer.SEED_BYTES)),
           swarm,
           fields.text(CELL),
-          RosterFile.decode(
-              name,
-              Bytes.copyOf(Base64.getDecoder().decode(fields.text(ROSTER))),
+          RosterFile.parse(
+              SOURCE,
+              fields.text(ROSTER),
               codecs.apply(new SwarmHash(swarm.credentials().swarmId()))));
     } catch (IllegalArgumentException e) {
       // Leave out the original message: it may quote a secret.
-      throw new KeyException(name + ": damaged: copy it again", e);
+      throw new KeyException(SOURCE + ": damaged: copy it again", e);
     }
   }
 

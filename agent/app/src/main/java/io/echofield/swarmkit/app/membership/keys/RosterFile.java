@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -20,7 +21,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Format, big-endian: 8 bytes {@code EFROSTR1}, a 32-bit count, for each entry a 32-bit length
  * and its canonical bytes, and the CRC-32C of everything before. Later rosters arrive as entries of
- * the ledger.
+ * the ledger, and so does one that is too long for this file.
  */
 public final class RosterFile {
   public static final String NAME = "roster.bin";
@@ -47,6 +48,24 @@ public final class RosterFile {
       return List.of();
     }
     return decode(file, content.get(), codec);
+  }
+
+  /** Returns entries as one line of text: such a file in base64. */
+  public static String text(List<Entry> entries) throws KeyException {
+    return Base64.getEncoder().encodeToString(encode(entries).toArray());
+  }
+
+  /**
+   * Parses the result of {@link #text}; {@code file} is where it was, for messages.
+   *
+   * @throws KeyException if it is damaged
+   */
+  public static List<Entry> parse(Path file, String text, EntryCodec codec) throws KeyException {
+    try {
+      return decode(file, Bytes.copyOf(Base64.getDecoder().decode(text)), codec);
+    } catch (IllegalArgumentException e) {
+      throw new KeyException(file + ": damaged: copy it again", e);
+    }
   }
 
   /** Decodes the content of such a file; {@code file} is its name, for messages. */

@@ -1,11 +1,14 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.membership.keys.Invitation.End;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.security.KeyException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +41,17 @@ class InvitationsTest {
     invitations.joined(made, VAN);
     assertThat(invitations.open(NOW)).isEmpty();
     assertThat(stored(made).end(NOW)).contains(End.USED);
+  }
+
+  @Test
+  void aUseCountsEvenIfItCannotBeStored() throws Exception {
+    Invitation made = invitations.make(ANY, 1, NOW);
+    Path file = folder.resolve("keys").resolve(Invitations.NAME);
+    Files.delete(file);
+    Files.createDirectories(file.resolve("in-the-way"));
+    assertThatThrownBy(() -> invitations.joined(made, VAN)).isInstanceOf(KeyException.class);
+    assertThat(invitations.open(NOW)).isEmpty();
+    assertThat(invitations.named(made.id())).contains(made.with(VAN));
   }
 
   @Test

@@ -177,7 +177,7 @@ public final class InviteCommands {
         String undo = "then undo it: echofield swarm remove " + node;
         throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
       }
-      ApiAnswer shown = written(answer, "membership", file);
+      ApiAnswer shown = written(RosterPages.write(agent, answer, target), "membership", file);
       return AnswerPrinter.print(
           globals, shown, "", (doc, colours, now) -> SwarmFormatter.membershipWritten(doc));
     }

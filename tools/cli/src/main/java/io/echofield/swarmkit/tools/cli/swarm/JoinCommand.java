@@ -12,6 +12,7 @@ import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.ProgressLine;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import io.echofield.swarmkit.tools.show.Table;
 import java.nio.file.Path;
@@ -86,9 +87,10 @@ public final class JoinCommand extends Subcommand {
     if (globals.isDryRun()) {
       return DryRun.say(globals, "join the swarm of the invitation");
     }
-    try (AgentCalls agent = globals.agent(EFFORT)) {
+    try (AgentCalls agent = globals.agent(EFFORT);
+        SecretText.Secret secret = SecretText.code(globals, Optional.ofNullable(code))) {
       Map<String, Object> arguments = new LinkedHashMap<>();
-      String text = SecretText.code(globals, Optional.ofNullable(code));
+      String text = secret.text();
       arguments.put(MembershipText.isOne(text) ? "membership" : "code", text);
       if (!links().isEmpty()) {
         arguments.put("links", links());
@@ -101,6 +103,9 @@ public final class JoinCommand extends Subcommand {
       }
       ApiAnswer answer =
           ProgressDisplay.call(globals, agent, "join", arguments, new Tried(agent)::text);
+      try (ProgressLine progress = ProgressDisplay.line(globals)) {
+        answer = RosterPages.read(agent, answer, secret.rest(), progress);
+      }
       Optional<String> start = AgentChoice.startCommand(agent);
       return print(answer, (doc, colours, now) -> SwarmFormatter.joined(doc, colours, start));
     }

@@ -1,0 +1,97 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.tools.cli.NewFile;
+import io.echofield.swarmkit.tools.cli.SecretText;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Copies a long roster between an agent and a membership file, where it follows the membership: one
+ * line for each page. Earlier releases take these lines for comments.
+ *
+ * <p>The membership is valid without them. So a failure only leaves {@code roster_complete} false
+ * in the answer, with the reason in {@code roster_problem}.
+ */
+final class RosterPages {
+  private static final String MARK = SecretText.ROSTER_MARK;
+  private static final String COMPLETE = "roster_complete";
+  private static final String PROBLEM = "roster_problem";
+
+  private RosterPages() {}
+
+  /** Appends the roster to a file whose membership lacks it; returns the amended invitation. */
+  static ApiAnswer write(AgentCalls agent, ApiAnswer invited, NewFile file) {
+    if (!lacksRoster(invited)) {
+      return invited;
+    }
+    try {
+      ApiAnswer read = call(agent, "roster.read", Map.of());
+      while (read.document().containsKey("page")) {
+        file.append(MARK + read.text("page") + "\n");
+        read = call(agent, "roster.read", Map.of("after", read.document().get("last")));
+      }
+      file.keepAppended();
+      return with(invited, COMPLETE, true);
+    } catch (IOException e) {
+      // A part of the roster would name members that were removed later.
+      file.dropAppended();
+      return with(invited, PROBLEM, e.getMessage());
+    }
+  }
+
+  /** Gives the pages to a node that has joined without a roster; returns the amended answer. */
+  static ApiAnswer read(
+      AgentCalls agent, ApiAnswer joined, InputStream pages, ProgressLine progress) {
+    if (!lacksRoster(joined)) {
+      return joined;
+    }
+    try {
+      ApiAnswer taken = joined;
+      long begin = System.nanoTime();
+      for (String line = line(pages); line.startsWith(MARK); line = line(pages)) {
+        progress.waiting("reading the roster", (System.nanoTime() - begin) / 1_000_000_000L);
+        taken = call(agent, "roster.take", Map.of("page", line.substring(MARK.length())));
+      }
+      return lacksRoster(taken)
+          ? with(joined, PROBLEM, "the file does not have all of it")
+          : with(joined, COMPLETE, true);
+    } catch (IOException e) {
+      return with(joined, PROBLEM, e.getMessage());
+    }
+  }
+
+  private static boolean lacksRoster(ApiAnswer answer) {
+    return Boolean.FALSE.equals(answer.document().get(COMPLETE));
+  }
+
+  private static ApiAnswer call(AgentCalls agent, String verb, Map<String, Object> arguments)
+      throws IOException {
+    ApiAnswer answer = agent.call(verb, arguments);
+    if (answer.isError()) {
+      throw new IOException(answer.text("error"));
+    }
+    return answer;
+  }
+
+  /** Returns the next line, empty at the end. Cuts one that is longer than any page. */
+  private static String line(InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    int next = in.read();
+    while (next >= 0 && next != '\n' && line.length() < SecretText.MEMBERSHIP_BYTES_MAX) {
+      line.append((char) next);
+      next = in.read();
+    }
+    return line.toString().strip();
+  }
+
+  private static ApiAnswer with(ApiAnswer answer, String field, Object value) {
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.put(field, value);
+    return new ApiAnswer(answer.exit(), document);
+  }
+}
