@@ -11,6 +11,7 @@ import io.echofield.swarmkit.tools.sim.AlarmSchedule;
 import io.echofield.swarmkit.tools.sim.CellsRun;
 import io.echofield.swarmkit.tools.sim.ClaimSchedule;
 import io.echofield.swarmkit.tools.sim.HealingSchedule;
+import io.echofield.swarmkit.tools.sim.RemovalsRun;
 import io.echofield.swarmkit.tools.sim.RunRecorder;
 import io.echofield.swarmkit.tools.sim.Scenario;
 import io.echofield.swarmkit.tools.sim.ScenarioException;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Parameters;
       "              [--jobs N] [--report FILE]",
       "       echofield sim run cells [--nodes N] [--cell N] [--shape SHAPE]",
       "              [--tasks N] [--seeds N] [--report FILE]",
+      "       echofield sim run removals [--members N] [--removals N] [--nodes N]",
+      "              [--seeds N]",
       "       echofield sim run healing|alarms|claims [--seeds A..B] [--jobs N]"
     },
     description = {
@@ -53,16 +56,19 @@ import picocli.CommandLine.Parameters;
       "  echofield sim run --random --nodes 30..40     with more nodes than usual",
       "  echofield sim run --random --seeds 7..7 --report day.html",
       "  echofield sim run cells --nodes 1000 --shape tree",
+      "  echofield sim run removals --members 1000 --removals 50",
       "  echofield sim run healing --seeds 1..1000     fleets that repair themselves",
       "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
       "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks"
     })
 final class SimRunCommand implements Callable<Integer> {
   private static final String CELLS = "cells";
+  private static final String REMOVALS = "removals";
   private static final String HEALING = "healing";
   private static final String ALARMS = "alarms";
   private static final String CLAIMS = "claims";
   private static final int CELLS_NODES = 1_000;
+  private static final int REMOVALS_NODES = 10;
   private static final String HELP = "see echofield sim run --help";
 
   private final Globals globals;
@@ -108,6 +114,15 @@ final class SimRunCommand implements Callable<Integer> {
   @Option(names = "--tasks", paramLabel = "N", description = "tasks created in cells (default: 50)")
   private Integer tasks;
 
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description = "members before the removals (default: 1000)")
+  private Integer members;
+
+  @Option(names = "--removals", paramLabel = "N", description = "members to remove (default: 50)")
+  private Integer removals;
+
   SimRunCommand(Globals globals) {
     this.globals = globals;
   }
@@ -132,6 +147,8 @@ final class SimRunCommand implements Callable<Integer> {
       return story("messages", AlarmSchedule::run);
     } else if (CLAIMS.equals(name)) {
       return story("tasks", ClaimSchedule::run);
+    } else if (REMOVALS.equals(name)) {
+      return removals();
     }
     return CELLS.equals(name) ? cells() : seeds();
   }
@@ -145,7 +162,10 @@ final class SimRunCommand implements Callable<Integer> {
     if (!random && sizes.saysOperations()) {
       throw usage("--ops is for --random alone");
     }
-    if (!random && !cells && sizes.saysNodes()) {
+    if (!REMOVALS.equals(name) && (members != null || removals != null)) {
+      throw usage("--members and --removals are for removals alone");
+    }
+    if (!random && !cells && !REMOVALS.equals(name) && sizes.saysNodes()) {
       throw usage("a scenario has its own nodes: no --nodes");
     }
     if (!cells && (shape != null || cellNodes != null || tasks != null)) {
@@ -241,6 +261,28 @@ final class SimRunCommand implements Callable<Integer> {
         AnswerPrinter.print(globals, answer.document(), "", (doc, colours, now) -> answer.lines());
     report().ifPresent(to -> to.write(run.page(result)));
     return exit;
+  }
+
+  private int removals() {
+    NumberRange span = span(Optional.empty());
+    boolean several = sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max();
+    if (several || !span.isOne() || jobs != null || report != null) {
+      throw usage("removals take one seed and one number of nodes, and no --jobs or --report");
+    }
+    RemovalsRun.Options options;
+    try {
+      options =
+          new RemovalsRun.Options(
+              Optional.ofNullable(members).orElse(1_000),
+              sizes.saysNodes() ? sizes.nodes().min() : REMOVALS_NODES,
+              Optional.ofNullable(removals).orElse(50),
+              span.first());
+    } catch (IllegalArgumentException e) {
+      throw new Failure(Exit.USAGE, e.getMessage(), HELP, e);
+    }
+    RemovalsAnswer answer = new RemovalsAnswer(options, new RemovalsRun(options).run());
+    return AnswerPrinter.print(
+        globals, answer.document(), "", (doc, colours, now) -> answer.lines());
   }
 
   private CellsRun.Options options() {

@@ -14,7 +14,9 @@ final class SimSizes {
   @Option(
       names = "--nodes",
       paramLabel = "N|A..B",
-      description = "number of nodes in a schedule (default: 3..15) or in cells (default: 1000)")
+      description =
+          "number of nodes in a schedule (default: 3..15), in cells (default: 1000),"
+              + " or that run during removals (default: 10)")
   private String nodes;
 
   @Option(

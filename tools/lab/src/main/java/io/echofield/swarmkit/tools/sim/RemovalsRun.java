@@ -1,0 +1,144 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Simulates removals from a large swarm, and measures what each one costs the nodes.
+ *
+ * <p>Each removal writes an entry for every member, and every node stores them all. So only some
+ * members run; the others are in the roster and switched off. Uses toy keys, one thread and no
+ * faults.
+ */
+public final class RemovalsRun {
+  private static final long SETTLE_MILLIS = 60_000;
+  private static final long LONGEST_MILLIS = 3_600_000;
+  private static final long LOOK_MILLIS = 50;
+  private static final int WRAPPED_KEY_BYTES = 80;
+  private static final int MEMBERS_MAX = 10_000;
+
+  /**
+   * The size of the simulation.
+   *
+   * @param nodes the members that run
+   * @param removals of members that do not run, one after the other
+   */
+  public record Options(int members, int nodes, int removals, long seed) {
+    public Options {
+      if (removals < 1) {
+        throw new IllegalArgumentException("--removals must be 1 or more");
+      } else if (members > MEMBERS_MAX || members < (long) nodes + removals) {
+        throw new IllegalArgumentException(
+            "--members must be at least --nodes plus --removals, and at most " + MEMBERS_MAX);
+      }
+    }
+  }
+
+  /**
+   * What a step cost.
+   *
+   * @param millis virtual time until all ledgers were equal; -1: not within an hour
+   * @param bytes that the link carried until then
+   * @param cpuMillis CPU time for each node that took part
+   */
+  public record Cost(long millis, long bytes, long cpuMillis) {}
+
+  /**
+   * The result.
+   *
+   * @param entries of the roster in the end
+   * @param restart of one node after the last removal
+   * @param late of a member that was switched off until then
+   * @param converged whether all steps ended with equal ledgers and the right members
+   */
+  public record Result(
+      int entries, Cost first, Cost last, Cost restart, Cost late, boolean converged) {}
+
+  private final Options options;
+  private final VirtualSwarm swarm;
+  private final VirtualCell cell;
+  private boolean converged = true;
+
+  public RemovalsRun(Options options) {
+    this.options = options;
+    this.swarm =
+        new VirtualSwarm(
+            new VirtualSettings(options.seed(), false, ToyKeys.RING, 15_000, 3_600_000, true));
+    this.cell = swarm.cell("lan");
+  }
+
+  /** Runs the simulation; only once. */
+  public Result run() {
+    for (int i = 0; i < options.members(); i++) {
+      swarm.node(cell);
+    }
+    List<VirtualNode> running = swarm.nodes().subList(0, options.nodes());
+    running.forEach(VirtualNode::start);
+    VirtualNode late = running.get(running.size() - 1);
+    swarm.run(SETTLE_MILLIS);
+    late.leave();
+    List<Cost> costs = new ArrayList<>();
+    for (int done = 0; done < options.removals(); done++) {
+      List<Entry> entries = removal(done);
+      costs.add(cost(running.size() - 1, () -> swarm.node(0).importEntries(entries)));
+      swarm.run(SETTLE_MILLIS);
+    }
+    Cost restart = cost(1, swarm.node(0)::restart);
+    Cost caughtUp = cost(1, late::start);
+    int left = options.members() - options.removals();
+    converged &= running.stream().allMatch(node -> node.core().roster().members().size() == left);
+    return new Result(
+        late.core().roster().items(),
+        costs.get(0),
+        costs.get(costs.size() - 1),
+        restart,
+        caughtUp,
+        converged);
+  }
+
+  /** Returns the version of the roster that removes the last member, after so many others. */
+  private List<Entry> removal(int earlier) {
+    int version = earlier + 2;
+    int members = options.members() - earlier;
+    List<Entry> entries = new ArrayList<>();
+    Body.RosterItem.Item revoke =
+        new Body.RosterItem.Revoke(swarm.node(members - 1).author(), List.of());
+    entries.add(swarm.parts().rosterItem(version, members, revoke));
+    for (VirtualNode stays : swarm.nodes().subList(0, members - 1)) {
+      byte[] wrapped = new byte[WRAPPED_KEY_BYTES];
+      swarm.random().nextBytes(wrapped);
+      Body.RosterItem.Item key =
+          new Body.RosterItem.WrappedKey(version, stays.author(), Bytes.copyOf(wrapped));
+      entries.add(swarm.parts().rosterItem(version, members, key));
+    }
+    return entries;
+  }
+
+  private Cost cost(int nodes, Runnable step) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long nanos = threads.getCurrentThreadCpuTime();
+    long bytes = cell.bytes;
+    long from = swarm.nowMillis();
+    step.run();
+    boolean equal = swarm.converged();
+    while (!equal && swarm.nowMillis() - from < LONGEST_MILLIS) {
+      swarm.run(LOOK_MILLIS);
+      equal = swarm.converged();
+    }
+    converged &= equal;
+    return new Cost(
+        equal ? swarm.nowMillis() - from : -1,
+        cell.bytes - bytes,
+        (threads.getCurrentThreadCpuTime() - nanos) / nodes / 1_000_000);
+  }
+}
