@@ -93,6 +93,11 @@ public record NodeFolders(Path root) {
     return root.resolve("running.json");
   }
 
+  /** Shows whether an agent ran out of memory; the start script knows this name too. */
+  public Path lastRun() {
+    return root.resolve("last-run");
+  }
+
   /** A folder itself, or the nearest above it that this user can see. */
   public static Path nearest(Path folder) {
     Path there = folder;

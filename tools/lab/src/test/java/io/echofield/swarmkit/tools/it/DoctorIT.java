@@ -58,6 +58,26 @@ class DoctorIT extends InLab {
   }
 
   @Test
+  void anExitForLackOfHeapIsNamedAlsoAfterTheNextStart() throws Exception {
+    Path data = lab.data("a");
+    lab.agent("a").stop();
+    String options = "ECHOFIELD_JAVA_OPTS=-Xmx4m -XX:MaxNewSize=2m -Duser.home=" + folder;
+    String script = lab.home().resolve("bin/echofield").toString();
+
+    Lab.Result starved =
+        lab.runProgram(
+            List.of(
+                "env", options, script, "agent", "run", "-n", "a", "--data-dir", data.toString()));
+
+    assertThat(starved.out()).as("%s", starved).contains("out of heap");
+    Lab.Result stopped = doctor(data);
+    assertThat(stopped.exit()).as("%s", stopped).isEqualTo(1);
+    assertThat(stopped.out()).contains("ran out of heap", "ECHOFIELD_JAVA_OPTS=-Xmx");
+    lab.agent("a");
+    assertThat(doctor(data).out()).containsPattern("memory +note +the agent ran out of heap");
+  }
+
+  @Test
   void aPortInUseIsNamed() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path config =

@@ -54,6 +54,21 @@ class SmallNodeIT extends InLab {
     assertThat(flags("plugins", "agent", "run")).contains("pump.jar").doesNotContain("guice_");
   }
 
+  @Test
+  void theHeapMayGrowToHalfOfTheRam() throws Exception {
+    Lab.Result result =
+        lab.runProgram(
+            List.of(
+                "env",
+                "ECHOFIELD_JAVA_OPTS=-XX:MaxRAM=600m -XX:+PrintCommandLineFlags --dry-run",
+                lab.home().resolve("bin/echofield").toString(),
+                "agent",
+                "run"));
+
+    assertThat(result.out())
+        .contains("-XX:MaxHeapSize=" + (300 << 20), "-XX:InitialHeapSize=" + (4 << 20));
+  }
+
   /** Returns the flags and properties with which the script would start a command. */
   private String flags(String plugins, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("env", "ECHOFIELD_PLUGINS=" + plugins));

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -22,9 +23,11 @@ import io.echofield.swarmkit.tools.cli.RequiredSettings;
 import io.echofield.swarmkit.tools.cli.StartAdvice;
 import io.echofield.swarmkit.tools.cli.StopHook;
 import io.echofield.swarmkit.tools.cli.link.BrokerCommands;
+import io.echofield.swarmkit.tools.doctor.LastRun;
 import io.echofield.swarmkit.tools.show.StatusFormatter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +45,7 @@ final class AgentProcess {
   private final Globals globals;
   private final SettingsResult.Loaded loaded;
   private final Optional<ServiceNotices> manager;
+  private final LastRun lastRun;
 
   /** Null before the start. Guarded by this object's monitor. */
   private Agent agent;
@@ -57,6 +61,7 @@ final class AgentProcess {
       AgentChoice.newNodeHint(globals, loaded)
           .ifPresent(line -> globals.terminal().err().println("echofield: " + line));
     }
+    this.lastRun = new LastRun(settings.dataDir());
     this.manager = ServiceNotices.of(System.getenv());
   }
 
@@ -110,12 +115,17 @@ final class AgentProcess {
   }
 
   private synchronized Agent start() {
+    // Opening a store may take the most heap. A folder without one may be a bare mount point.
+    if (Files.isDirectory(new NodeFolders(loaded.settings().dataDir()).store())) {
+      lastRun.begin(System.currentTimeMillis());
+    }
     try {
       agent =
           Agent.start(
               loaded,
               RunningAgents.of(Surroundings.ofThisProcess()),
               Optional.of(ChildBroker::new));
+      lastRun.begin(System.currentTimeMillis());
       String status = agent.name() + " accepts commands";
       manager.ifPresent(service -> service.ready(status, agent::alive));
       return agent;
@@ -151,6 +161,7 @@ final class AgentProcess {
       manager.ifPresent(ServiceNotices::stopping);
       agent.close();
     }
+    lastRun.close();
     manager.ifPresent(ServiceNotices::close);
   }
 

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.tools.doctor.AgentDiagnoses;
 import io.echofield.swarmkit.tools.doctor.AgentLog;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
 import io.echofield.swarmkit.tools.doctor.FolderDiagnoses;
+import io.echofield.swarmkit.tools.doctor.LastRun;
 import io.echofield.swarmkit.tools.doctor.ProgramDiagnoses;
 import io.echofield.swarmkit.tools.doctor.ProxyDiagnosis;
 import io.echofield.swarmkit.tools.doctor.RootCauses;
@@ -88,6 +89,9 @@ public final class DoctorCommand extends Subcommand {
     Optional<Path> folder =
         running.map(RunningAgent::dataDir).or(() -> loaded.map(l -> l.settings().dataDir()));
     folder.ifPresent(there -> exams.addAll(FolderDiagnoses.of(there)));
+    folder
+        .flatMap(there -> new LastRun(there).diagnosis(System.currentTimeMillis()))
+        .ifPresent(exams::add);
     if (running.isPresent()) {
       ask(running.get());
       agentSettings

@@ -1,0 +1,212 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.ProcessMark;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the file from which {@code doctor} learns that an agent ended for lack of memory.
+ *
+ * <p>A running agent notes its process, its heap and how many processes the kernel has killed for
+ * lack of memory, and keeps the file open. If the heap ends, a command that the start script gave
+ * Java appends a line. If the process is gone without that line and the kernel's count has risen,
+ * the kernel probably killed it. The next agent carries the finding over. A file that cannot be
+ * written costs only the diagnosis.
+ */
+public final class LastRun implements AutoCloseable {
+  /** Begins the line that the start script has appended. */
+  static final String OUT_OF_HEAP = "out of heap";
+
+  /** How long an exit is reported after the agent was started again. */
+  static final long SHOWN_MILLIS = TimeUnit.DAYS.toMillis(7);
+
+  /** Smallest heap that is recommended. */
+  private static final long HEAP_MEGABYTES_MIN = 128;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LastRun.class);
+  private static final String MEMORY = "memory";
+
+  // fixed
+  private final Path file;
+  private final LongSupplier kernelKills;
+
+  // from begin to close
+  private Optional<OutputStream> open = Optional.empty();
+  private Optional<MemoryExit> earlier = Optional.empty();
+
+  /**
+   * An exit for lack of memory.
+   *
+   * @param wallMillis when Java ended the process, or when the kernel's kill was noticed
+   */
+  private record MemoryExit(boolean byKernel, long heapMegabytes, long wallMillis) {
+    String text() {
+      return byKernel
+          ? "was probably killed by the kernel for lack of RAM"
+          : "ran out of heap at " + heapMegabytes + " MB";
+    }
+
+    String line() {
+      return "exit " + (byKernel ? "kernel " : "heap ") + heapMegabytes + " " + wallMillis + "\n";
+    }
+  }
+
+  /** Reads and writes nothing yet. */
+  public LastRun(Path dataFolder) {
+    this(dataFolder, LastRun::kernelKills);
+  }
+
+  LastRun(Path dataFolder, LongSupplier kernelKills) {
+    this.file = new NodeFolders(dataFolder).lastRun();
+    this.kernelKills = kernelKills;
+  }
+
+  /** Linux counts since its start, the kills in control groups too; 0 elsewhere. */
+  private static long kernelKills() {
+    return number(KernelFiles.whole(Path.of("/proc/vmstat")), "oom_kill", 0);
+  }
+
+  /**
+   * Notes that this process runs the node. Does nothing if it has done so, if another agent is
+   * running, or if the data folder does not exist yet.
+   */
+  public void begin(long nowMillis) {
+    String text = KernelFiles.text(file).orElse("");
+    if (open.isPresent() || process(text).filter(ProcessMark::isAlive).isPresent()) {
+      return;
+    }
+    Optional<MemoryExit> last = ended(text, nowMillis);
+    last.ifPresent(
+        exit -> LOG.warn("last-run=failed reason=\"{}\" next=\"echofield doctor\"", exit.text()));
+    earlier = last.or(() -> carried(text, nowMillis));
+    ProcessMark self = ProcessMark.ofThisProcess();
+    try {
+      PrivateText.write(
+          file,
+          Texts.format(
+                  "process %d %s\nheap_mb %d\nkernel_kills %d\n",
+                  self.pid(),
+                  self.start(),
+                  Runtime.getRuntime().maxMemory() >> 20,
+                  kernelKills.getAsLong())
+              + earlier.map(MemoryExit::line).orElse(""));
+      open = Optional.of(Files.newOutputStream(file, StandardOpenOption.APPEND));
+    } catch (IOException e) {
+      LOG.debug("last-run=not-written reason=\"{}\"", e.toString());
+    }
+  }
+
+  /** Notes that this process ends in an orderly way. */
+  @Override
+  public void close() {
+    if (open.isEmpty()) {
+      return;
+    }
+    try {
+      open.get().close();
+      open = Optional.empty();
+      Files.deleteIfExists(file);
+      if (earlier.isPresent()) {
+        PrivateText.write(file, earlier.get().line());
+      }
+    } catch (IOException e) {
+      LOG.debug("last-run=not-closed reason=\"{}\"", e.toString());
+    }
+  }
+
+  /** Returns the latest exit for lack of memory, unless the agent was started again long ago. */
+  public Optional<Diagnosis> diagnosis(long nowMillis) {
+    String text = KernelFiles.text(file).orElse("");
+    return ended(text, nowMillis)
+        .map(exit -> diagnosis(exit, Diagnosis.Verdict.FIX, ""))
+        .or(
+            () ->
+                carried(text, nowMillis)
+                    .map(exit -> diagnosis(exit, Diagnosis.Verdict.NOTE, ago(exit, nowMillis))));
+  }
+
+  private static String ago(MemoryExit exit, long nowMillis) {
+    return ", " + Spans.about(Math.max(0, nowMillis - exit.wallMillis())) + " ago";
+  }
+
+  private static Diagnosis diagnosis(MemoryExit exit, Diagnosis.Verdict verdict, String when) {
+    String found = "the agent " + exit.text() + when;
+    return exit.byKernel()
+        ? new Diagnosis(
+            MEMORY,
+            verdict,
+            found,
+            "add RAM, raise its memory limit, or stop what uses the RAM up",
+            "sudo dmesg | grep -i 'killed process'")
+        : new Diagnosis(
+            MEMORY,
+            verdict,
+            found,
+            "add RAM, or set this (for the service in /etc/default/echofield)",
+            "ECHOFIELD_JAVA_OPTS=-Xmx"
+                + Math.max(HEAP_MEGABYTES_MIN, 2 * exit.heapMegabytes())
+                + "m");
+  }
+
+  /** Returns how the process in the file ended, if that was for lack of memory. */
+  private Optional<MemoryExit> ended(String text, long nowMillis) {
+    Optional<ProcessMark> gone = process(text).filter(process -> !process.isAlive());
+    long heap = number(text, "heap_mb", 0);
+    if (gone.isPresent() && text.contains(OUT_OF_HEAP)) {
+      return Optional.of(new MemoryExit(false, heap, file.toFile().lastModified()));
+    }
+    return gone.filter(process -> boot(process).equals(boot(ProcessMark.ofThisProcess())))
+        .filter(process -> kernelKills.getAsLong() > number(text, "kernel_kills", 0))
+        .map(process -> new MemoryExit(true, heap, nowMillis));
+  }
+
+  private static String boot(ProcessMark process) {
+    return process.start().substring(0, process.start().indexOf(':') + 1);
+  }
+
+  /** Returns the exit that a later agent has noted. */
+  private static Optional<MemoryExit> carried(String text, long nowMillis) {
+    return word(text, "exit", 0)
+        .map(
+            cause ->
+                new MemoryExit(
+                    cause.equals("kernel"), number(text, "exit", 1), number(text, "exit", 2)))
+        .filter(exit -> nowMillis - exit.wallMillis() < SHOWN_MILLIS);
+  }
+
+  private static Optional<ProcessMark> process(String text) {
+    long pid = number(text, "process", 0);
+    return pid == 0
+        ? Optional.empty()
+        : Optional.of(new ProcessMark(pid, word(text, "process", 1).orElse("")));
+  }
+
+  /** Returns a word after the title of a line; a damaged file may lack it. */
+  private static Optional<String> word(String text, String title, int index) {
+    return text.lines()
+        .filter(line -> line.startsWith(title + " "))
+        .flatMap(line -> Stream.of(line.split(" ", -1)).skip(index + 1L))
+        .findFirst();
+  }
+
+  private static long number(String text, String title, int index) {
+    return word(text, title, index)
+        .filter(word -> word.matches("[0-9]{1,18}"))
+        .map(Long::parseLong)
+        .orElse(0L);
+  }
+}

@@ -1,0 +1,112 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.app.NodeFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code doctor} names an exit for lack of memory, and no other. */
+class LastRunTest {
+  /** No process has this ID: Linux allows at most 2^22. */
+  private static final String DEAD = "process 99999999 ";
+
+  @TempDir private Path folder;
+
+  private final long now = System.currentTimeMillis();
+  private long kernelKills = 3;
+
+  @Test
+  void anOrderlyEndLeavesNothing() {
+    try (LastRun run = lastRun()) {
+      run.begin(now);
+      kernelKills++;
+      assertThat(lastRun().diagnosis(now)).isEmpty();
+    }
+
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void aKillIsNamedOnlyIfTheKernelHasKilledSinceTheStart() throws IOException {
+    die("");
+    assertThat(lastRun().diagnosis(now)).isEmpty();
+
+    kernelKills++;
+
+    Diagnosis found = lastRun().diagnosis(now).orElseThrow();
+    assertThat(found.verdict()).isEqualTo(Diagnosis.Verdict.FIX);
+    assertThat(found.found()).contains("killed by the kernel");
+  }
+
+  @Test
+  void theKillsAfterAnotherBootDoNotCount() throws IOException {
+    Files.writeString(file(), DEAD + "another-boot:17\nheap_mb 64\nkernel_kills 0\n");
+
+    assertThat(lastRun().diagnosis(now)).isEmpty();
+  }
+
+  @Test
+  void theEndOfTheHeapIsNamedForAWeekAfterTheNextStart() throws IOException {
+    die(LastRun.OUT_OF_HEAP + "\n");
+    kernelKills++;
+    assertThat(lastRun().diagnosis(now).orElseThrow().verdict()).isEqualTo(Diagnosis.Verdict.FIX);
+
+    for (int start = 0; start < 2; start++) {
+      try (LastRun run = lastRun()) {
+        run.begin(now);
+        Diagnosis found = lastRun().diagnosis(now).orElseThrow();
+        assertThat(found.verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
+        assertThat(found.found()).contains("out of heap");
+        assertThat(found.command()).contains("-Xmx");
+      }
+    }
+    assertThat(lastRun().diagnosis(now + 2 * LastRun.SHOWN_MILLIS)).isEmpty();
+  }
+
+  @Test
+  void aSecondAgentLeavesTheFileOfTheRunningOne() {
+    try (LastRun first = lastRun()) {
+      first.begin(now);
+      try (LastRun second = lastRun()) {
+        second.begin(now);
+      }
+
+      assertThat(file()).exists();
+    }
+  }
+
+  @Test
+  void aDamagedFileOrAMissingFolderStopsNothing() throws IOException {
+    Files.writeString(file(), "process \nexit \nheap_mb x\n");
+    try (LastRun damaged = lastRun();
+        LastRun missing = new LastRun(folder.resolve("missing"))) {
+      assertThat(damaged.diagnosis(now)).isEmpty();
+      damaged.begin(now);
+      missing.begin(now);
+    }
+
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  /** Leaves the file as a process does that ends abruptly. */
+  private void die(String appended) throws IOException {
+    String text;
+    try (LastRun run = lastRun()) {
+      run.begin(now);
+      text = Files.readString(file());
+    }
+    Files.writeString(file(), text.replaceFirst("process [0-9]+ ", DEAD) + appended);
+  }
+
+  private Path file() {
+    return new NodeFolders(folder).lastRun();
+  }
+
+  private LastRun lastRun() {
+    return new LastRun(folder, () -> kernelKills);
+  }
+}
