@@ -263,7 +263,7 @@ final class FoldedTasks {
     }
     for (TaskKey key : keys) {
       if (bucket(key).rows().find(key) < 0) {
-        List<StoredEntry> live = source.reader().live(key);
+        List<StoredEntry> live = source.reader().live(key, page);
         long created = TaskRows.createArrival(live);
         if (created == 0 || (created > after && created <= unreadTo)) {
           put(key, live);

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,11 @@ public interface LedgerReader {
    * the roster with {@link RosterEntries}: they may be very many, and a store lists only few.
    */
   List<StoredEntry> live(TaskKey key);
+
+  /** As {@link #live(TaskKey)}, but need not read the entries that are given by their arrival. */
+  default List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
+    return live(key);
+  }
 
   /** Returns all entries of a task in the order of arrival, after {@code afterArrival}. */
   List<StoredEntry> history(TaskKey key, long afterArrival, int max);

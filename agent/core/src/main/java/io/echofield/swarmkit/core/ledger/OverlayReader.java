@@ -80,6 +80,12 @@ final class OverlayReader implements LedgerReader {
   }
 
   @Override
+  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
+    List<StoredEntry> fresh = live.get(key);
+    return fresh != null ? fresh : base.live(key, atHand);
+  }
+
+  @Override
   public List<StoredEntry> history(TaskKey key, long afterArrival, int max) {
     List<StoredEntry> found = new ArrayList<>(base.history(key, afterArrival, max));
     for (StoredEntry stored : byArrival) {

@@ -335,8 +335,10 @@ final class TaskRows {
   }
 
   void save(ByteBuffer to) {
-    to.putInt(size).asLongBuffer().put(words, 0, size * WORDS);
-    to.position(to.position() + size * WORDS * Long.BYTES);
+    to.putInt(size);
+    for (int i = 0; i < size * WORDS; i++) {
+      to.putLong(words[i]);
+    }
   }
 
   static TaskRows load(ByteBuffer from) {
@@ -344,8 +346,9 @@ final class TaskRows {
     TaskRows rows = new TaskRows();
     rows.words = new long[size * WORDS];
     rows.size = size;
-    from.asLongBuffer().get(rows.words);
-    from.position(from.position() + size * WORDS * Long.BYTES);
+    for (int i = 0; i < rows.words.length; i++) {
+      rows.words[i] = from.getLong();
+    }
     for (int row = 0; row < size; row++) {
       rows.tally(row, 1);
     }

@@ -4,20 +4,28 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A running agent. Any thread but for {@link #close}. */
 public final class FieldNode implements AutoCloseable {
   /** An agent's port serves this many connections at once. */
   private static final int CONNECTIONS = 4;
+
+  private static final Pattern HEAP_TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
   private final String name;
   private final FieldProcess process;
@@ -186,6 +194,22 @@ public final class FieldNode implements AutoCloseable {
   /** Resident memory in bytes. */
   public long residentBytes() throws IOException {
     return process.residentBytes();
+  }
+
+  /** Returns the bytes in its heap after a full collection; empty without the JDK's jcmd. */
+  public OptionalLong heapBytes() throws IOException {
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    if (!Files.isExecutable(jcmd)) {
+      return OptionalLong.empty();
+    }
+    Process asking =
+        new ProcessBuilder(jcmd.toString(), String.valueOf(pid()), "GC.class_histogram")
+            .redirectErrorStream(true)
+            .start();
+    Matcher total =
+        HEAP_TOTAL.matcher(
+            new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    return total.find() ? OptionalLong.of(Long.parseLong(total.group(1))) : OptionalLong.empty();
   }
 
   /** Returns the lines that it has logged so far. */

@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
@@ -109,8 +111,13 @@ public final class FieldSwarm {
     return folder;
   }
 
-  Path dataDir(String name) {
+  public Path dataDir(String name) {
     return folder.resolve(name);
+  }
+
+  /** Returns a member's key and what it knows of the swarm. */
+  public Identity identity(String name) throws AgentException {
+    return Identity.load(keys(name), SWARM);
   }
 
   private Path keys(String name) {

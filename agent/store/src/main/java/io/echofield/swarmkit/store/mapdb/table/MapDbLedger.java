@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -59,6 +60,15 @@ public final class MapDbLedger implements LedgerReader {
   @Override
   public List<StoredEntry> live(TaskKey key) {
     return guard.read(tables -> Arrays.stream(tables.live(key)).mapToObj(tables::entry).toList());
+  }
+
+  @Override
+  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
+    return guard.read(
+        tables ->
+            Arrays.stream(tables.live(key))
+                .mapToObj(at -> atHand.containsKey(at) ? atHand.get(at) : tables.entry(at))
+                .toList());
   }
 
   @Override

@@ -1,0 +1,224 @@
+package io.echofield.swarmkit.tools.bench;
+
+import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
+
+import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.machine.FolderRemoval;
+import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.field.FieldNode;
+import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.field.Wait;
+import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.BenchTarget;
+import io.echofield.swarmkit.tools.measure.Benchmark;
+import io.echofield.swarmkit.tools.measure.Measurement;
+import io.echofield.swarmkit.tools.measure.Metric;
+import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Series;
+import io.echofield.swarmkit.tools.measure.Trial;
+import io.echofield.swarmkit.tools.measure.Values;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Measures an agent whose ledger has the finished tasks of years, beside one with few. */
+final class Years implements Benchmark {
+  private static final Metric START = new Metric("start", "CPU s", LOWER);
+  private static final Metric AFTER_KILL = new Metric("start after kill -9", "CPU s", LOWER);
+  private static final Metric WITHOUT_INDEX = new Metric("start without index", "CPU s", LOWER);
+  private static final Metric STATUS = new Metric("status", "CPU ms", LOWER);
+  private static final Metric TASK = new Metric("one new task", "CPU ms", LOWER);
+  private static final Metric IDLE = new Metric("idle with alerts", "CPU ms/s", LOWER);
+  private static final Metric INDEXING = new Metric("indexing all", "CPU s", LOWER);
+  private static final Metric HEAP = new Metric("heap", "MB", LOWER);
+  private static final Metric DISK = new Metric("disk", "MB", LOWER);
+
+  private static final BenchParameter TASKS =
+      new BenchParameter(
+          "tasks", "finished tasks of the largest ledger", 2_000_000, 200, 50_000_000);
+
+  private static final BenchParameter SECONDS =
+      new BenchParameter("seconds", "time in which an idle agent is measured", 30, 1, 3_600);
+
+  /** The ledgers have these fractions of the tasks. */
+  private static final List<Integer> DIVISORS = List.of(200, 20, 4, 2, 1);
+
+  private static final double FACTOR_MAX = 3;
+  private static final int CALLS = 50;
+  private static final int TASKS_BEFORE_KILL = 1_000;
+  private static final long WAIT_MILLIS_MAX = 6 * 3_600_000;
+  private static final String FILLED = "filled";
+  private static final double MEGA = 1e6;
+  private static final double GIGA = 1e9;
+
+  @Override
+  public String name() {
+    return "years";
+  }
+
+  @Override
+  public String measures() {
+    return "An agent with 0.5 to 100 % of many finished tasks: CPU time from its start to the first"
+        + " status, for a status and for one new task; heap and disk.";
+  }
+
+  @Override
+  public List<BenchParameter> parameters() {
+    return List.of(TASKS, SECONDS);
+  }
+
+  @Override
+  public Plan prepare(Values values, Path folder) throws Exception {
+    List<Integer> sizes = DIVISORS.stream().map(part -> values.getInt(TASKS) / part).toList();
+    List<String> names = new ArrayList<>(sizes.stream().map(Years::node).toList());
+    names.add(FILLED);
+    FieldSwarm swarm = FieldSwarm.make(folder, names);
+    FieldBroker broker = swarm.broker();
+    try {
+      List<String> flags = new ArrayList<>(broker.linkFlags(broker.port()));
+      fill(swarm, flags, sizes);
+      Path alerts = folder.resolve("alerts.yaml");
+      Files.writeString(alerts, "notices: {to: {program: /bin/cat}}\n");
+      flags.addAll(List.of("--config", alerts.toString()));
+      List<Trial> trials = new ArrayList<>();
+      for (int tasks : sizes) {
+        Agents agents = new Agents(swarm, node(tasks), flags);
+        trials.add(
+            new Trial(workload(tasks), Trial.OURS, unused -> run(agents, values.get(SECONDS))));
+      }
+      List<BenchTarget> targets = new ArrayList<>();
+      for (Metric metric : List.of(START, AFTER_KILL, WITHOUT_INDEX, STATUS, TASK, IDLE)) {
+        targets.add(
+            BenchTarget.times(
+                FACTOR_MAX,
+                new Series(workload(values.getInt(TASKS)), Trial.OURS, metric),
+                new Series(workload(sizes.get(0)), Trial.OURS, metric)));
+      }
+      return new Plan(0, trials, targets, Map.of(), Map.of(), List.of(broker));
+    } catch (Exception e) {
+      broker.close();
+      throw e;
+    }
+  }
+
+  private static String node(int tasks) {
+    return "with-" + tasks;
+  }
+
+  private static String workload(int tasks) {
+    return tasks + " tasks";
+  }
+
+  /** Grows one store from size to size, and copies it to the node of each size. */
+  private static void fill(FieldSwarm swarm, List<String> flags, List<Integer> sizes)
+      throws Exception {
+    LinkName link;
+    try (FieldNode node = swarm.start(FILLED, flags)) {
+      link = new LinkName(node.ask("link.list", Map.of()).docs("links").get(0).text("name"));
+    }
+    Path store = new NodeFolders(swarm.dataDir(FILLED)).store();
+    FinishedTaskLoad load =
+        new FinishedTaskLoad(swarm.identity(FieldSwarm.ABSENT), sizes.get(sizes.size() - 1));
+    for (int tasks : sizes) {
+      load.growTo(tasks, store, link);
+      Path copy = new NodeFolders(swarm.dataDir(node(tasks))).store();
+      for (Path file : walk(store)) {
+        Files.copy(file, copy.resolve(store.relativize(file)));
+      }
+    }
+    FolderRemoval.remove(store);
+  }
+
+  private static List<Path> walk(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.toList();
+    }
+  }
+
+  /** The processes of one node. */
+  private record Agents(FieldSwarm swarm, String name, List<String> flags) {
+    /** Starts one, and notes its CPU time at the first answer to {@code status}. */
+    FieldNode start(Metric metric, List<Measurement> results)
+        throws IOException, InterruptedException {
+      FieldNode node = swarm.start(name, flags);
+      try {
+        node.ask("status", Map.of());
+        results.add(new Measurement(metric, node.cpuNanos() / GIGA));
+        return node;
+      } catch (IOException e) {
+        node.close();
+        throw e;
+      }
+    }
+  }
+
+  private static List<Measurement> run(Agents agents, long idleSeconds)
+      throws IOException, InterruptedException {
+    List<Measurement> results = new ArrayList<>();
+    Path data = agents.swarm().dataDir(agents.name());
+    Path index = new NodeFolders(data).foldedTasks();
+    Files.deleteIfExists(index);
+    FolderRemoval.remove(FoldedTasksFile.folderBeside(index));
+    try (FieldNode node = agents.start(WITHOUT_INDEX, results)) {
+      awaitIndex(node);
+      results.add(new Measurement(INDEXING, node.cpuNanos() / GIGA));
+    }
+    long bytes = walk(data).stream().mapToLong(file -> file.toFile().length()).sum();
+    results.add(new Measurement(DISK, bytes / MEGA));
+    try (FieldNode node = agents.start(START, results)) {
+      results.add(new Measurement(STATUS, millisEach(node, () -> node.ask("status", Map.of()))));
+      results.add(new Measurement(TASK, millisEach(node, () -> runTask(node))));
+      long before = node.cpuNanos();
+      TimeUnit.SECONDS.sleep(idleSeconds);
+      results.add(new Measurement(IDLE, (node.cpuNanos() - before) / MEGA / idleSeconds));
+      node.heapBytes().ifPresent(heap -> results.add(new Measurement(HEAP, heap / MEGA)));
+      node.addNotifies(FieldSwarm.ABSENT, Collections.nCopies(TASKS_BEFORE_KILL, "unsaved"));
+      node.kill();
+    }
+    agents.start(AFTER_KILL, results).close();
+    return results;
+  }
+
+  /** Waits until all tasks and the ledger hash are computed; asks rarely, since that costs too. */
+  private static void awaitIndex(FieldNode node) throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
+    while (!node.ask("overview", Map.of()).has("tasks") && System.nanoTime() < end) {
+      TimeUnit.SECONDS.sleep(2);
+    }
+    FieldNode.Tasks unused = node.tasks();
+  }
+
+  private interface Call {
+    void make() throws IOException, InterruptedException;
+  }
+
+  /** Returns the mean CPU time of a call, after as many that warm the agent up. */
+  private static double millisEach(FieldNode node, Call call)
+      throws IOException, InterruptedException {
+    long before = 0;
+    for (int i = -CALLS; i < CALLS; i++) {
+      before = i == 0 ? node.cpuNanos() : before;
+      call.make();
+    }
+    return (node.cpuNanos() - before) / MEGA / CALLS;
+  }
+
+  /** Adds a task, waits until it is done, and has the ledger hash computed. */
+  private static void runTask(FieldNode node) throws IOException, InterruptedException {
+    Map<String, Object> task = Map.of("action", "notify", "params", Map.of("text", "new"));
+    Map<String, Object> id = Map.of("id", node.ask("task.add", task).text("id"));
+    Wait.until(
+        "a task is done",
+        WAIT_MILLIS_MAX,
+        () -> node.ask("task.show", id).doc("task").text("status").equals("done"));
+    node.ask("status", Map.of());
+  }
+}
