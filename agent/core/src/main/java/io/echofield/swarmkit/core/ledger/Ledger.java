@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.nio.ByteBuffer;
@@ -60,6 +59,7 @@ public final class Ledger implements Trust {
   private final SortedMap<LogId, LogState> logs = new TreeMap<>();
   private LiveDigest live;
   private long arrivals;
+  private final RosterEntries rosterEntries = new RosterEntries();
   // caches
   private final RevokedLogs revoked;
   private final LiveIndex liveIndex;
@@ -108,7 +108,8 @@ public final class Ledger implements Trust {
         new FoldedTasks(
             new FoldedTasks.Source(
                 reader, this::view, fold, revoked::revoked, this::arrivals, this::taskSum));
-    roster.refold(reader.live(TaskId.ROSTER.key()));
+    RosterEntries.after(0, reader::history).forEach(this::addToRoster);
+    roster.update();
   }
 
   /** Returns a reader that sees all merges, committed or not. */
@@ -147,24 +148,46 @@ public final class Ledger implements Trust {
     LogState grown = state.plus(entry);
     Optional<TaskKey> key = entry.key();
     boolean othersCount = add(stored, grown);
-    List<EntryId> liveEntries = select(key, stored);
-    if (key.filter(TaskKey.ROSTER::equals).isEmpty()) {
-      // Its entries are at hand now; later, thousands would have to be read from the disk again.
-      key.filter(any -> !isSmall()).ifPresent(folded::foldNow);
-      return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
+    if (key.filter(TaskKey.ROSTER::equals).isPresent()) {
+      return Optional.of(mergeRoster(stored, grown, othersCount));
     }
-    List<Rights> before = rightsOfAuthors();
-    boolean newRoster = roster.refold(reader.live(TaskKey.ROSTER));
-    boolean reopens = newRoster && (isSmall() || !before.equals(rightsOfAuthors()));
+    List<EntryId> liveEntries = select(key, stored);
+    // Its entries are at hand now; later, thousands would have to be read from the disk again.
+    key.filter(any -> !isSmall()).ifPresent(folded::foldNow);
+    return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
+  }
+
+  /** Makes an entry of the roster live, and applies the versions that it completes. */
+  private Merged mergeRoster(StoredEntry stored, LogState grown, boolean othersCount) {
+    live = live.plus(stored.entry().id());
+    liveIndex.changed(TaskKey.ROSTER, List.of(), List.of(stored));
+    boolean newRoster = false;
+    boolean reopens = false;
+    if (addToRoster(stored)) {
+      SortedMap<LogId, Rights> before = new TreeMap<>();
+      logs.keySet().forEach(log -> before.put(log, rights(log.author())));
+      newRoster = roster.update();
+      reopens = newRoster && (isSmall() || !before.entrySet().stream().allMatch(this::stillHold));
+    }
     if (newRoster) {
       revoked.forgetAll();
     }
     if (reopens) {
       standingChanged();
     }
-    return Optional.of(
-        new Merged(
-            stored, grown, key, liveEntries, newRoster || othersCount, reopens || othersCount));
+    return new Merged(
+        stored,
+        grown,
+        Optional.of(TaskKey.ROSTER),
+        rosterEntries.liveList(),
+        newRoster || othersCount,
+        reopens || othersCount);
+  }
+
+  /** Returns whether the roster must be updated. */
+  private boolean addToRoster(StoredEntry stored) {
+    rosterEntries.add(stored.entry().id());
+    return roster.add(stored);
   }
 
   /** Adds an entry; returns whether it changes which other entries are accepted. */
@@ -330,7 +353,7 @@ public final class Ledger implements Trust {
 
   /** Returns the lowest word of the sum over all live entries of tasks. */
   private long taskSum() {
-    return live.sum().w3() - TaskRows.liveSum(reader.live(TaskKey.ROSTER));
+    return live.sum().w3() - rosterEntries.digest().sum().w3();
   }
 
   /**
@@ -371,7 +394,7 @@ public final class Ledger implements Trust {
 
   /** Returns a number that differs if the roster or the set of verifiable signatures differs. */
   public long standing() {
-    return roster.keySum() + TaskRows.liveSum(reader.live(TaskKey.ROSTER));
+    return roster.keySum() + rosterEntries.digest().sum().w3();
   }
 
   /** Returns the beginning of an entry's ID, 0 if there is none at this arrival. */
@@ -579,18 +602,28 @@ public final class Ledger implements Trust {
       boolean operator,
       Optional<List<Body.RosterItem.Head>> revokedAt) {}
 
-  /** Returns the rights of all who wrote an entry. A member without one changes no task. */
-  private List<Rights> rightsOfAuthors() {
-    return logs.keySet().stream()
-        .map(LogId::author)
-        .map(
-            author ->
-                new Rights(
-                    roster.publicKey(author),
-                    mayWrite(author),
-                    operator(author),
-                    Optional.ofNullable(roster.revoked().get(author))))
-        .toList();
+  private Rights rights(Author author) {
+    return new Rights(
+        roster.publicKey(author),
+        mayWrite(author),
+        operator(author),
+        Optional.ofNullable(roster.revoked().get(author)));
+  }
+
+  /**
+   * Returns whether the entries of a log are judged as under the earlier rights of its author. That
+   * includes the usual removal, which accepts all that the member wrote.
+   */
+  private boolean stillHold(Map.Entry<LogId, Rights> earlier) {
+    LogState log = log(earlier.getKey());
+    Rights before = earlier.getValue();
+    Rights now = rights(log.log().author());
+    return now.equals(before)
+        || (before.writes()
+            && now.operator() == before.operator()
+            && !log.forked()
+            && now.revokedAt().orElse(List.of()).stream()
+                .anyMatch(head -> head.epoch() == log.log().epoch() && head.seq() >= log.maxSeq()));
   }
 
   /** Returns whether all tasks can be computed in one step, so that nothing needs to be spared. */

@@ -186,14 +186,6 @@ public final class RosterState implements Roster {
     return Bytes.copyOf(digest.digest()).longAt(0);
   }
 
-  /** Recomputes the roster from all its entries; returns whether the roster in force changed. */
-  boolean refold(List<StoredEntry> rosterEntries) {
-    versions.clear();
-    items = 0;
-    rosterEntries.forEach(this::add);
-    return applyAll();
-  }
-
   /** Takes an entry that is new here; returns whether {@link #update} has something to do. */
   public boolean add(StoredEntry stored) {
     if (isAuthoritative(stored)) {

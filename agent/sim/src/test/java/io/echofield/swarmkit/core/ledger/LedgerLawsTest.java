@@ -77,7 +77,7 @@ class LedgerLawsTest {
       under.merge(entry);
       LiveDigest expected = LiveDigest.EMPTY;
       for (TaskKey key : under.keys()) {
-        for (StoredEntry live : under.ledger.reader().live(key)) {
+        for (StoredEntry live : under.live(key)) {
           expected = new LiveDigest(expected.count() + 1, expected.sum().plus(live.entry().id()));
         }
       }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -87,6 +88,15 @@ final class LedgerOnHeap {
         new TreeSet<>(ledger.reader().tasks(Optional.empty(), Integer.MAX_VALUE));
     keys.add(TaskId.ROSTER.key());
     return new ArrayList<>(keys);
+  }
+
+  /** Returns the live entries of a task or of the roster, in the order of IDs. */
+  List<StoredEntry> live(TaskKey key) {
+    return key.equals(TaskKey.ROSTER)
+        ? RosterEntries.after(0, ledger.reader()::history)
+            .sorted(Comparator.comparing(stored -> stored.entry().id()))
+            .toList()
+        : ledger.reader().live(key);
   }
 
   SortedMap<TaskKey, Optional<TaskView>> views() {

@@ -124,6 +124,39 @@ class RosterChangeTest {
   }
 
   @Test
+  @Shows("K-4")
+  void aRemovalKeepsTheTaskStatesOfALargeLedgerIfItAcceptsAllOfTheMember() {
+    fillLedger();
+    assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
+    Bytes hash = x.core().ledger().hash();
+    List<Body.RosterItem.Head> heads = x.core().ledger().headsOf(x.author());
+
+    x.importEntries(
+        List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), heads))));
+
+    assertThat(x.core().roster().revoked()).containsOnlyKeys(x.author());
+    assertThat(x.core().ledger().hashCost()).isZero();
+    x.restart();
+    assertThat(x.core().ledger().hash()).isEqualTo(hash);
+  }
+
+  @Test
+  @Shows("K-4")
+  void aRemovalChangesALargeLedgerIfItLeavesOutAnEntry() {
+    fillLedger();
+    List<Body.RosterItem.Head> heads = x.core().ledger().headsOf(x.author());
+    TaskId later = x.add(x, "noop").orElseThrow();
+    swarm.run(MINUTE);
+    Bytes hash = x.core().ledger().hash();
+
+    x.importEntries(
+        List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), heads))));
+
+    assertThat(view(x, later).counts()).isFalse();
+    assertThat(x.core().ledger().hash()).isNotEqualTo(hash);
+  }
+
+  @Test
   @Shows("C-13")
   void aNewMemberWithEntriesChangesALargeLedgerInSeveralSteps() {
     TaskId last = fillLedger();
