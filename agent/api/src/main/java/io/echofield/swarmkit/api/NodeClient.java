@@ -105,7 +105,7 @@ public final class NodeClient {
       case NOT_FOUND, NOT_LEGAL -> Exit.FAILED;
       case DENIED -> Exit.DENIED;
       case INVALID -> Exit.USAGE;
-      case STORE_FULL, STORE_FAILED -> Exit.CANNOT_CREATE;
+      case STORE_FULL, STORE_FAILED, HEAP_FULL -> Exit.CANNOT_CREATE;
     };
   }
 
@@ -113,6 +113,9 @@ public final class NodeClient {
     return switch (kind) {
       case NOT_FOUND, NOT_LEGAL, DENIED, INVALID -> "";
       case STORE_FULL -> MAKE_SPACE;
+      case HEAP_FULL ->
+          "cancel waiting tasks, or restart the agent with more RAM or a larger -Xmx in"
+              + " ECHOFIELD_JAVA_OPTS";
       case STORE_FAILED ->
           "check the disk (dmesg) and make it writable; the node then continues automatically";
     };

@@ -28,8 +28,10 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.Clocks;
+import io.echofield.swarmkit.driver.DiskGauge;
 import io.echofield.swarmkit.driver.FrameInterceptor;
 import io.echofield.swarmkit.driver.HealthText;
+import io.echofield.swarmkit.driver.HeapGauge;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
@@ -263,18 +265,22 @@ public final class CoreModule extends AbstractModule {
           histories.attend(node, now);
           return watch.isPresent() ? watch.get().attend(driver, node, now) : Long.MAX_VALUE;
         };
-    return new NodeDriver(
-        settings.nodeId(),
-        store,
-        keeper,
-        factory,
-        List.copyOf(links),
-        jobs,
-        healthText,
-        new Clocks(),
-        enrolment,
-        scout,
-        Optional.of(companion));
+    NodeDriver nodeDriver =
+        new NodeDriver(
+            settings.nodeId(),
+            store,
+            keeper,
+            factory,
+            List.copyOf(links),
+            jobs,
+            healthText,
+            new Clocks(),
+            enrolment,
+            scout,
+            Optional.of(companion));
+    nodeDriver.watch(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
+    HeapGauge.ofThisProcess().ifPresent(nodeDriver::watch);
+    return nodeDriver;
   }
 
   @Provides

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Continuity;
@@ -63,6 +64,7 @@ final class CommitLoop implements NodeLoop {
 
   private final Batch batch = new Batch();
   private final List<Runnable> refits = new ArrayList<>();
+  private final List<Gauge> gauges = new ArrayList<>();
   private final RunningJobs runningJobs = new RunningJobs();
   private final SortedMap<Long, CompletableFuture<Reply.Result>> waiting = new TreeMap<>();
   // until the settings change
@@ -156,6 +158,7 @@ final class CommitLoop implements NodeLoop {
   void step() throws StoreException {
     store.retry(mono()).ifPresent(this::rebuild);
     reportStore();
+    gauges.forEach(this::measure);
     runItems();
     if (!store.isDown()) {
       runningJobs.due(store.readOnly().isEmpty()).forEach(this::apply);
@@ -176,6 +179,29 @@ final class CommitLoop implements NodeLoop {
         batch.breakOff(e);
       }
       commitAll();
+    }
+  }
+
+  /** See {@link NodeDriver#watch}. */
+  void watch(Gauge gauge) {
+    gauges.add(gauge);
+  }
+
+  /** Reports to the core how much it uses of a resource, if that changed. */
+  private void measure(Gauge gauge) {
+    Usage usage = gauge.look(mono());
+    if (!node.limits().isNews(usage)) {
+      return;
+    }
+    boolean before = node.limits().isFull(usage.resource());
+    apply(now -> new Event.UsageMeasured(now, usage));
+    if (before != node.limits().isFull(usage.resource())) {
+      LOG.warn(
+          "new-tasks={} {}={} detail=\"{}\"",
+          before ? "accepted" : "refused",
+          usage.resource().percentReading(),
+          usage.percent(),
+          usage.detail());
     }
   }
 

@@ -10,16 +10,19 @@ import org.slf4j.LoggerFactory;
 /**
  * The queue of the node's thread.
  *
- * <p>It holds up to {@value #FRAMES_MAX} frames and refuses further ones; peers resend them. All
- * other items (link states, results of jobs, commands) are always few and never refused. Items
- * leave in the order in which they came, except that what links reported waits for the other items
- * while it is much. Any thread puts, one takes.
+ * <p>It holds up to {@value #FRAMES_MAX} frames, in at most a sixteenth of the heap, and refuses
+ * further ones; peers resend them. All other items (link states, results of jobs, commands) are
+ * always few and never refused. Items leave in the order in which they came, except that what links
+ * reported waits for the other items while it is much. Any thread puts, one takes.
  */
 final class Inbox {
   private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
   /** Most waiting frames. */
   static final int FRAMES_MAX = 4_096;
+
+  /** Most bytes of waiting frames; {@value #FRAMES_MAX} of the largest would take 256 MiB. */
+  static final long FRAME_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
   /** Frames of so many bytes take the node some ten milliseconds; nobody waits for more. */
   static final int PATIENCE_BYTES = 16_384;
@@ -48,7 +51,7 @@ final class Inbox {
   }
 
   synchronized boolean offerFrame(Item item, int bytes) {
-    if (frames == FRAMES_MAX) {
+    if (frames == FRAMES_MAX || frameBytes + bytes > FRAME_BYTES_MAX) {
       return false;
     }
     frames++;

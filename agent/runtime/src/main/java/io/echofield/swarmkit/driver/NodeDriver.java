@@ -90,6 +90,13 @@ public final class NodeDriver {
     inbox.put(l -> companions.add(companion));
   }
 
+  /**
+   * Lets the node warn before a resource ends, and refuse new tasks at its limit. Before the start.
+   */
+  public void watch(Gauge gauge) {
+    loop.watch(gauge);
+  }
+
   /** Completes with whether an action runs. */
   public CompletableFuture<Boolean> acts() {
     return query(node -> loop.acts());

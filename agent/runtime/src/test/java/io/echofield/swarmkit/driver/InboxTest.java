@@ -41,6 +41,18 @@ class InboxTest {
     assertThat(inbox.offerFrame(item("frame"), 1)).isTrue();
   }
 
+  @Test
+  void largeFramesTakeOnlyAPartOfTheHeap() {
+    int bytes = (int) (Inbox.FRAME_BYTES_MAX / 100);
+    for (int i = 0; i < 100; i++) {
+      assertThat(inbox.offerFrame(item("frame"), bytes)).isTrue();
+    }
+
+    assertThat(inbox.offerFrame(item("refused"), bytes)).isFalse();
+    assertThat(inbox.take()).isPresent();
+    assertThat(inbox.offerFrame(item("frame"), bytes)).isTrue();
+  }
+
   private Inbox.Item item(String name) {
     return loop -> done.add(name);
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -93,6 +95,7 @@ class NodeDriverTest {
   private final List<Bytes> enrolments = new CopyOnWriteArrayList<>();
   private final List<Optional<HealthReport>> told = new CopyOnWriteArrayList<>();
   private final AtomicLong clock = new AtomicLong();
+  private final AtomicLong heapPercent = new AtomicLong();
   private final FlakyStore store = new FlakyStore();
   private final MemoryKeeper keeper = new MemoryKeeper();
   private final HeldJobs jobs = new HeldJobs();
@@ -101,6 +104,7 @@ class NodeDriverTest {
 
   @BeforeEach
   void start() throws Exception {
+    driver.watch(mono -> new Usage(Resource.HEAP, heapPercent.get(), "planted"));
     driver.start();
     eventually(this::linkIsUp);
   }
@@ -445,6 +449,26 @@ class NodeDriverTest {
     assertThatThrownBy(() -> ask(SwarmNode::pendingEntries)).isInstanceOf(ExecutionException.class);
     assertThat(store.closed).isTrue();
     assertThat(order).contains("link abandoned").doesNotContain("link stopped");
+  }
+
+  @Test
+  void aFullHeapRefusesTasksAlsoAfterTheCoreWasRebuilt() throws Exception {
+    TaskId before = add();
+    heapPercent.set(Usage.FULL_PERCENT);
+    eventually(() -> ask(node -> node.limits().isFull(Resource.HEAP)));
+    store.readFailures.set(1);
+    assertThat(status(before)).isNotNull();
+
+    assertThat(store.opened.get()).isEqualTo(2);
+    assertThat(tryToAdd())
+        .isEqualTo(
+            new Reply.Refused(
+                Reply.Refused.Kind.HEAP_FULL,
+                "this node refuses new tasks: its heap is full (planted)"));
+
+    heapPercent.set(0);
+    eventually(() -> !ask(node -> node.limits().isFull(Resource.HEAP)));
+    assertThat(status(add())).isNotNull();
   }
 
   @Test

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.DueRepairs;
@@ -167,11 +169,19 @@ final class HealthProblems {
     return node.readOnly()
         .filter(why -> why.cause().reading().equals(reading.name()))
         .map(why -> why.reason())
+        .or(() -> amounts(reading))
         .or(() -> Optional.ofNullable(node.found().reasons().get(reading.name())))
         .filter(cause -> !cause.isEmpty())
         .map(
             cause ->
                 Phrase.READING_CAUSE.reason().with("reading", reading.name()).with("cause", cause));
+  }
+
+  private Optional<String> amounts(Reading reading) {
+    return Resource.of(reading.name())
+        .filter(resource -> resource.percentReading().equals(reading.name()))
+        .flatMap(node.limits()::high)
+        .map(Usage::detail);
   }
 
   private static Reason underWay(RepairUnderWay repair) {

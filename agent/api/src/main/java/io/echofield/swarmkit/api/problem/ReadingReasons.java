@@ -33,6 +33,10 @@ public final class ReadingReasons {
           case "clock_off_min" -> ProblemCode.CLOCK_OFF;
           case "store_full" -> ProblemCode.STORE_FULL;
           case "store_failed" -> ProblemCode.STORE_FAILED;
+          case "heap_pct" -> ProblemCode.HEAP_HIGH;
+          case "heap_full" -> ProblemCode.HEAP_FULL;
+          case "ledger_disk_pct" -> ProblemCode.LEDGER_DISK_HIGH;
+          case "ledger_disk_full" -> ProblemCode.LEDGER_DISK_FULL;
           case "repairs_week" -> ProblemCode.REPAIRED_OFTEN;
           default -> ProblemCode.READING_BAD;
         };

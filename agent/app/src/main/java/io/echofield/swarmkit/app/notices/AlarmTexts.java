@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.alarm.Kind;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
@@ -17,6 +18,7 @@ import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats alerts about machines: the main fact first, and the incident's number last. */
@@ -111,10 +113,23 @@ final class AlarmTexts {
                 .get(0)
                 .stalled()
                 .map(AlarmTexts::wish)
+                .or(() -> advice(statement))
                 .map("; "::concat)
                 .orElse("")
             : "";
     return clipped(text + often + others, TEXT_CHARACTERS_MAX - wish.length()) + wish;
+  }
+
+  /** Returns what to do about a ledger that outgrows heap or disk, which few people know. */
+  private static Optional<String> advice(Alert statement) {
+    AlertedMachine first = statement.machines().get(0);
+    return faults(first, Incident.readings(statement.subject())).stream()
+        .limit(1)
+        .filter(reading -> Resource.of(reading.name()).isPresent())
+        .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
+        .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
+        .map(next -> next.replaceFirst("\\.$", ""))
+        .findFirst();
   }
 
   /** Returns what a machine waits for, and what to type. */

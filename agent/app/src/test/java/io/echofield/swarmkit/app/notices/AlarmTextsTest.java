@@ -106,6 +106,28 @@ class AlarmTextsTest {
   }
 
   @Test
+  @Tag("words")
+  void saysWhatToDoBeforeHeapOrDiskEnd() {
+    AlertedMachine heap =
+        machine(
+            "mast-4", HealthState.CRITICAL, new Reading("heap_pct", 76_000, HealthState.CRITICAL));
+    AlertedMachine disk =
+        machine(
+            "mast-4",
+            HealthState.CRITICAL,
+            new Reading("ledger_disk_full", 1_000, HealthState.CRITICAL));
+
+    assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(heap), List.of(), 0, 1))
+        .isEqualTo(
+            "mast-4 uses 76 % of its heap, since 02:10; cancel waiting"
+                + " tasks, or restart it with more RAM or a larger -Xmx in ECHOFIELD_JAVA_OPTS");
+    assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(disk), List.of(), 0, 1))
+        .isEqualTo(
+            "mast-4 refuses new tasks: its ledger fills the disk, since 02:10; free disk space there,"
+                + " or move its data folder to a larger disk");
+  }
+
+  @Test
   void describesSeveralMachinesWithOneCause() {
     assertThat(text(Stage.BEGUN, Kind.SILENT, "radio", masts(1, 2, 3), List.of(), 0, 1))
         .isEqualTo(

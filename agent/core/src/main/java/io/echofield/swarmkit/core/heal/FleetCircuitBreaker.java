@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.heal;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
@@ -12,8 +13,9 @@ import java.util.Optional;
  * Blocks disruptive actions while most other nodes are unhealthy too: the cause then lies
  * elsewhere, and a restart here would only add to the problem.
  *
- * <p>A node is unhealthy if it reports a critical state or the same problem. Unreachable nodes are
- * ignored. Pure.
+ * <p>A node is unhealthy if it reports a critical state or the same problem. A ledger that outgrows
+ * heap or disk is ignored, because it does so on all nodes together, and so are unreachable nodes.
+ * Pure.
  */
 public final class FleetCircuitBreaker {
   /**
@@ -78,7 +80,10 @@ public final class FleetCircuitBreaker {
   }
 
   private static boolean unwell(HealthReport report, String trouble) {
-    return report.state() == HealthState.CRITICAL
+    List<String> critical = report.critical();
+    boolean onlyLedger =
+        !critical.isEmpty() && critical.stream().allMatch(name -> Resource.of(name).isPresent());
+    return (report.state() == HealthState.CRITICAL && !onlyLedger)
         || report.readings().stream()
             .anyMatch(r -> r.name().equals(trouble) && r.state() != HealthState.OK);
   }

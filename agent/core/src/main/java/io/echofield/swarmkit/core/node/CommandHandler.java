@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -62,8 +63,25 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result fit(Command.AddTask add, Supplier<Optional<TaskId>> entries) {
-    Optional<Reply.Refused> refusal = unfit(add);
+    Optional<Reply.Refused> refusal = unfit(add).or(this::atLimit);
     return node.mode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
+  }
+
+  /** Returns the refusal of new tasks while heap or disk are at their limit. */
+  private Optional<Reply.Refused> atLimit() {
+    return node.limits.full().map(CommandHandler::refusal);
+  }
+
+  private static Reply.Refused refusal(Usage usage) {
+    String refuses = "this node refuses new tasks: ";
+    String detail = " (" + usage.detail() + ")";
+    return switch (usage.resource()) {
+      case HEAP ->
+          new Reply.Refused(Reply.Refused.Kind.HEAP_FULL, refuses + "its heap is full" + detail);
+      case DISK ->
+          new Reply.Refused(
+              Reply.Refused.Kind.STORE_FULL, refuses + "its ledger fills the disk" + detail);
+    };
   }
 
   /** Returns why a task should not be written, although the ledger would accept it. */
@@ -233,6 +251,9 @@ final class CommandHandler implements Command.Visitor {
     if (!node.mode.writable() && brings(entries.entries(), entries.proofs())) {
       return refused();
     }
+    if (!admits(entries.entries())) {
+      return atLimit().orElseThrow();
+    }
     writer.takeImported(entries.entries());
     entries.proofs().forEach(sig -> writer.admit(sig, Optional.empty()));
     return new Reply.Accepted(Optional.empty());
@@ -243,8 +264,15 @@ final class CommandHandler implements Command.Visitor {
     if (!node.mode.writable() && brings(carried.entries(), carried.proofs())) {
       return refused();
     }
+    if (!admits(carried.entries())) {
+      return atLimit().orElseThrow();
+    }
     writer.takeCarried(carried);
     return new Reply.Accepted(Optional.empty());
+  }
+
+  private boolean admits(List<Entry> entries) {
+    return entries.stream().allMatch(entry -> node.limits.admits(entry, node.ledger));
   }
 
   /** Whether the ledger lacks any of these. */

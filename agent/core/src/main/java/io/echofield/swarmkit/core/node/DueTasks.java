@@ -112,10 +112,14 @@ final class DueTasks {
     return places.containsKey(key) || restored.contains(key);
   }
 
-  /** Returns the tasks that may have this action, in the order of keys. */
-  List<TaskKey> keys(ActionName action) {
+  /**
+   * Returns the tasks that may have this action, in the order of keys.
+   *
+   * @param unplacedToo whether to include all restored keys, whose actions are not known yet
+   */
+  List<TaskKey> keys(ActionName action, boolean unplacedToo) {
     int hash = action.text().hashCode();
-    Collection<TaskKey> keys = new TreeSet<>(restored);
+    Collection<TaskKey> keys = unplacedToo ? new TreeSet<>(restored) : new TreeSet<>();
     places.values().stream()
         .filter(place -> place.action() == hash)
         .forEach(place -> keys.add(place.key()));

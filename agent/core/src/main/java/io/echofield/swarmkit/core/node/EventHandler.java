@@ -173,6 +173,14 @@ final class EventHandler implements Event.Visitor {
     reportStore();
   }
 
+  @Override
+  public void measured(Event.UsageMeasured measured) {
+    if (node.limits.set(measured.usage())) {
+      core.writer.runner().lookAgain();
+      reportStore();
+    }
+  }
+
   private void reportStore() {
     if (!core.leaving) {
       core.reporter.report(core.uptimeSeconds(), node.now);

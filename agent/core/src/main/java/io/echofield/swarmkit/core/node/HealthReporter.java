@@ -278,6 +278,7 @@ final class HealthReporter {
   /** Returns the readings that no check measures. */
   private List<Reading> ownReadings() {
     List<Reading> readings = new ArrayList<>(links());
+    readings.addAll(node.limits.readings());
     node.mode
         .readOnly()
         .map(why -> new Reading(why.cause().reading(), 1_000, HealthState.CRITICAL))

@@ -23,6 +23,7 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.context.Rejections;
+import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Event;
@@ -184,6 +185,7 @@ public final class SwarmNode {
     earlier.node.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
     core.reporter.resume(earlier.reporter);
     node.mode.resume(earlier.node.mode);
+    node.limits.resume(earlier.node.limits);
     core.startedMono = earlier.startedMono;
     core.leaving = earlier.leaving;
     core.leavesAsPlanned = earlier.leavesAsPlanned;
@@ -393,9 +395,14 @@ public final class SwarmNode {
     return node.mode.readOnly();
   }
 
+  /** Returns how close heap and disk are to their limits. */
+  public ResourceLimits limits() {
+    return node.limits;
+  }
+
   /**
-   * Returns how many entries and head signatures were not taken, because the store was read-only or
-   * a single frame brought too many. Peers resend them.
+   * Returns how many entries and head signatures were not taken, because the store was read-only,
+   * heap or disk were at their limit, or a single frame brought too many. Peers resend them.
    */
   public long deferred() {
     return node.mode.deferred();

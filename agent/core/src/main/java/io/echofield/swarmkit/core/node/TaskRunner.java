@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -55,6 +56,7 @@ final class TaskRunner {
   /** The reasons that {@code BacklogGate} gives. */
   private static final List<WaitCode> BACKLOG =
       List.of(
+          WaitCode.WAIT_AT_LIMIT,
           WaitCode.WAIT_CATCH_UP,
           WaitCode.WAIT_GATEWAY,
           WaitCode.WAIT_REST_OF_FILE,
@@ -108,7 +110,9 @@ final class TaskRunner {
 
   /** Call when a task changed. It becomes due if it concerns this node and is not settled. */
   void changed(TaskKey key) {
-    if (due.contains(key)) {
+    if (isHeapFull() && due.restored(key) && toDo(key).isEmpty()) {
+      settle(key);
+    } else if (due.contains(key)) {
       due.look(key);
     } else {
       toDo(key).ifPresent(this::becomesDue);
@@ -264,7 +268,9 @@ final class TaskRunner {
 
   /** Returns why a due task does not run; empty if it is not waiting. */
   Optional<Reason> waitingFor(TaskKey key) {
-    return Optional.ofNullable(waiting.get(key));
+    return isHeapFull() && due.restored(key)
+        ? Optional.of(WaitCode.WAIT_AT_LIMIT.reason())
+        : Optional.ofNullable(waiting.get(key));
   }
 
   /** Returns tasks that wait for this reason, at most {@value #LOOKED_AT_MAX}. */
@@ -286,7 +292,7 @@ final class TaskRunner {
 
   /** Returns the due tasks that may have this action, in the order of keys. */
   List<TaskKey> dueTasks(ActionName action) {
-    return due.keys(action);
+    return due.keys(action, !isHeapFull());
   }
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
@@ -328,7 +334,7 @@ final class TaskRunner {
   /** Whether {@link #pump} has something to do immediately. */
   private boolean wantsPump() {
     return seeking
-        || !due.allPlaced()
+        || mayPlace()
         || due.anyToLook()
         || (due.anyOrder() && isFree(true))
         || (due.anyReady(claims.room()) && isFree(false));
@@ -387,11 +393,35 @@ final class TaskRunner {
     node.out.job(job);
   }
 
+  private boolean isHeapFull() {
+    return node.limits.isFull(Resource.HEAP);
+  }
+
+  /**
+   * A restored task needs a quarter of its heap until it has a place, so a full heap gives none.
+   */
+  private boolean mayPlace() {
+    return !due.allPlaced() && !isHeapFull();
+  }
+
+  /** Returns a task of this node's rules that has no place yet; it does not wait for the heap. */
+  private Optional<TaskKey> unplacedRepair() {
+    return repairs.healer().episodes().stream()
+        .flatMap(episode -> episode.task().stream())
+        .filter(due::restored)
+        .findFirst();
+  }
+
   private Optional<TaskKey> next() {
-    if (!due.allPlaced()) {
+    // All tasks get their places first, so that they start in order. On a heap that may be too
+    // small for all, each is examined at once, because that takes further heap.
+    boolean scarce = node.limits.high(Resource.HEAP).isPresent();
+    if (mayPlace() && !(scarce && due.anyToLook())) {
       return due.unplaced();
     } else if (due.anyToLook()) {
       return due.next();
+    } else if (!due.allPlaced() && unplacedRepair().isPresent()) {
+      return unplacedRepair();
     } else if (due.anyOrder() && isFree(true)) {
       return due.nextOrder();
     }

@@ -16,6 +16,7 @@ public enum WaitCode implements Reason.Code {
   // this node
   WAIT_NO_AGENT,
   WAIT_READ_ONLY,
+  WAIT_AT_LIMIT,
   WAIT_NO_MEMBER,
   WAIT_CLOCK,
   WAIT_NODE_PAUSED,

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -281,6 +283,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     if (readOnly()) {
       process.unlessSuspended(process::writable);
     }
+  }
+
+  /** Reports to the running node how much it uses of a resource. */
+  public void uses(Resource resource, int percent) {
+    Usage usage = new Usage(resource, percent, percent + " of 100 MB");
+    process.apply(now -> new Event.UsageMeasured(now, usage));
   }
 
   /** Returns everything committed so far, for {@link #restore}. */

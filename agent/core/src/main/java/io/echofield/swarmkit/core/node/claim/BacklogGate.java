@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
 import io.echofield.swarmkit.core.sync.engine.CatchUp;
@@ -131,6 +132,8 @@ public final class BacklogGate {
     Origin origin = origins.get(task.id().key());
     if (origin == null || origin.kind() == Kind.OWN || !hasRivals()) {
       return Optional.empty();
+    } else if (yieldsAtLimit()) {
+      return Optional.of(WaitCode.WAIT_AT_LIMIT.reason());
     } else if (origin.kind() == Kind.FILE && readsFile()) {
       return Optional.of(WaitCode.WAIT_REST_OF_FILE.reason());
     }
@@ -219,6 +222,17 @@ public final class BacklogGate {
         && distances.fastLinkTo(task.creator()).isPresent();
   }
 
+  /**
+   * A node at its limit requests nothing, so it may have missed the end of a task. If all nodes are
+   * at theirs, they continue: only finished tasks free the heap.
+   */
+  private boolean yieldsAtLimit() {
+    return node.limits.full().isPresent()
+        && node.board.present(node.now.wallMillis()).stream()
+            .flatMap(author -> node.board.peer(author).flatMap(Peer::report).stream())
+            .anyMatch(report -> !ResourceLimits.showsFull(report));
+  }
+
   private boolean readsFile() {
     return node.now.monoMillis() < fileUntilMono;
   }
@@ -269,6 +283,7 @@ public final class BacklogGate {
                 .toList(),
             forwarding.isEmpty(),
             readsFile(),
+            yieldsAtLimit(),
             hasOutage(),
             awaitsComparison());
     return !state.equals(before);

@@ -34,6 +34,7 @@ public final class NodeContext {
   public final HealthBoard board;
   public final Rejections rejections = new Rejections();
   public final StoreMode mode = new StoreMode();
+  public final ResourceLimits limits = new ResourceLimits();
   public final OutcomeBuilder out = new OutcomeBuilder();
 
   /** The time of the event at hand. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node.event;
 
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -51,6 +52,8 @@ public sealed interface Event {
     void storeReadOnly(StoreReadOnly readOnly);
 
     void storeWritable(StoreWritable writable);
+
+    void measured(UsageMeasured measured);
   }
 
   /** Time passed. */
@@ -247,6 +250,14 @@ public sealed interface Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.storeWritable(this);
+    }
+  }
+
+  /** The usage of heap or disk has changed. */
+  record UsageMeasured(Now now, Usage usage) implements Event {
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.measured(this);
     }
   }
 

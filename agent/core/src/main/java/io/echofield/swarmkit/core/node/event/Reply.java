@@ -22,7 +22,9 @@ public record Reply(long id, Result result) {
       /** The store has no space left; try again when there is some. */
       STORE_FULL,
       /** The store's disk failed; the node tries it again automatically. */
-      STORE_FAILED
+      STORE_FAILED,
+      /** The heap has no room for more tasks. */
+      HEAP_FULL
     }
   }
 }

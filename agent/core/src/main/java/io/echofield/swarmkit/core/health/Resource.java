@@ -1,0 +1,33 @@
+package io.echofield.swarmkit.core.health;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a growing ledger uses up, and the readings that report it. */
+public enum Resource {
+  HEAP("heap"),
+  DISK("ledger_disk");
+
+  private final String prefix;
+
+  Resource(String prefix) {
+    this.prefix = prefix;
+  }
+
+  /** Returns the name of the reading that says how much is used. */
+  public String percentReading() {
+    return prefix + "_pct";
+  }
+
+  /** Returns the name of the reading of a node that refuses new tasks for lack of this. */
+  public String fullReading() {
+    return prefix + "_full";
+  }
+
+  /** Returns the resource that a reading is about, if any. */
+  public static Optional<Resource> of(String reading) {
+    return Stream.of(values())
+        .filter(each -> each.percentReading().equals(reading) || each.fullReading().equals(reading))
+        .findFirst();
+  }
+}

@@ -1,0 +1,121 @@
+package io.echofield.swarmkit.core.node.context;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.health.Usage;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Judges the usage of heap and disk that the node's owner reported last. One thread.
+ *
+ * <p>At a limit the node takes no new tasks from people or peers. The reserve beyond the limit
+ * lasts for its repairs, for alerts, and for the end of the tasks that it has.
+ */
+public final class ResourceLimits {
+  /**
+   * Each entry that is taken after a refused one leaves a gap in its log, and each write of the
+   * log's state has them all. At this many, only the roster is still taken.
+   */
+  static final int GAPS_MAX = 1_024;
+
+  /** Has only the resources that are degraded or worse. */
+  private final SortedMap<Resource, Judged> high = new TreeMap<>();
+
+  private record Judged(Usage usage, HealthState state, boolean full) {}
+
+  /** Whether {@link #set} would change a reading. */
+  public boolean isNews(Usage usage) {
+    Judged last = high.get(usage.resource());
+    return last == null
+        ? usage.percent() >= Usage.DEGRADED_PERCENT
+        : usage.percent() != last.usage().percent();
+  }
+
+  /** Takes a measurement; returns whether the state of a reading changed. */
+  public boolean set(Usage usage) {
+    Judged last = high.getOrDefault(usage.resource(), new Judged(usage, HealthState.OK, false));
+    HealthState state = HealthState.OK;
+    if (reaches(usage, Usage.CRITICAL_PERCENT, last.state() == HealthState.CRITICAL)) {
+      state = HealthState.CRITICAL;
+    } else if (reaches(usage, Usage.DEGRADED_PERCENT, last.state() != HealthState.OK)) {
+      state = HealthState.DEGRADED;
+    }
+    boolean full = reaches(usage, Usage.FULL_PERCENT, last.full());
+    if (state == HealthState.OK) {
+      high.remove(usage.resource());
+    } else {
+      high.put(usage.resource(), new Judged(usage, state, full));
+    }
+    return state != last.state() || full != last.full();
+  }
+
+  private static boolean reaches(Usage usage, int percent, boolean before) {
+    return usage.percent() >= (before ? percent - Usage.MARGIN_POINTS : percent);
+  }
+
+  /** Returns the usage of a resource if it is degraded or worse. */
+  public Optional<Usage> high(Resource resource) {
+    return Optional.ofNullable(high.get(resource)).map(Judged::usage);
+  }
+
+  public boolean isFull(Resource resource) {
+    return high.containsKey(resource) && high.get(resource).full();
+  }
+
+  /** Returns the usage because of which new tasks are refused; empty if they are not. */
+  public Optional<Usage> full() {
+    return high.isEmpty()
+        ? Optional.empty()
+        : high.values().stream().filter(Judged::full).map(Judged::usage).findFirst();
+  }
+
+  /** Whether a node that reports this refuses new tasks. */
+  public static boolean showsFull(HealthReport report) {
+    return Stream.of(Resource.values())
+        .anyMatch(resource -> report.critical().contains(resource.fullReading()));
+  }
+
+  /** Whether the ledger may take an entry that another process wrote. */
+  public boolean admits(Entry entry, Ledger ledger) {
+    if (full().isEmpty() || entry.body() instanceof Body.RosterItem) {
+      return true;
+    } else if (ledger.log(entry.log()).held().ranges().size() > GAPS_MAX) {
+      return ledger.reader().contains(entry.id());
+    }
+    boolean internal =
+        entry.body() instanceof Body.Create create
+            && InternalTasks.has(create.action(), TaskStatus.DONE);
+    return internal || entry.key().filter(key -> ledger.reader().live(key).isEmpty()).isEmpty();
+  }
+
+  /** Returns the readings for the node's health; none while all is well. */
+  public List<Reading> readings() {
+    List<Reading> readings = new ArrayList<>();
+    high.forEach(
+        (resource, judged) -> {
+          long percent = Math.min(Usage.FULL_PERCENT, judged.usage().percent());
+          readings.add(new Reading(resource.percentReading(), percent * 1_000, judged.state()));
+          if (judged.full()) {
+            readings.add(new Reading(resource.fullReading(), 1_000, HealthState.CRITICAL));
+          }
+        });
+    return readings;
+  }
+
+  /** Takes over from an earlier core of this process. */
+  public void resume(ResourceLimits earlier) {
+    high.putAll(earlier.high);
+  }
+}

@@ -1,0 +1,13 @@
+package io.echofield.swarmkit.driver;
+
+import io.echofield.swarmkit.core.health.Usage;
+
+/** Measures how much a node uses of a resource. */
+@FunctionalInterface
+public interface Gauge {
+  /**
+   * Returns the usage. Called on the node's thread before each step, at least every few seconds, so
+   * most calls must cost next to nothing.
+   */
+  Usage look(long nowMonoMillis);
+}

@@ -1,0 +1,184 @@
+package io.echofield.swarmkit.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import io.echofield.swarmkit.core.heal.FleetCircuitBreaker;
+import io.echofield.swarmkit.core.heal.FleetCircuitBreaker.AgedReport;
+import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualMachine;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a node does when its ledger outgrows heap or disk. */
+class ResourceLimitsTest {
+  private static final long MINUTE = 60_000;
+
+  private final VirtualSwarm swarm = VirtualSwarm.closed(1);
+  private final VirtualCell lan = swarm.cell("lan");
+  private final VirtualNode peer = swarm.node(lan);
+  private final VirtualNode full = swarm.node(lan);
+  private final Web web = new Web();
+
+  /** A machine whose service a restart cures. */
+  private static final class Web implements VirtualMachine {
+    boolean up = true;
+
+    @Override
+    public Findings look() {
+      HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
+      return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
+    }
+
+    @Override
+    public boolean carriesOut(Job.RunRemedy job) {
+      up = true;
+      return true;
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    full.machine = web;
+    full.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+    swarm.startAll();
+    swarm.run(MINUTE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void peersAreWarnedLongBeforeTasksAreRefused(Resource resource) {
+    String percent = resource.percentReading();
+    assertThat(troublesAt(resource, 49)).isEmpty();
+    assertThat(troublesAt(resource, 50)).containsExactly(entry(percent, HealthState.DEGRADED));
+    assertThat(troublesAt(resource, 99)).containsExactly(entry(percent, HealthState.CRITICAL));
+    assertThat(full.add(peer, "noop")).isPresent();
+
+    assertThat(troublesAt(resource, 100)).containsKey(resource.fullReading());
+    assertThat(troublesAt(resource, 95)).containsKey(resource.fullReading());
+    assertThat(full.add(peer, "noop")).isEmpty();
+
+    assertThat(troublesAt(resource, 70)).containsExactly(entry(percent, HealthState.CRITICAL));
+    assertThat(full.add(peer, "noop")).isPresent();
+    assertThat(troublesAt(resource, 44)).isEmpty();
+  }
+
+  @Test
+  void repairsContinueWhenAllNodesAreAtTheirLimit() {
+    swarm.nodes().forEach(node -> node.uses(Resource.HEAP, 100));
+    swarm.run(MINUTE);
+
+    web.up = false;
+    swarm.run(10 * MINUTE);
+
+    assertThat(web.up).isTrue();
+    assertThat(FleetCircuitBreaker.held(List.of(new AgedReport(seen(), 0)), "web_up", MINUTE))
+        .isEmpty();
+  }
+
+  @Test
+  void aFileWithNewTasksIsRefusedAndAnotherOneIsNot() {
+    TaskId known = peer.add(peer, "noop").orElseThrow();
+    swarm.run(MINUTE);
+    full.cut(lan);
+    full.uses(Resource.HEAP, 100);
+    TaskId fresh = peer.add(peer, "noop").orElseThrow();
+
+    assertThat(full.command(importOf(known))).get().isInstanceOf(Reply.Accepted.class);
+    assertThat(full.command(importOf(fresh))).get().isInstanceOf(Reply.Refused.class);
+    assertThat(full.task(fresh)).isEmpty();
+  }
+
+  @Test
+  void anyNodeTasksAreLeftToOthersUnlessTheyAreAtTheirLimitToo() {
+    full.labels.put("camera", "yes");
+    full.restart();
+    full.remedyMillis = 5 * MINUTE;
+    full.add(full, "noop");
+    TaskId task = SwarmTasks.addLabelled(peer, "camera=yes");
+    swarm.run(MINUTE);
+    full.uses(Resource.HEAP, 100);
+
+    swarm.run(20 * MINUTE);
+    assertThat(full.core().waitingFor(task.key())).contains(WaitCode.WAIT_AT_LIMIT.reason());
+
+    peer.uses(Resource.HEAP, 100);
+    swarm.run(20 * MINUTE);
+    assertThat(peer.task(task).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
+  }
+
+  @Test
+  void aHeapThatIsTooSmallAtTheStartLoadsNoMoreTasksButRepairs() {
+    List<TaskId> tasks = new ArrayList<>();
+    for (int i = 0; i < 3 * TaskRunner.LOOKED_AT_MAX; i++) {
+      tasks.add(SwarmTasks.addLabelled(full, "camera=yes"));
+    }
+    full.restart();
+    full.uses(Resource.HEAP, 100);
+    web.up = false;
+    swarm.run(10 * MINUTE);
+
+    assertThat(web.up).isTrue();
+    List<TaskId> unloaded = unloaded(tasks);
+    assertThat(unloaded).isNotEmpty();
+    int due = full.core().dueTasks();
+    full.cancel(unloaded.get(0));
+    assertThat(full.core().dueTasks()).isEqualTo(due - 1);
+
+    full.uses(Resource.HEAP, 60);
+    swarm.run(MINUTE);
+    assertThat(unloaded(tasks)).isEmpty();
+    assertThat(full.core().waitingFor(unloaded.get(1).key())).isPresent();
+  }
+
+  private List<TaskId> unloaded(List<TaskId> tasks) {
+    Optional<Reason> atLimit = Optional.of(WaitCode.WAIT_AT_LIMIT.reason());
+    return tasks.stream()
+        .filter(task -> full.core().waitingFor(task.key()).equals(atLimit))
+        .toList();
+  }
+
+  private Command importOf(TaskId task) {
+    return new Command.ImportEntries(
+        peer.core().ledger().reader().live(task.key()).stream().map(StoredEntry::entry).toList());
+  }
+
+  private SortedMap<String, HealthState> troublesAt(Resource resource, int percent) {
+    full.uses(resource, percent);
+    swarm.run(MINUTE);
+    return seen().troubles();
+  }
+
+  private HealthReport seen() {
+    return peer.core().board().peer(full.author()).flatMap(Peer::report).orElseThrow();
+  }
+}
