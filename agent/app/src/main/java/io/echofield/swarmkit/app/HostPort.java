@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.app.settings.Bounds;
+import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.check.host.CheckSettings;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.core.id.NodeId;

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.app.settings.ConfigFile;
-import io.echofield.swarmkit.app.settings.Faults;
 import io.echofield.swarmkit.app.settings.FlagReader;
-import io.echofield.swarmkit.app.settings.Layer;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

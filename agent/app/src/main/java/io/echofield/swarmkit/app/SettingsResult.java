@@ -1,8 +1,9 @@
 package io.echofield.swarmkit.app;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.explain.Preflight;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;

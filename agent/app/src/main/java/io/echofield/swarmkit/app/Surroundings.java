@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app;
 
-import io.echofield.swarmkit.app.settings.PathText;
+import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.carry.BundleFiles;
-import io.echofield.swarmkit.app.carry.BundleImporter;
-import io.echofield.swarmkit.app.carry.CarryException;
 import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
+import io.echofield.swarmkit.feature.carry.BundleFiles;
+import io.echofield.swarmkit.feature.carry.BundleImporter;
+import io.echofield.swarmkit.feature.carry.CarryException;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;

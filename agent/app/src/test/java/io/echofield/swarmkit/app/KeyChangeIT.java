@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.KeyWrap;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;

@@ -2,8 +2,9 @@ package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
-import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.HttpAgentCalls;
 import io.echofield.swarmkit.api.call.SupportedCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
-import io.echofield.swarmkit.app.pause.Pauses;
+import io.echofield.swarmkit.feature.pause.Pauses;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;

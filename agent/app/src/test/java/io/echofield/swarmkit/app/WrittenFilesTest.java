@@ -7,10 +7,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.app.pause.Pause;
-import io.echofield.swarmkit.app.pause.Pauses;
-import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.links.PasswordFile;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.feature.pause.Pause;
+import io.echofield.swarmkit.feature.pause.Pauses;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.lab.Fuzzer.Target;

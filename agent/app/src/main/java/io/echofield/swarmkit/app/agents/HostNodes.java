@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.agents;
 
-import io.echofield.swarmkit.app.NodeFolders;
-import io.echofield.swarmkit.app.ledger.ContinuityText;
-import io.echofield.swarmkit.app.ledger.MachineIdentity;
+import io.echofield.swarmkit.app.folder.ContinuityText;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;

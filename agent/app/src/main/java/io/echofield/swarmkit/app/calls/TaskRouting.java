@@ -2,10 +2,10 @@ package io.echofield.swarmkit.app.calls;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.AgentNode;
-import io.echofield.swarmkit.app.NodeHost;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;

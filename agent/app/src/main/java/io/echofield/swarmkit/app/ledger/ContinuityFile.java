@@ -1,13 +1,16 @@
 package io.echofield.swarmkit.app.ledger;
 
-import io.echofield.swarmkit.app.FileErrors;
-import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.folder.ContinuityText;
+import io.echofield.swarmkit.app.folder.FileIdentity;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.ContinuityFound.Place;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.FolderSync;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.AgentNode;
+import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;

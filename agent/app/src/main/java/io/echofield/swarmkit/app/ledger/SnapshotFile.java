@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.ledger;
 
-import io.echofield.swarmkit.app.carry.HeadsWriter;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.carry.HeadsWriter;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.store.Progress;

@@ -3,20 +3,19 @@ package io.echofield.swarmkit.app.links;
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.DropLinkSetting;
-import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
-import io.echofield.swarmkit.app.PasswordFile;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -42,6 +41,7 @@ import io.echofield.swarmkit.link.proxy.DirectHosts;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.MemberPassword;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HealthJson;
@@ -103,7 +103,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Replaces an address that only listeners can use by loopback. */
-  static String near(String host) {
+  public static String near(String host) {
     return host.equals("0.0.0.0") ? "127.0.0.1" : host.equals("::") ? "::1" : host;
   }
 
@@ -131,7 +131,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Returns the settings of a client that is not a node. */
-  static MqttLinkSettings stranger(MqttLinkSetting setting, Settings settings) {
+  public static MqttLinkSettings stranger(MqttLinkSetting setting, Settings settings) {
     Proxies proxies = proxies(settings.proxy());
     return withUser(base(setting, settings.topicRoot(), settings.cell(), "", proxies), setting);
   }

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.app.membership;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.links.ToolAccounts;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.membership;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;

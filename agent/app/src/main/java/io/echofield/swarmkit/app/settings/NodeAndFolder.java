@@ -1,11 +1,16 @@
 package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.Fault;
-import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.agents.HostNodes;
-import io.echofield.swarmkit.app.ledger.MachineIdentity;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.nio.file.Files;

@@ -1,5 +1,10 @@
 package io.echofield.swarmkit.app.settings;
 
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.UrlReader;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -9,6 +14,7 @@ import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Destination.Kind;
 import io.echofield.swarmkit.notice.host.AddressFile;
 import io.echofield.swarmkit.notice.host.Template;
+import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

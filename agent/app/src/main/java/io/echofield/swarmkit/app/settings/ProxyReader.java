@@ -1,8 +1,12 @@
 package io.echofield.swarmkit.app.settings;
 
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.link.proxy.DirectHosts;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.List;
 import java.util.regex.Pattern;
 

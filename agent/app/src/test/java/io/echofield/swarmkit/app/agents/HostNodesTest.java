@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.SettingsFixture;
+import io.echofield.swarmkit.app.folder.FileIdentity;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
 import io.echofield.swarmkit.app.ledger.ContinuityFile;
-import io.echofield.swarmkit.app.ledger.FileIdentity;
-import io.echofield.swarmkit.app.ledger.MachineIdentity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;

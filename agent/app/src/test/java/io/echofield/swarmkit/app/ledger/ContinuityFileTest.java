@@ -3,6 +3,8 @@ package io.echofield.swarmkit.app.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.app.folder.FileIdentity;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

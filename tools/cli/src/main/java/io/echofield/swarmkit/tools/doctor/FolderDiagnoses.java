@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.doctor;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.ThisUser;

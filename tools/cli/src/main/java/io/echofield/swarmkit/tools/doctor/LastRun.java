@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
-import io.echofield.swarmkit.app.NodeFolders;
 import io.echofield.swarmkit.app.ProcessMark;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.KernelFiles;

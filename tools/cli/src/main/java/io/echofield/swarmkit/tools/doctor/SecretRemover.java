@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.doctor;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

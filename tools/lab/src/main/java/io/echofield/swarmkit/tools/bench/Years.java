@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.machine.FolderRemoval;

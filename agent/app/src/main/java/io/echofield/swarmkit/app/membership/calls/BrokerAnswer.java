@@ -2,10 +2,10 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.broker.BrokerException;
 import java.util.Map;
 import java.util.concurrent.CompletionException;

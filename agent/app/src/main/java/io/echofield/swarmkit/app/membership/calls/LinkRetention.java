@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.settings.StoredSettings;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.wire.EnrolMessage;

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.AgentNode;
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
+import io.echofield.swarmkit.app.node.AgentNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.AgentNode;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Locale;
 

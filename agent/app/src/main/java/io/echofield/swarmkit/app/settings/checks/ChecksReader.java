@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.settings.checks;
 
-import io.echofield.swarmkit.app.settings.Bounds;
-import io.echofield.swarmkit.app.settings.Layer;
-import io.echofield.swarmkit.app.settings.SettingKey;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.app.settings.checks;
 
-import io.echofield.swarmkit.app.settings.Bounds;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.QuietHours;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

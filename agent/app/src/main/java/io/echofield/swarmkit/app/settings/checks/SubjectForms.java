@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.settings.checks;
 
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.check.host.ExtraDisk;
@@ -12,6 +11,7 @@ import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.check.host.ReachTargets;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

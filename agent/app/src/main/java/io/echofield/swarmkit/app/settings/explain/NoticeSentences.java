@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.NoticeSetting;
-import io.echofield.swarmkit.app.notices.NoticeReport;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.alerts.NoticeReport;
 import io.echofield.swarmkit.notice.Destination;
 import java.util.List;
 

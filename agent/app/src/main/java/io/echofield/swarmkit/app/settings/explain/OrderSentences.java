@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.jobs.OrderRegistry;
+import io.echofield.swarmkit.app.orders.OrderRegistry;
 import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.Plugins;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Precautions;

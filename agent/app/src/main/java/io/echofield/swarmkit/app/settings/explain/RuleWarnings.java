@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.app.settings.explain;
 
-import io.echofield.swarmkit.app.Plugins;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

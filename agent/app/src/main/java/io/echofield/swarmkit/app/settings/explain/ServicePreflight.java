@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -12,6 +11,7 @@ import io.echofield.swarmkit.machine.service.Service;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
+import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

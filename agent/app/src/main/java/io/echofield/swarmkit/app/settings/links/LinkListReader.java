@@ -2,11 +2,11 @@ package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.Bounds;
-import io.echofield.swarmkit.app.settings.Faults;
-import io.echofield.swarmkit.app.settings.PathText;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;

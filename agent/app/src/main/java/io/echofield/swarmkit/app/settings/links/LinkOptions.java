@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.app.MqttLinkSetting.Profile;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
-import io.echofield.swarmkit.app.settings.PathText;
-import io.echofield.swarmkit.app.settings.ValueReader;
+import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.MqttLinkSetting;
-import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

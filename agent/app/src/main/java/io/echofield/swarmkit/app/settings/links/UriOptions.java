@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.links;
 
-import io.echofield.swarmkit.app.settings.Wording;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

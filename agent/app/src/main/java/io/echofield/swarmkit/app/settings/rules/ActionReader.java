@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -12,6 +11,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import io.echofield.swarmkit.setting.Wording;
 import io.echofield.swarmkit.wire.CardWire;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.settings.PathText;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
+import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.service.Services;

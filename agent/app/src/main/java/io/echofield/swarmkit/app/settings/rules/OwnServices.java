@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.settings.rules;
 
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.settings.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.remedy.Action;

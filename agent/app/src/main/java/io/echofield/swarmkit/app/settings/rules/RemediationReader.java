@@ -1,17 +1,17 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.settings.Bounds;
-import io.echofield.swarmkit.app.settings.Layer;
-import io.echofield.swarmkit.app.settings.SettingKey;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.Plugins;
 import io.echofield.swarmkit.app.RepairSetting;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.plugins.Plugins;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.heal.Allowance;
@@ -19,6 +18,7 @@ import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.RuleText;
 import io.echofield.swarmkit.remedy.TimeSpan;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.Plugins;
-import io.echofield.swarmkit.app.settings.ValueReader;
+import io.echofield.swarmkit.app.plugins.Plugins;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Reading;

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.app.settings.shared;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.Faults;
-import io.echofield.swarmkit.app.settings.Layer;
-import io.echofield.swarmkit.app.settings.PathText;
-import io.echofield.swarmkit.app.settings.SettingKey;
-import io.echofield.swarmkit.app.settings.SourcedValue;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;

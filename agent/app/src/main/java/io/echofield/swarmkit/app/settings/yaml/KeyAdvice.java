@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
-import io.echofield.swarmkit.app.settings.SettingKey;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.Faults;
-import io.echofield.swarmkit.app.settings.SourcedValue;
-import io.echofield.swarmkit.app.settings.ValueReader;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.YesNo;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.List;
 
 /** A piece of a YAML file that remembers where it stands. */

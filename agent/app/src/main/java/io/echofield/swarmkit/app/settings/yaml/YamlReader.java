@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.settings.yaml;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.Faults;
-import io.echofield.swarmkit.app.settings.PathText;
-import io.echofield.swarmkit.app.settings.Wording;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.settings.StoredSettings;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.LinkStatus;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.NodeFolders;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.io.UncheckedIOException;

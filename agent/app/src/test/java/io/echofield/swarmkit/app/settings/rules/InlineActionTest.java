@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.settings.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.settings.Faults;
+import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.FileErrors;
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.shared.SharedText;
+import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;

@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.app.agents;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.ProcessMark;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.FileErrors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** Registers a running agent, so that the commands of its user find it. Any thread. */
+public final class AgentRegistration implements AutoCloseable {
+  private final RunningAgents known;
+  private final Path dataDir;
+  private final HostPort api;
+  private Optional<RunningAgent> registered = Optional.empty();
+
+  public AgentRegistration(RunningAgents known, Path dataDir, HostPort api) {
+    this.known = known;
+    this.dataDir = dataDir;
+    this.api = api;
+  }
+
+  /**
+   * Registers the agent under the name that its node has in its swarm, in place of an earlier name.
+   *
+   * @throws AgentException if the user's list of agents cannot be written
+   */
+  public synchronized void register(NodeId name) throws AgentException {
+    if (registered.map(RunningAgent::node).equals(Optional.of(name))) {
+      return;
+    }
+    RunningAgent self =
+        new RunningAgent(
+            name,
+            ProcessMark.ofThisProcess(),
+            dataDir,
+            api,
+            ApiToken.file(dataDir),
+            Instant.now().truncatedTo(ChronoUnit.MILLIS));
+    try {
+      close();
+      known.register(self);
+      registered = Optional.of(self);
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot make the agent known to this user: " + FileErrors.of(e),
+          "set XDG_RUNTIME_DIR",
+          e);
+    }
+  }
+
+  /** Whether this user has other agents too. */
+  public boolean isOneOfSeveral() {
+    return known.list().size() > 1;
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    if (registered.isPresent()) {
+      known.unregister(registered.get());
+      registered = Optional.empty();
+    }
+  }
+}

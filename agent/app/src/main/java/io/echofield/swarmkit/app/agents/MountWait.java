@@ -1,0 +1,119 @@
+package io.echofield.swarmkit.app.agents;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.folder.MachineIdentity;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for the disk of a data folder. At boot, network shares and {@code nofail} disks are often
+ * mounted some seconds after the services start.
+ */
+public final class MountWait {
+  private static final Logger LOG = LoggerFactory.getLogger(MountWait.class);
+
+  /**
+   * Longest wait. A boot may not be complete before the node runs or fails, and a user may have
+   * forgotten the disk. The service manager starts a failed node again.
+   */
+  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  private static final long POLL_MILLIS = 500;
+
+  private MountWait() {}
+
+  /**
+   * Returns as soon as the disk is mounted, and otherwise after a minute: opening the folder then
+   * reports it.
+   *
+   * @throws AgentException if the process is to end, or if the settings may not fit the folder that
+   *     has appeared
+   */
+  public static void await(SettingsResult.Loaded loaded) throws AgentException {
+    Path folder = loaded.settings().dataDir();
+    FolderDisk disk = new FolderDisk(folder);
+    Optional<FolderDisk.Missing> missing = disk.missing();
+    if (missing.isEmpty()) {
+      return;
+    }
+    LOG.warn(
+        "data_dir={} state=waiting reason=\"{}\" next=\"{}\"",
+        folder,
+        missing.get().reason(),
+        missing.get().next());
+    if (!appears(disk)) {
+      return;
+    }
+    LOG.info("data_dir={} state=mounted", folder);
+    if (!fits(loaded)) {
+      throw new AgentException(
+          Exit.UNAVAILABLE,
+          "the disk of the data folder " + folder + " was mounted after the start",
+          "start the node again, so that it reads its name there");
+    }
+  }
+
+  /** Returns whether the disk is mounted in time. */
+  private static boolean appears(FolderDisk disk) throws AgentException {
+    // A signal that ends the process has to end the wait: the command waits for the start to end.
+    Thread end = new Thread(Thread.currentThread()::interrupt, "end-of-wait");
+    Runtime.getRuntime().addShutdownHook(end);
+    try {
+      long begun = System.nanoTime();
+      while (System.nanoTime() - begun < WAIT_NANOS) {
+        Thread.sleep(POLL_MILLIS);
+        if (disk.missing().isEmpty()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AgentException(
+          Exit.UNAVAILABLE, "stopped while it waited for its disk", "start it again", e);
+    } finally {
+      forget(end);
+    }
+  }
+
+  private static void forget(Thread end) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(end);
+    } catch (IllegalStateException e) {
+      // The process is ending.
+    }
+  }
+
+  /**
+   * Returns whether the process would start in the same way now: without a given name, the folder
+   * names the node, and root continues as the owner of the folder.
+   */
+  private static boolean fits(SettingsResult.Loaded loaded) {
+    Path folder = loaded.settings().dataDir();
+    NodeId node = loaded.settings().nodeId();
+    boolean isNamed =
+        !loaded.chosen().get("node_id").origin().equals(Origin.HOST_NAME)
+            || HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
+                .filter(name -> !name.equals(node))
+                .isEmpty();
+    try {
+      return isNamed
+          && (!ThisUser.isRoot()
+              || Files.notExists(folder)
+              || Files.getOwner(folder).equals(ThisUser.principal()));
+    } catch (IOException e) {
+      return true; // the code that opens the folder reports the fault
+    }
+  }
+}

@@ -1,2 +1,0 @@
-/** Events of the machines that this node sees: detected, and kept for a week. */
-package io.echofield.swarmkit.app.events;

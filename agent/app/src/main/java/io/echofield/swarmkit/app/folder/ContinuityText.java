@@ -1,0 +1,188 @@
+package io.echofield.swarmkit.app.folder;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.Continuity;
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+
+/**
+ * The text of the file {@code continuity}: one line per value, {@code name value}, and a CRC-32 of
+ * all earlier lines at the end, which reveals damage. Pure.
+ *
+ * <pre>
+ * echofield continuity 1
+ * author 4e7f00c2d1e4
+ * nonce 5f0c3a9be1d20c44
+ * session 17
+ * epoch 5eed0001
+ * seq 133
+ * file 1310722
+ * folder 1310721
+ * written 1795420800000
+ * path /var/lib/echofield/node-a
+ * host node-a.local
+ * node node-a
+ * machine product 3a7f00c2d1e4b596
+ * break restored 1795420800000 the store and ... are of different times
+ * crc 0badcafe
+ * </pre>
+ *
+ * <p>{@code file}, {@code folder} and {@code written} are missing on file systems without lasting
+ * numbers or times. {@code machine} appears once for each mark, {@code break} only after a break.
+ *
+ * @param file the inode number of the file itself; empty if it has none that lasts
+ * @param folder the inode number of the folder it lies in
+ * @param writtenMillis when it was written, milliseconds since 1970 by this machine's clock
+ * @param path the folder, absolute; control characters are replaced
+ * @param host the machine's name when the folder was new; empty if unknown
+ * @param node the node's last name; empty if an earlier version wrote the file
+ */
+public record ContinuityText(
+    Continuity record,
+    Optional<String> file,
+    Optional<String> folder,
+    Optional<Long> writtenMillis,
+    String path,
+    Optional<String> host,
+    Optional<NodeId> node,
+    MachineIdentity machine) {
+  /** Longer files count as damaged. */
+  public static final int BYTES_MAX = 16_384;
+
+  private static final String HEADER = "echofield continuity 1";
+  private static final String CRC = "crc ";
+  private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,18}");
+
+  public String render() {
+    StringBuilder text = new StringBuilder(HEADER).append('\n');
+    line(text, "author", record.author().toString());
+    line(text, "nonce", HexFormat.of().toHexDigits(record.nonce()));
+    line(text, "session", Long.toString(record.session()));
+    line(text, "epoch", HexFormat.of().toHexDigits((int) record.epoch()));
+    line(text, "seq", Long.toString(record.ownSeq()));
+    file.ifPresent(number -> line(text, "file", number));
+    folder.ifPresent(number -> line(text, "folder", number));
+    writtenMillis.ifPresent(at -> line(text, "written", Long.toString(at)));
+    line(text, "path", path);
+    host.ifPresent(name -> line(text, "host", name));
+    node.ifPresent(name -> line(text, "node", name.text()));
+    machine.hashes().forEach((name, hash) -> line(text, "machine", name + " " + hash));
+    record
+        .lastBreak()
+        .ifPresent(
+            b ->
+                line(
+                    text, "break", b.kind().word() + " " + b.sinceWallMillis() + " " + b.detail()));
+    return text + CRC + crc(text.toString()) + "\n";
+  }
+
+  /** Returns empty if the text is damaged, or in a form that this version does not know. */
+  public static Optional<ContinuityText> parse(String text) {
+    int end = text.lastIndexOf(CRC);
+    if (end < 0
+        || !text.startsWith(HEADER + "\n")
+        || !text.substring(end).equals(CRC + crc(text.substring(0, end)) + "\n")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(ofLines(text.substring(HEADER.length() + 1, end).lines().toList()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // intact, but from a later version
+    }
+  }
+
+  private static ContinuityText ofLines(List<String> lines) {
+    SortedMap<String, String> values = new TreeMap<>();
+    SortedMap<String, String> marks = new TreeMap<>();
+    for (String line : lines) {
+      int space = line.indexOf(' ');
+      if (space < 0) {
+        throw new IllegalArgumentException("a line without a value");
+      }
+      String name = line.substring(0, space);
+      String value = line.substring(space + 1);
+      if (name.equals("machine")) {
+        List<String> words = words(value, 2);
+        marks.put(words.get(0), words.get(1));
+      } else {
+        values.put(name, value);
+      }
+    }
+    Continuity record =
+        new Continuity(
+            new Author(Bytes.ofHex(value(values, "author"))),
+            HexFormat.fromHexDigitsToLong(value(values, "nonce")),
+            number(value(values, "session")),
+            HexFormat.fromHexDigitsToLong(value(values, "epoch")),
+            number(value(values, "seq")),
+            Optional.ofNullable(values.get("break")).map(ContinuityText::parseBreak));
+    return new ContinuityText(
+        record,
+        Optional.ofNullable(values.get("file")),
+        Optional.ofNullable(values.get("folder")),
+        Optional.ofNullable(values.get("written")).map(ContinuityText::number),
+        value(values, "path"),
+        Optional.ofNullable(values.get("host")),
+        Optional.ofNullable(values.get("node")).map(NodeId::new),
+        new MachineIdentity(marks));
+  }
+
+  private static ContinuityBreak parseBreak(String value) {
+    List<String> words = words(value, 3);
+    for (ContinuityBreak.Kind kind : ContinuityBreak.Kind.values()) {
+      if (kind.word().equals(words.get(0))) {
+        return new ContinuityBreak(kind, number(words.get(1)), words.get(2));
+      }
+    }
+    throw new IllegalArgumentException("unknown kind of break");
+  }
+
+  /** Splits off the first words; the rest is the last one. */
+  private static List<String> words(String text, int count) {
+    List<String> words = new ArrayList<>();
+    String rest = text;
+    while (words.size() < count - 1) {
+      int space = rest.indexOf(' ');
+      if (space < 0) {
+        throw new IllegalArgumentException("too few words");
+      }
+      words.add(rest.substring(0, space));
+      rest = rest.substring(space + 1);
+    }
+    words.add(rest);
+    return words;
+  }
+
+  private static String value(Map<String, String> values, String name) {
+    return Optional.ofNullable(values.get(name))
+        .orElseThrow(() -> new IllegalArgumentException(name + " is missing"));
+  }
+
+  private static long number(String digits) {
+    if (!NUMBER.matcher(digits).matches()) {
+      throw new IllegalArgumentException("not a number");
+    }
+    return Long.parseLong(digits);
+  }
+
+  private static void line(StringBuilder text, String name, String value) {
+    text.append(name).append(' ').append(value).append('\n');
+  }
+
+  private static String crc(String text) {
+    CRC32 crc = new CRC32();
+    crc.update(text.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().toHexDigits((int) crc.getValue());
+  }
+}

@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.app.folder;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a date of today to files that were written while the clock was wrong. A 32-bit Java cannot
+ * open files that are dated after January 2038.
+ */
+public final class FileDates {
+  private static final Logger LOG = LoggerFactory.getLogger(FileDates.class);
+  private static final int DEPTH_MAX = 8;
+
+  private FileDates() {}
+
+  /** Corrects a folder and everything in it, where this Java needs that. */
+  public static void mend(Path folder) throws IOException {
+    if ("32".equals(System.getProperty("sun.arch.data.model"))) {
+      mend(folder, DEPTH_MAX);
+    }
+  }
+
+  static void mend(Path path, int depth) throws IOException {
+    if (isAhead(path)) {
+      FileTime now = FileTime.from(Instant.now());
+      Files.getFileAttributeView(path, BasicFileAttributeView.class).setTimes(now, now, null);
+      LOG.warn("file={} action=set-date reason=\"it was dated after 2038\"", path);
+    }
+    if (depth > 0 && Files.isDirectory(path)) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
+        for (Path entry : entries) {
+          mend(entry, depth - 1);
+        }
+      }
+    }
+  }
+
+  private static boolean isAhead(Path path) throws IOException {
+    return Files.exists(path)
+        && Files.readAttributes(path, "unix:ctime,lastModifiedTime,lastAccessTime")
+            .values()
+            .stream()
+            .anyMatch(time -> ((FileTime) time).to(TimeUnit.SECONDS) > Integer.MAX_VALUE);
+  }
+}

@@ -1,0 +1,119 @@
+package io.echofield.swarmkit.app.folder;
+
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Identifies this machine by a hash of each readable source, never by the numbers themselves.
+ *
+ * <p>Some sources are for root only, and a container may have none, so each is compared only if
+ * both sides have it. Comparable hardware decides alone: a new system on the same board is the same
+ * machine, and a cloned memory card carries its system's ID along. Network cards are exchanged
+ * between machines, so they can only show that two machines are the same.
+ */
+public record MachineIdentity(SortedMap<String, String> hashes) {
+  /** The hash of the installed system's ID, which a clone of the disk shares. */
+  static final String SYSTEM = "system";
+
+  private static final String CARD = "card-";
+  private static final Path CARDS = Path.of("sys/class/net");
+
+  private static final int SOURCE_BYTES_MAX = 256;
+  private static final int HASH_BYTES = 8;
+  private static final String DOMAIN = "echofield machine v1";
+
+  private static final Map<String, String> SOURCES =
+      Map.of(
+          "board",
+          "proc/device-tree/serial-number",
+          "product",
+          "sys/class/dmi/id/product_uuid",
+          "mainboard",
+          "sys/class/dmi/id/board_serial",
+          SYSTEM,
+          "etc/machine-id");
+
+  public static MachineIdentity ofThisMachine() {
+    return read(Path.of("/"));
+  }
+
+  /** Reads the marks of the machine whose file system begins at {@code root}. */
+  static MachineIdentity read(Path root) {
+    SortedMap<String, String> hashes = new TreeMap<>();
+    SOURCES.forEach(
+        (name, source) -> {
+          String text = text(root.resolve(source));
+          if (!text.isEmpty()) {
+            hashes.put(name, hash(name, text));
+          }
+        });
+    cards(root.resolve(CARDS))
+        .forEach((name, address) -> hashes.put(CARD + name, hash(CARD, address)));
+    return new MachineIdentity(hashes);
+  }
+
+  /** Returns the permanent addresses of network cards, which every user may read. */
+  private static Map<String, String> cards(Path folder) {
+    Map<String, String> addresses = new TreeMap<>();
+    try (DirectoryStream<Path> cards = Files.newDirectoryStream(folder)) {
+      for (Path card : cards) {
+        boolean isMade = text(card.resolve("addr_assign_type")).equals("0");
+        if (isMade && Files.exists(card.resolve("device"))) {
+          addresses.put(card.getFileName().toString(), text(card.resolve("address")));
+        }
+      }
+    } catch (IOException e) {
+      return Map.of(); // not Linux
+    }
+    return addresses;
+  }
+
+  /** Returns whether both machines share a built-in part. */
+  public boolean isSameHardware(MachineIdentity other) {
+    return !differ(other)
+        && hashes.entrySet().stream()
+            .filter(mark -> !mark.getKey().equals(SYSTEM))
+            .anyMatch(mark -> other.hashes.containsValue(mark.getValue()));
+  }
+
+  /** Returns whether these are two different machines; false if nothing can be compared. */
+  public boolean differ(MachineIdentity other) {
+    boolean hardware = false;
+    for (Map.Entry<String, String> mark : hashes.entrySet()) {
+      String theirs = other.hashes.get(mark.getKey());
+      if (theirs != null && !mark.getKey().equals(SYSTEM) && !mark.getKey().startsWith(CARD)) {
+        hardware = true;
+        if (!theirs.equals(mark.getValue())) {
+          return true;
+        }
+      }
+    }
+    String here = hashes.get(SYSTEM);
+    String there = other.hashes.get(SYSTEM);
+    return !hardware && here != null && there != null && !here.equals(there);
+  }
+
+  /** Reads a source without the zero bytes and line ends at its end; empty if it cannot be read. */
+  private static String text(Path source) {
+    try (InputStream stream = Files.newInputStream(source)) {
+      byte[] bytes = stream.readNBytes(SOURCE_BYTES_MAX);
+      return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "").strip();
+    } catch (IOException e) {
+      return ""; // not there, or not for this user
+    }
+  }
+
+  private static String hash(String name, String text) {
+    byte[] input = (DOMAIN + "\0" + name + "\0" + text).getBytes(StandardCharsets.ISO_8859_1);
+    return HexFormat.of().formatHex(SwarmHash.sha256().digest(input), 0, HASH_BYTES);
+  }
+}

@@ -1,0 +1,170 @@
+package io.echofield.swarmkit.app.folder;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.security.UnixPermissions;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/** Where a node keeps what: everything of one node lies in one folder. */
+public record NodeFolders(Path root) {
+  public Path keys() {
+    return root.resolve("keys");
+  }
+
+  public Path store() {
+    return root.resolve("store");
+  }
+
+  /** The record that shows whether the store was exchanged or the folder copied. */
+  public Path continuity() {
+    return root.resolve("continuity");
+  }
+
+  /** When the node began a new ledger in its swarm, if it moved there; see {@code SwarmMove}. */
+  public Path entered() {
+    return root.resolve("entered");
+  }
+
+  /** What was folded of the tasks; may be removed at any time. */
+  public Path foldedTasks() {
+    return root.resolve("folded-tasks");
+  }
+
+  /** What the node's health was; may be removed while it does not run. */
+  public Path healthHistory() {
+    return root.resolve("health-history");
+  }
+
+  /** The reader's key of the web page, and where the page was last. */
+  public Path page() {
+    return root.resolve("page");
+  }
+
+  /** What each link moved; may be removed while the node does not run. */
+  public Path traffic() {
+    return root.resolve("traffic.json");
+  }
+
+  /** Since when machines and links have their states; may be removed while it does not run. */
+  public Path causes() {
+    return root.resolve("causes.json");
+  }
+
+  /** What happened here and around; may be removed while the node does not run. */
+  public Path events() {
+    return root.resolve("events");
+  }
+
+  /** The messages to people that could not leave yet. */
+  public Path notices() {
+    return root.resolve("notices");
+  }
+
+  public Path broker() {
+    return root.resolve("broker");
+  }
+
+  /** The settings that {@code swarm create} and {@code join} keep. */
+  public Path kept() {
+    return root.resolve("fleet.yaml");
+  }
+
+  /** The shared settings with which the node starts; may be removed while it does not run. */
+  public Path shared() {
+    return root.resolve("shared-settings.json");
+  }
+
+  public Path temp() {
+    return Settings.ownTemp(root);
+  }
+
+  /** While this file exists no remediation starts here. */
+  public Path stopFile() {
+    return root.resolve("STOP");
+  }
+
+  /** The record of the agent that runs on this folder, or did last. */
+  public Path running() {
+    return root.resolve("running.json");
+  }
+
+  /** Shows whether an agent ran out of memory; the start script knows this name too. */
+  public Path lastRun() {
+    return root.resolve("last-run");
+  }
+
+  /** A folder itself, or the nearest above it that this user can see. */
+  public static Path nearest(Path folder) {
+    Path there = folder;
+    while (!Files.isDirectory(there) && there.getParent() != null) {
+      there = there.getParent();
+    }
+    return there;
+  }
+
+  private void makeRoot() throws IOException {
+    try {
+      Files.createDirectory(
+          root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } catch (FileAlreadyExistsException e) {
+      // Another process was faster.
+    }
+  }
+
+  /**
+   * Refuses a data folder whose disk is not mounted: the node would begin anew on another disk.
+   *
+   * @throws AgentException with the mount point
+   */
+  public void requireDisk() throws AgentException {
+    Optional<FolderDisk.Missing> missing = new FolderDisk(root).missing();
+    if (missing.isPresent()) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot use the data folder " + root + ": " + missing.get().reason(),
+          missing.get().next());
+    }
+  }
+
+  /**
+   * Makes the folder (0700) if it is missing.
+   *
+   * @param unprotected whether other users may look into it, where a file system has no rights
+   */
+  public void make(boolean unprotected) throws AgentException {
+    try {
+      boolean isNew = !Files.isDirectory(root);
+      if (isNew) {
+        Files.createDirectories(root.toAbsolutePath().getParent());
+        makeRoot();
+      }
+      if (!unprotected && UnixPermissions.areMissing(root)) {
+        if (isNew) {
+          Files.delete(root);
+        }
+        throw new AgentException(
+            Exit.CANNOT_CREATE,
+            "the file system below "
+                + root
+                + " has no Unix rights, as FAT and NTFS: every user of this machine could read the "
+                + "node's keys",
+            "choose another folder with --data-dir, or allow it by agent run --unprotected-data");
+      }
+      Files.createDirectories(temp());
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot make or write the data folder " + root + ": " + FileErrors.of(e),
+          "make it writable, or choose another one with --data-dir",
+          e);
+    }
+  }
+}

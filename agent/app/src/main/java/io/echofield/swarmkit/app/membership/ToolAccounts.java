@@ -1,0 +1,137 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
+import io.echofield.swarmkit.broker.ToolRules;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Stores accounts of other programs in this node's broker, in {@code broker.accounts} in the keys
+ * folder.
+ *
+ * <p>Each line has a name, the SHA-256 of the password, and topic filters, {@code r:} for reading
+ * and {@code w:} for writing, separated by tabs, which no filter can contain.
+ */
+public final class ToolAccounts {
+  static final String NAME = "broker.accounts";
+  static final int ACCOUNTS_MAX = 256;
+
+  private static final String FIRST = "echofield-broker-accounts: 1";
+  private static final int FILE_BYTES_MAX = 4 * 1024 * 1024;
+  private static final String READ = "r:";
+  private static final String WRITE = "w:";
+  private static final String SEPARATOR = "\t";
+  private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
+  private static final int PASSWORD_CHARACTERS = 26;
+
+  private final Path file;
+  private final String root;
+  private final SecureRandom random = new SecureRandom();
+  private List<ToolAccount> all;
+
+  /** Reads the accounts; none if there is no file. */
+  public ToolAccounts(Path keys, String topicRoot) throws IOException {
+    this.file = keys.resolve(NAME);
+    this.root = topicRoot;
+    this.all = Files.notExists(file) ? List.of() : read(file);
+  }
+
+  public synchronized List<ToolAccount> all() {
+    return all;
+  }
+
+  /**
+   * Creates an account, and returns its password, which is not stored.
+   *
+   * @throws IllegalArgumentException if the account is not allowed, with one line for people
+   * @throws IOException if it cannot be stored
+   */
+  public synchronized String add(String name, List<String> read, List<String> write)
+      throws IOException {
+    ToolRules.require(root, name, read, write);
+    StringBuilder password = new StringBuilder();
+    while (password.length() < PASSWORD_CHARACTERS) {
+      password.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+    }
+    List<ToolAccount> next = new ArrayList<>(all);
+    if (next.stream().anyMatch(each -> each.name().equals(name))) {
+      throw new IllegalArgumentException(
+          "the account %s exists, and a program may be using it; to replace it: echofield broker account remove %s"
+              .formatted(name, name));
+    }
+    if (next.size() >= ACCOUNTS_MAX) {
+      throw new IllegalArgumentException(
+          "a broker has at most " + ACCOUNTS_MAX + " accounts for other programs; remove one");
+    }
+    next.add(new ToolAccount(name, hash(password.toString()), read, write));
+    keep(next);
+    return password.toString();
+  }
+
+  /**
+   * Removes an account.
+   *
+   * @return false if there is no such account
+   */
+  public synchronized boolean remove(String name) throws IOException {
+    List<ToolAccount> next = without(name);
+    if (next.size() == all.size()) {
+      return false;
+    }
+    keep(next);
+    return true;
+  }
+
+  private List<ToolAccount> without(String name) {
+    return new ArrayList<>(all.stream().filter(each -> !each.name().equals(name)).toList());
+  }
+
+  private void keep(List<ToolAccount> next) throws IOException {
+    next.sort(Comparator.comparing(ToolAccount::name));
+    StringBuilder text = new StringBuilder(FIRST).append('\n');
+    for (ToolAccount each : next) {
+      text.append(each.name()).append(SEPARATOR).append(each.passwordHash().hex());
+      each.read().forEach(filter -> text.append(SEPARATOR + READ).append(filter));
+      each.write().forEach(filter -> text.append(SEPARATOR + WRITE).append(filter));
+      text.append('\n');
+    }
+    PrivateText.write(file, text.toString());
+    all = List.copyOf(next);
+  }
+
+  private static List<ToolAccount> read(Path file) throws IOException {
+    List<String> lines = PrivateText.read(file, FILE_BYTES_MAX).lines().toList();
+    if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
+      throw new IOException(file + ":1: damaged; delete it and add the accounts again");
+    }
+    List<ToolAccount> accounts = new ArrayList<>();
+    for (int i = 1; i < lines.size(); i++) {
+      String[] fields = lines.get(i).split(SEPARATOR, -1);
+      try {
+        List<String> read = new ArrayList<>();
+        List<String> write = new ArrayList<>();
+        for (int field = 2; field < fields.length; field++) {
+          (fields[field].startsWith(READ) ? read : write).add(fields[field].substring(2));
+        }
+        accounts.add(new ToolAccount(fields[0], Bytes.ofHex(fields[1]), read, write));
+      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        throw new IOException(
+            file + ":" + (i + 1) + ": damaged; delete it and add the accounts again", e);
+      }
+    }
+    return List.copyOf(accounts);
+  }
+
+  private static Bytes hash(String password) {
+    return Bytes.copyOf(SwarmHash.sha256().digest(password.getBytes(StandardCharsets.US_ASCII)));
+  }
+}

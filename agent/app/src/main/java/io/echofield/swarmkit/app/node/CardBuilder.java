@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCards;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.wire.CardWire;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Describes this node to others: facts that rarely change. */
+final class CardBuilder implements Supplier<Card> {
+  private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
+
+  private final Settings settings;
+  private final ActionCatalog catalog;
+  private final boolean open;
+
+  // guarded by this
+  private List<Action> orders;
+  private Card card;
+
+  /**
+   * {@code open}: the swarm is. Anybody can read the card, and nobody else may ask for an action.
+   */
+  CardBuilder(Settings settings, ActionCatalog catalog, boolean open) {
+    this.settings = settings;
+    this.catalog = catalog;
+    this.open = open;
+  }
+
+  /** Returns as much as a beacon may have. Only the orders change while a node runs. */
+  @Override
+  public synchronized Card get() {
+    List<Action> now = catalog.orders().actions();
+    if (!now.equals(orders)) {
+      orders = now;
+      card = make();
+    }
+    return card;
+  }
+
+  private Card make() {
+    SortedMap<String, String> labels = new TreeMap<>(settings.labels());
+    labels.remove(Settings.NODE_LABEL, settings.nodeId().text());
+    return CardWire.fit(
+        new Card(
+            labels,
+            settings.remediation().mode().word(),
+            settings.tools().page().map(CardBuilder::page).orElse(""),
+            open ? List.of() : ActionCards.told(catalog, settings.remediation().fromMembers()),
+            open));
+  }
+
+  /** Empty if it takes any free port, or if only this machine reaches it. */
+  private static String page(HostPort listens) {
+    boolean any = WILDCARDS.contains(listens.host());
+    Optional<String> host =
+        any ? OwnAddresses.all().stream().findFirst() : Optional.of(listens.host());
+    return host.filter(name -> listens.port() > 0 && !HostPort.isLoopback(name))
+        .map(name -> "https://" + new HostPort(name, listens.port()).text() + "/")
+        .orElse("");
+  }
+}

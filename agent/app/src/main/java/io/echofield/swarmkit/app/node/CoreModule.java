@@ -1,0 +1,294 @@
+package io.echofield.swarmkit.app.node;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import io.echofield.swarmkit.app.ProcessMark;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.KeyRequests;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
+import io.echofield.swarmkit.app.membership.roster.RosterResender;
+import io.echofield.swarmkit.app.membership.roster.RosterWatch;
+import io.echofield.swarmkit.app.settings.links.BrokerSelection;
+import io.echofield.swarmkit.app.settings.links.LinkNames;
+import io.echofield.swarmkit.check.host.ReachTargets;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.context.HealingSettings;
+import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SyncSettings;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.Clocks;
+import io.echofield.swarmkit.driver.DiskGauge;
+import io.echofield.swarmkit.driver.FrameInterceptor;
+import io.echofield.swarmkit.driver.HealthText;
+import io.echofield.swarmkit.driver.HeapGauge;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.NodeFactory;
+import io.echofield.swarmkit.feature.history.HealthHistory;
+import io.echofield.swarmkit.feature.history.HistoryExchange;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.host.NotifyHandler;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.security.PrefetchVerifier;
+import io.echofield.swarmkit.store.ContinuityStore;
+import io.echofield.swarmkit.store.NodeStore;
+import io.echofield.swarmkit.wire.EntryWire;
+import io.echofield.swarmkit.wire.FrameWire;
+import io.echofield.swarmkit.wire.HistoryWire;
+import jakarta.inject.Singleton;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The core with its codecs, and the loop that drives it. */
+public final class CoreModule extends AbstractModule {
+  @Provides
+  @Singleton
+  EntryCodec entryCodec(Identity identity) {
+    return new EntryWire(identity.hash());
+  }
+
+  @Provides
+  @Singleton
+  SwarmKeys swarmKeys(Identity identity) {
+    return identity.keys();
+  }
+
+  @Provides
+  @Singleton
+  FrameWire frameWire(Identity identity, SwarmKeys keys, EntryCodec entries) {
+    FrameWire frames =
+        new FrameWire(identity.hash(), keys, identity.signer().author(), entries).compressing();
+    if (identity.swarm().open()) {
+      return frames;
+    }
+    SwarmCredentials open = SwarmCredentials.open(identity.swarm().name());
+    return frames.beside(new SwarmHash(open.swarmId()), open.frameKey());
+  }
+
+  @Provides
+  FrameCodec frameCodec(FrameWire frames) {
+    return frames;
+  }
+
+  @Provides
+  @Singleton
+  HistoryExchange historyExchange(
+      Settings settings, Identity identity, FrameWire frames, HealthHistory history) {
+    return new HistoryExchange(
+        new NodeFolders(settings.dataDir()).healthHistory().resolve("others"),
+        identity.signer().author(),
+        () -> new HistoryWire(identity.hash(), frames, identity.signer(), new Ed25519Verifier()),
+        history,
+        settings.maxAgeMillis());
+  }
+
+  @Provides
+  @Singleton
+  HealthText healthText(Settings settings) {
+    return new HealthDocuments(settings.nodeId(), version());
+  }
+
+  @Provides
+  @Singleton
+  CardBuilder ownCard(Settings settings, Identity identity, ActionCatalog catalog) {
+    return new CardBuilder(settings, catalog, identity.closed().isEmpty());
+  }
+
+  @Provides
+  @Singleton
+  Card firstCard(CardBuilder card) {
+    return card.get();
+  }
+
+  @Provides
+  @Singleton
+  NodeSettings nodeSettings(Settings settings, Card card) {
+    return new NodeSettings(
+        settings.nodeId(),
+        settings.healthIntervalMillis(),
+        settings.maxAgeMillis(),
+        new SyncSettings(
+            settings.syncIntervalMillis(),
+            settings.maxAgeMillis(),
+            false,
+            settings.tools().healthAlways()),
+        settings.peers(),
+        LinkNames.all(settings),
+        settings.remediation().rules(),
+        labels(settings),
+        settings.leaseMillis(),
+        version(),
+        new HealingSettings(
+            settings.remediation().repairs().verifyMillis(),
+            ProcessMark.bootMark(),
+            outward(settings),
+            settings.remediation().repairs().all(),
+            alerts(settings)),
+        Optional.of(card));
+  }
+
+  /** Returns the texts of the {@code notify} actions that have no address of their own. */
+  private static SortedMap<ActionName, String> alerts(Settings settings) {
+    SortedMap<ActionName, String> alerts = new TreeMap<>();
+    for (Action action : settings.remediation().actions()) {
+      if (settings.notices().rules() && action.handler().equals(NotifyHandler.NAME)) {
+        ActionCatalog.check(action, Map.of())
+            .fold(NotifyHandler::textWithoutAddress, reason -> Optional.<String>empty())
+            .ifPresent(text -> alerts.put(action.name(), text));
+      }
+    }
+    return alerts;
+  }
+
+  private static List<String> outward(Settings settings) {
+    return settings.checks().named().stream()
+        .filter(check -> check.subject() instanceof ReachTargets)
+        .map(check -> check.name() + Term.UP)
+        .toList();
+  }
+
+  /** With this node's name as a label, unless the configuration gives that label another value. */
+  private static SortedMap<String, String> labels(Settings settings) {
+    SortedMap<String, String> labels = new TreeMap<>(settings.labels());
+    labels.putIfAbsent(Settings.NODE_LABEL, settings.nodeId().text());
+    return labels;
+  }
+
+  /** From the jar's manifest; empty when run from a folder of classes. */
+  public static String version() {
+    return Optional.ofNullable(CoreModule.class.getPackage().getImplementationVersion())
+        .filter(Message.Beacon::isVersion)
+        .orElse("");
+  }
+
+  @Provides
+  @Singleton
+  NodeFactory nodeFactory(
+      NodeSettings settings,
+      Identity identity,
+      EntryCodec entries,
+      FrameCodec frames,
+      SwarmKeys keys,
+      PrefetchVerifier verifier,
+      ExecutionGate gate,
+      CardBuilder card) {
+    return (restored, reader, found) -> {
+      SwarmNode node =
+          new SwarmNode(
+              settings,
+              new NodeParts(
+                  identity.hash(),
+                  entries,
+                  frames,
+                  identity.signer(),
+                  verifier,
+                  identity.swarm().authorityPublicKey(),
+                  reader,
+                  gate,
+                  new SecureRandom(),
+                  Optional.of(card)),
+              // Links that a node found by itself begin anew at each start.
+              restored.withLinks(
+                  link ->
+                      settings.links().contains(link)
+                          || !link.text().startsWith(BrokerSelection.PREFIX)),
+              found);
+      keys.begin(node.roster());
+      return node;
+    };
+  }
+
+  @Provides
+  @Singleton
+  EnrolmentDispatcher enrolment() {
+    return new EnrolmentDispatcher();
+  }
+
+  @Provides
+  @Singleton
+  PrefetchVerifier verifier() {
+    return new PrefetchVerifier(new Ed25519Verifier(), Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Empty in an open swarm, whose key never changes. */
+  @Provides
+  @Singleton
+  Optional<RosterWatch> rosterWatch(
+      Identity identity, EntryCodec entries, EnrolmentDispatcher enrolment) {
+    Optional<Bytes> authority = identity.swarm().authorityPublicKey();
+    if (authority.isEmpty()) {
+      return Optional.empty();
+    }
+    Ed25519Verifier verifier = new Ed25519Verifier();
+    KeyRequests requests = new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier);
+    RosterResender courier =
+        new RosterResender(requests, verifier.author(authority.get()), entries, new SecureRandom());
+    enrolment.handleKeys(courier::received);
+    enrolment.awaitWhile(courier::awaitsAnswer);
+    return Optional.of(new RosterWatch(identity.keys(), courier));
+  }
+
+  @Provides
+  @Singleton
+  NodeDriver driver(
+      Settings settings,
+      NodeStore store,
+      ContinuityStore keeper,
+      NodeFactory factory,
+      Set<Link> links,
+      Jobs jobs,
+      HealthText healthText,
+      EnrolmentDispatcher enrolment,
+      Optional<RosterWatch> watch,
+      HistoryExchange histories,
+      FrameInterceptor scout) {
+    AfterCommitHook companion =
+        (driver, node, now) -> {
+          histories.attend(node, now);
+          return watch.isPresent() ? watch.get().attend(driver, node, now) : Long.MAX_VALUE;
+        };
+    NodeDriver nodeDriver =
+        new NodeDriver(
+            settings.nodeId(),
+            store,
+            keeper,
+            factory,
+            List.copyOf(links),
+            jobs,
+            healthText,
+            new Clocks(),
+            enrolment,
+            scout,
+            Optional.of(companion));
+    nodeDriver.watch(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
+    HeapGauge.ofThisProcess().ifPresent(nodeDriver::watch);
+    return nodeDriver;
+  }
+
+  @Provides
+  @Singleton
+  FrameInterceptor scout(HistoryExchange histories) {
+    return histories::coming;
+  }
+}

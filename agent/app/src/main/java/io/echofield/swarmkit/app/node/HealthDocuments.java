@@ -1,0 +1,42 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.driver.HealthText;
+import io.echofield.swarmkit.wire.HealthJson;
+import java.util.Optional;
+
+/**
+ * The health documents that a node writes: its own, and as a gateway those of others. Any thread.
+ */
+final class HealthDocuments implements HealthText {
+  private final NodeId self;
+  private final String version;
+
+  HealthDocuments(NodeId self, String version) {
+    this.self = self;
+    this.version = version;
+  }
+
+  @Override
+  public Bytes render(long session, Optional<HealthReport> report) {
+    return report
+        .map(told -> HealthJson.report(self, told, session, version))
+        .orElseGet(() -> HealthJson.offline(self, session, System.currentTimeMillis()));
+  }
+
+  @Override
+  public Bytes renderFar(FarNode far) {
+    return far.report()
+        .map(told -> HealthJson.reportVia(self, far.node(), told, far.session(), far.version()))
+        .orElseGet(() -> HealthJson.offlineVia(self, far.node(), far.wallMillis()));
+  }
+
+  @Override
+  public Optional<Shown> readFar(Bytes json) {
+    return HealthJson.via(json)
+        .map(told -> new Shown(told.node(), told.via(), told.wallMillis(), told.offline()));
+  }
+}

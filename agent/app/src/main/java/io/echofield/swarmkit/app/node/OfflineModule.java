@@ -1,0 +1,59 @@
+package io.echofield.swarmkit.app.node;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import com.google.inject.multibindings.Multibinder;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.orders.OrderRegistry;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import jakarta.inject.Singleton;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * For a command that opens the store while no agent runs: no links, no checks, nothing is carried
+ * out.
+ */
+final class OfflineModule extends AbstractModule {
+  @Override
+  protected void configure() {
+    Multibinder.newSetBinder(binder(), Link.class);
+  }
+
+  /** Without those of plugins, which take a while to load. */
+  @Provides
+  @Singleton
+  ActionCatalog catalog(Settings settings) {
+    return new ActionCatalog(settings.remediation().actions(), () -> OrderRegistry.read(settings));
+  }
+
+  @Provides
+  @Singleton
+  ExecutionGate gate() {
+    return (task, self, roster, wallMillis) ->
+        new ExecutionGate.Wait(WaitCode.WAIT_NO_AGENT.reason());
+  }
+
+  @Provides
+  @Singleton
+  Jobs jobs() {
+    return new Jobs() {
+      @Override
+      public void start(Job job, Consumer<Function<Now, Event>> ended) {
+        // a stored ledger is looked at, nothing is done with it
+      }
+
+      @Override
+      public void stop(long graceMillis) {
+        // nothing was started
+      }
+    };
+  }
+}

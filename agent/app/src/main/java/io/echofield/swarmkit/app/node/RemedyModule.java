@@ -1,0 +1,222 @@
+package io.echofield.swarmkit.app.node;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import com.google.inject.multibindings.MapBinder;
+import com.google.inject.multibindings.Multibinder;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.jobs.HostJobs;
+import io.echofield.swarmkit.app.orders.OrderRegistry;
+import io.echofield.swarmkit.app.root.MachineBusy;
+import io.echofield.swarmkit.app.root.RootActions;
+import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
+import io.echofield.swarmkit.check.CheckException;
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.alerts.PowerNotices;
+import io.echofield.swarmkit.feature.history.HealthHistory;
+import io.echofield.swarmkit.feature.history.RecordedJobs;
+import io.echofield.swarmkit.feature.pause.Pauses;
+import io.echofield.swarmkit.machine.mount.Mounts;
+import io.echofield.swarmkit.machine.network.Interfaces;
+import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.service.Services;
+import io.echofield.swarmkit.notice.NoticeSink;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.SafetyGate;
+import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
+import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
+import io.echofield.swarmkit.remedy.host.DiagnosedHandler;
+import io.echofield.swarmkit.remedy.host.NotifyHandler;
+import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import io.echofield.swarmkit.remedy.host.ScriptHandler;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The allow-list, the gate in front of it, and the handlers by name. */
+final class RemedyModule extends AbstractModule {
+  private final Settings settings;
+  private final NoticeSink desk;
+  private final PowerNotices power;
+  private final Interfaces interfaces;
+  private final Mounts mounts;
+  private final RootActions rootActions;
+  private final MachineBusy machine;
+  private final Pauses pauses;
+
+  /** What a node has learnt about its machine. It outlasts a change of the settings. */
+  record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy) {
+    Memory(Settings settings) {
+      this(
+          new Interfaces(),
+          new Mounts(),
+          new MachineBusy(Path.of("/"), settings.remediation().repairs().hold()));
+    }
+  }
+
+  RemedyModule(Settings settings, NoticeSink desk, PowerNotices power, Memory memory) {
+    this.settings = settings;
+    this.desk = desk;
+    this.power = power;
+    this.pauses = new Pauses(settings.dataDir());
+    this.interfaces = memory.interfaces();
+    this.mounts = memory.mounts();
+    this.machine = memory.busy();
+    this.rootActions = new RootActions(mounts);
+  }
+
+  @Override
+  protected void configure() {
+    MapBinder<String, RemediationHandler> handlers =
+        MapBinder.newMapBinder(binder(), String.class, RemediationHandler.class);
+    InstantSource clock = InstantSource.system();
+    Path data = settings.dataDir();
+    Path home = Path.of(System.getProperty("user.home"));
+    handlers
+        .addBinding(NotifyHandler.NAME)
+        .toInstance(new NotifyHandler(data, clock, settings.nodeId().text(), desk));
+    RemediationHandler diagnostics = new CollectDiagnosticsHandler(data, clock, this::summary);
+    handlers.addBinding(CollectDiagnosticsHandler.NAME).toInstance(diagnostics);
+    handlers
+        .addBinding(CleanDirectoryHandler.NAME)
+        .toInstance(new CleanDirectoryHandler(data, home, clock, mounts));
+    Path root = Path.of("/");
+    handlers
+        .addBinding(RestartHandler.NAME)
+        .toInstance(new RestartHandler(new Services(), interfaces));
+    handlers.addBinding(ProgramHandler.NAME).toInstance(new ProgramHandler());
+    handlers.addBinding(PowerHandler.REBOOT).toInstance(PowerHandler.reboot(root));
+    handlers.addBinding(PowerHandler.POWEROFF).toInstance(PowerHandler.poweroff(root));
+    if (needsMemory()) {
+      MapBinder.newMapBinder(binder(), String.class, HealthCheck.class)
+          .addBinding("remedies")
+          .toInstance(this::remember);
+    }
+    Multibinder<Action> actions = Multibinder.newSetBinder(binder(), Action.class);
+    settings.remediation().actions().forEach(action -> actions.addBinding().toInstance(action));
+  }
+
+  private boolean needsMemory() {
+    return settings.remediation().actions().stream()
+        .map(Action::handler)
+        .anyMatch(List.of(RestartHandler.NAME, CleanDirectoryHandler.NAME)::contains);
+  }
+
+  /** What handlers must know from better days: routes of a link, and the disk below a folder. */
+  private List<Reading> remember(long deadlineNanos) throws CheckException {
+    for (Action action : settings.remediation().actions()) {
+      try {
+        interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
+      } catch (IOException e) {
+        throw new CheckException("cannot read routes: " + e.getMessage(), e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CheckException("interrupted", e);
+      }
+      Optional.ofNullable(action.fixed().get("path")).map(Path::of).ifPresent(mounts::remember);
+    }
+    return List.of();
+  }
+
+  @Provides
+  @Singleton
+  ActionCatalog catalog(Set<Action> actions) {
+    List<Action> all = List.copyOf(actions);
+    return new ActionCatalog(all, new OrderRegistry(settings, all));
+  }
+
+  @Provides
+  @Singleton
+  ExecutionGate gate(ActionCatalog catalog) {
+    return new SafetyGate(
+        catalog,
+        new PrecautionPolicy(settings.remediation().repairs().limits()),
+        new DryRunSettings(settings),
+        this::situation);
+  }
+
+  @Provides
+  @Singleton
+  Jobs jobs(
+      Map<String, HealthCheck> checks,
+      ActionCatalog catalog,
+      Map<String, RemediationHandler> handlers,
+      HealthHistory history) {
+    Program.endLeftovers();
+    return new RecordedJobs(
+        new HostJobs(
+            checks,
+            catalog,
+            (action, job) -> handler(action, job, handlers),
+            settings.healthIntervalMillis()),
+        history);
+  }
+
+  private Optional<RemediationHandler> handler(
+      Action action, Job.RunRemedy job, Map<String, RemediationHandler> handlers) {
+    RemediationHandler diagnostics = handlers.get(CollectDiagnosticsHandler.NAME);
+    // Not among the handlers by name: a plugin may have one of its own with that name.
+    boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
+    return Optional.ofNullable(isScript ? new ScriptHandler() : handlers.get(action.handler()))
+        .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
+        .map(local -> rootActions.handler(action, job, local))
+        .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
+        .map(handler -> power.with(action, handler))
+        .map(
+            handler ->
+                action.handler().equals(RestartHandler.NAME)
+                    ? new DiagnosedHandler(handler, diagnostics)
+                    : handler);
+  }
+
+  /** Returns a handler of reboots after which orders wait for the next start. */
+  private RemediationHandler noted(RemediationHandler reboot) {
+    return (parameters, dryRun, deadlineNanos) -> {
+      String result = reboot.run(parameters, dryRun, deadlineNanos);
+      if (!dryRun) {
+        machine.reboots();
+      }
+      return result;
+    };
+  }
+
+  private SafetyGate.Situation situation() {
+    Optional<String> paused =
+        pauses.ofNode().map(pause -> pause.said("actions are paused here", pauses.now()));
+    boolean clockTrusted = WallTime.isPossible(System.currentTimeMillis());
+    return new SafetyGate.Situation(
+        settings.remediation().mode(),
+        settings.remediation().fromMembers(),
+        paused,
+        false,
+        clockTrusted,
+        machine);
+  }
+
+  private String summary() {
+    return "node "
+        + settings.nodeId()
+        + "\nswarm "
+        + settings.topicRoot()
+        + "\nmode "
+        + settings.remediation().mode().word()
+        + (settings.remediation().mode() == RemedyMode.DRY_RUN ? " (orders run)" : "");
+  }
+}

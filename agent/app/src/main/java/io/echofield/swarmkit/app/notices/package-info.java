@@ -1,2 +1,0 @@
-/** Sends alerts and other notices, and queues those not delivered yet. */
-package io.echofield.swarmkit.app.notices;

@@ -1,2 +1,0 @@
-/** Pauses of this node's actions, for maintenance. */
-package io.echofield.swarmkit.app.pause;

@@ -1,0 +1,312 @@
+package io.echofield.swarmkit.app.plugins;
+
+import com.google.inject.Binder;
+import com.google.inject.CreationException;
+import com.google.inject.Module;
+import com.google.inject.ProvisionException;
+import com.google.inject.Stage;
+import com.google.inject.multibindings.MapBinder;
+import com.google.inject.multibindings.Multibinder;
+import com.google.inject.spi.Elements;
+import io.echofield.swarmkit.app.SwarmPlugin;
+import io.echofield.swarmkit.check.CheckException;
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.remedy.Action;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
+import java.net.URL;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The jars of others on the class path, each with a {@link SwarmPlugin}.
+ *
+ * <p>What is broken is left out, since a machine without its agent is worse off than one without a
+ * plugin. A check that fails then names the jar and the reason.
+ *
+ * <p>They are looked for as {@link java.util.ServiceLoader} does, which does not report the jar of
+ * a provider that cannot be loaded.
+ */
+public final class Plugins {
+  /** The folder from which the start script takes jars. */
+  static final String FOLDER_PROPERTY = "echofield.plugins";
+
+  /** No check of a configuration can have this name. */
+  private static final String CHECK = "plugin jars";
+
+  private static final String PROVIDERS = "META-INF/services/" + SwarmPlugin.class.getName();
+  private static final int REASON_CHARACTERS_MAX = 200;
+
+  /** Guice's message about two checks or handlers with one name. */
+  private static final Pattern TWICE = Pattern.compile("Duplicate key (\"[^\"]*\") found");
+
+  private record Plugin(String jar, SwarmPlugin plugin, List<Action> actions) {}
+
+  private record Fitting(String jar, Module module) {}
+
+  private final List<Plugin> plugins = new ArrayList<>();
+
+  /** Reasons by the names of jars. */
+  private final SortedMap<String, String> broken = new TreeMap<>();
+
+  private Plugins() {}
+
+  /** Whether there are any on the class path; loads none. */
+  public static boolean areInstalled() {
+    return loader().getResource(PROVIDERS) != null;
+  }
+
+  private static ClassLoader loader() {
+    return Optional.ofNullable(Thread.currentThread().getContextClassLoader())
+        .orElseGet(ClassLoader::getSystemClassLoader);
+  }
+
+  /** Loads those of the class path, which takes a while. */
+  public static Plugins find() {
+    Plugins found = new Plugins();
+    Optional.ofNullable(System.getProperty(FOLDER_PROPERTY)).map(Path::of).ifPresent(found::open);
+    ClassLoader loader = loader();
+    Set<String> loaded = new HashSet<>();
+    if (!mayBeThere()) {
+      return found;
+    }
+    try {
+      for (URL providers : Collections.list(loader.getResources(PROVIDERS))) {
+        String jar = jar(providers);
+        for (String name : found.attempt(jar, () -> names(providers)).orElse(List.of())) {
+          if (loaded.add(name)) {
+            found.attempt(jar, () -> load(jar, name, loader)).ifPresent(found.plugins::add);
+          }
+        }
+      }
+    } catch (IOException e) {
+      found.broken.put("class path", reason(e));
+    }
+    return found;
+  }
+
+  /**
+   * Whether the class path has more than the program's own jars. To look into all of those costs
+   * 1.5 MB, since Java keeps a list of what is in each jar that it ever opened.
+   */
+  private static boolean mayBeThere() {
+    String home = System.getProperty("echofield.home");
+    return home == null
+        || Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .anyMatch(entry -> !entry.isEmpty() && !entry.startsWith(home));
+  }
+
+  /** Java skips a jar that it cannot read, without an error. */
+  private void open(Path folder) {
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+      for (Path jar : jars) {
+        attempt(
+            jar.getFileName().toString(),
+            () -> {
+              new JarFile(jar.toFile()).close();
+              return jar;
+            });
+      }
+    } catch (IOException e) {
+      broken.put(folder.toString(), reason(e));
+    }
+  }
+
+  /** The file or folder that holds a list of providers. */
+  private static String jar(URL providers) {
+    String place = providers.getPath().replaceFirst("!?/" + PROVIDERS + "$", "");
+    return place.substring(place.lastIndexOf('/') + 1);
+  }
+
+  private static List<String> names(URL providers) throws IOException {
+    try (InputStream in = providers.openStream()) {
+      return FileText.lenient(in.readAllBytes())
+          .lines()
+          .map(line -> line.replaceFirst("#.*", "").strip())
+          .filter(line -> !line.isEmpty())
+          .toList();
+    }
+  }
+
+  private static Plugin load(String jar, String name, ClassLoader loader)
+      throws ReflectiveOperationException {
+    Object made = Class.forName(name, true, loader).getConstructor().newInstance();
+    SwarmPlugin plugin = (SwarmPlugin) made;
+    return new Plugin(jar, plugin, List.copyOf(plugin.actions()));
+  }
+
+  /** Whether a jar may add checks that the configuration does not name. */
+  public boolean any() {
+    return !plugins.isEmpty() || !broken.isEmpty();
+  }
+
+  /** What tasks may name, and rules of the configuration file too. */
+  public List<Action> actions() {
+    return plugins.stream().flatMap(plugin -> plugin.actions().stream()).toList();
+  }
+
+  public Optional<Action> action(ActionName name) {
+    return actions().stream().filter(action -> action.name().equals(name)).findFirst();
+  }
+
+  /**
+   * Makes something with all plugins that fit.
+   *
+   * @param known actions that are there without them
+   * @param trial throws what Guice does if a plugin does not fit to those before it; makes nothing
+   * @param maker makes it with these modules; called again without a plugin that fails only then
+   */
+  public <T> T with(
+      List<Action> known, Consumer<List<Module>> trial, Function<List<Module>, T> maker) {
+    List<Fitting> fitting = fitting(known, trial);
+    try {
+      return maker.apply(modules(fitting));
+    } catch (CreationException | ProvisionException | LinkageError e) {
+      if (fitting.isEmpty()) {
+        throw e;
+      }
+      return without(fitting, e, maker);
+    }
+  }
+
+  /** Without the one plugin that fails, or without all if there is not just one. */
+  private <T> T without(List<Fitting> fitting, Throwable failure, Function<List<Module>, T> maker) {
+    for (Fitting one : fitting) {
+      try {
+        T made =
+            maker.apply(modules(fitting.stream().filter(other -> !other.equals(one)).toList()));
+        leaveOut(one.jar(), failure);
+        return made;
+      } catch (CreationException | ProvisionException | LinkageError e) {
+        // Another one fails.
+      }
+    }
+    fitting.forEach(one -> leaveOut(one.jar(), failure));
+    return maker.apply(modules(List.of()));
+  }
+
+  private List<Fitting> fitting(List<Action> known, Consumer<List<Module>> trial) {
+    Set<ActionName> names = known.stream().map(Action::name).collect(Collectors.toSet());
+    List<Fitting> fitting = new ArrayList<>();
+    for (Plugin plugin : plugins) {
+      attempt(
+              plugin.jar(),
+              () -> {
+                Fitting next = new Fitting(plugin.jar(), module(plugin, names));
+                trial.accept(modules(Stream.concat(fitting.stream(), Stream.of(next)).toList()));
+                return next;
+              })
+          .ifPresent(
+              next -> {
+                fitting.add(next);
+                plugin.actions().forEach(action -> names.add(action.name()));
+              });
+    }
+    return fitting;
+  }
+
+  /** Its module as a recording: what it does besides binding happens once, not at each trial. */
+  private static Module module(Plugin plugin, Set<ActionName> taken) {
+    for (Action action : plugin.actions()) {
+      if (taken.contains(action.name())) {
+        throw new IllegalArgumentException("there is an action " + action.name() + " already");
+      }
+    }
+    Module actions =
+        binder -> {
+          Multibinder<Action> set = Multibinder.newSetBinder(binder, Action.class);
+          plugin.actions().forEach(action -> set.addBinding().toInstance(action));
+        };
+    return Elements.getModule(
+        Elements.getElements(Stage.PRODUCTION, plugin.plugin().module(), actions));
+  }
+
+  private List<Module> modules(List<Fitting> fitting) {
+    List<Module> modules = new ArrayList<>(fitting.stream().map(Fitting::module).toList());
+    if (any()) {
+      modules.add(this::tell);
+    }
+    return modules;
+  }
+
+  private void tell(Binder binder) {
+    HealthCheck check = deadline -> look();
+    MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
+        .addBinding(CHECK)
+        .toInstance(check);
+  }
+
+  private List<Reading> look() throws CheckException {
+    if (broken.isEmpty()) {
+      return List.of();
+    }
+    throw new CheckException(String.join("; ", leftOut()));
+  }
+
+  /** One line for each jar that was left out. */
+  public List<String> leftOut() {
+    return broken.entrySet().stream()
+        .map(jar -> jar.getKey() + " is left out: " + jar.getValue())
+        .toList();
+  }
+
+  /** What a jar gives; if it fails, it is left out. */
+  private <T> Optional<T> attempt(String jar, Callable<T> work) {
+    try {
+      return Optional.of(work.call());
+    } catch (Exception | LinkageError e) {
+      leaveOut(jar, e);
+      return Optional.empty();
+    }
+  }
+
+  private void leaveOut(String jar, Throwable why) {
+    broken.put(jar, reason(why));
+  }
+
+  /** Returns one short line about a failure, also about one that Guice reports. */
+  public static String reason(Throwable thrown) {
+    String text;
+    if (thrown instanceof CreationException guice) {
+      text = guice.getErrorMessages().iterator().next().getMessage();
+    } else if (thrown instanceof ProvisionException guice) {
+      text = guice.getErrorMessages().iterator().next().getMessage();
+    } else if (thrown instanceof InvocationTargetException made) {
+      return reason(made.getCause());
+    } else if (thrown instanceof ClassNotFoundException) {
+      text = "it has no class " + thrown.getMessage();
+    } else if (thrown instanceof IllegalArgumentException && thrown.getMessage() != null) {
+      text = thrown.getMessage();
+    } else {
+      text = thrown.getClass().getSimpleName() + ": " + thrown.getMessage();
+    }
+    Matcher twice = TWICE.matcher(text);
+    if (twice.lookingAt()) {
+      text = "there is another one for " + twice.group(1);
+    }
+    String first = text.strip().lines().findFirst().orElse("no reason given");
+    return first.substring(0, Math.min(REASON_CHARACTERS_MAX, first.length()));
+  }
+}

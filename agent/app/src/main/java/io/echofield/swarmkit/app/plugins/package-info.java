@@ -1,0 +1,2 @@
+/** Finds and loads the jars of others. */
+package io.echofield.swarmkit.app.plugins;

@@ -1,0 +1,436 @@
+package io.echofield.swarmkit.app.settings.stored;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.BrokerSetting;
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.links.BrokerSelection;
+import io.echofield.swarmkit.app.settings.links.LinkDraft;
+import io.echofield.swarmkit.app.settings.links.LinkNames;
+import io.echofield.swarmkit.app.settings.links.LinkTexts;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.value.ValueReader;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.Yaml;
+import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The settings that {@code swarm create}, {@code join} and {@code sync inbox} keep in the data
+ * folder for the next start: {@code fleet.yaml}, 0600. They add to the configuration.
+ *
+ * @param name of this node in its swarm, which others chose; empty: as configured
+ * @param topicRoot of the closed swarm; empty: as configured
+ * @param cell of the swarm; empty: as configured
+ * @param broker where the node's own broker listens for other machines, if it has one
+ * @param links as they would be typed behind {@code --link}
+ * @param inboxes places where carried media are mounted, absolute
+ */
+public record StoredSettings(
+    Optional<NodeId> name,
+    Optional<String> topicRoot,
+    Optional<String> cell,
+    Optional<HostPort> broker,
+    List<String> links,
+    List<String> inboxes) {
+  public static final StoredSettings NONE =
+      new StoredSettings(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          List.of());
+
+  private static final int FILE_BYTES_MAX = 65_536;
+  private static final String NAME = "node_id";
+  private static final String TOPIC_ROOT = "topic_root";
+  private static final String CELL = "cell";
+  private static final String BROKER = "broker";
+  private static final String LINKS = "links";
+  private static final String INBOXES = "inboxes";
+  private static final String HEAD =
+      """
+      # Kept by `echofield swarm create`, `join` and `sync inbox`. They hold beside the configuration.
+      # A line may be deleted while the agent does not run: without "broker" no other machine gets in.
+      """;
+
+  public StoredSettings {
+    links = List.copyOf(links);
+    inboxes = List.copyOf(inboxes);
+  }
+
+  /**
+   * What a data folder keeps; nothing if there is no such file.
+   *
+   * @throws AgentException if it cannot be read or understood
+   */
+  public static StoredSettings read(NodeFolders folders) throws AgentException {
+    Path file = folders.kept();
+    if (Files.notExists(file)) {
+      return NONE;
+    }
+    Faults faults = new Faults();
+    Optional<Yaml.Mapping> mapping;
+    try {
+      String text = FileText.readLenient(file, FILE_BYTES_MAX, LinkOption.NOFOLLOW_LINKS);
+      mapping = YamlReader.read(file.toString(), text, faults);
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot read " + file + ": " + FileErrors.of(e),
+          "check its owner",
+          e);
+    }
+    StoredSettings kept = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
+    if (!faults.isEmpty()) {
+      throw new AgentException(
+          Exit.CONFIG, faults.inOrder().get(0).line(), "correct the file, or delete it");
+    }
+    return kept;
+  }
+
+  private static StoredSettings read(Section root) {
+    Optional<NodeId> name = root.given(NAME, ValueReader::nodeId);
+    Optional<String> topicRoot =
+        root.given(TOPIC_ROOT, text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
+    Optional<String> cell =
+        root.given(CELL, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
+    Optional<HostPort> broker = root.given(BROKER, HostPort::parse);
+    List<String> links = texts(root, LINKS);
+    List<String> inboxes = texts(root, INBOXES);
+    root.finish();
+    return new StoredSettings(name, topicRoot, cell, broker, links, inboxes);
+  }
+
+  private static List<String> texts(Section root, String key) {
+    List<String> texts = new ArrayList<>();
+    for (Yaml each : root.items(key, Bounds.LINKS_MAX).map(SourcedValue::value).orElse(List.of())) {
+      root.value(key, each, ValueReader::someText).ifPresent(text -> texts.add(text.value()));
+    }
+    return texts;
+  }
+
+  /**
+   * The folder of the node that has this name in its swarm, among folders that have the names which
+   * nodes had at first.
+   *
+   * @param folder where a node of this name usually is
+   */
+  public static Path folderOf(NodeId name, Path folder) {
+    if (Files.exists(folder) || !Files.isDirectory(folder.getParent())) {
+      return folder;
+    }
+    try (Stream<Path> siblings = Files.list(folder.getParent())) {
+      return siblings
+          .filter(other -> nameIn(other).equals(Optional.of(name)))
+          .findFirst()
+          .orElse(folder);
+    } catch (IOException e) {
+      return folder; // opening it reports the reason
+    }
+  }
+
+  private static Optional<NodeId> nameIn(Path folder) {
+    try {
+      return read(new NodeFolders(folder)).name();
+    } catch (AgentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Replaces the file.
+   *
+   * @throws AgentException if it cannot be written
+   */
+  public void write(NodeFolders folders) throws AgentException {
+    StringBuilder text = new StringBuilder(HEAD);
+    name.ifPresent(node -> text.append(NAME + ": ").append(quoted(node.text())).append('\n'));
+    topicRoot.ifPresent(root -> text.append(TOPIC_ROOT + ": ").append(quoted(root)).append('\n'));
+    cell.ifPresent(region -> text.append(CELL + ": ").append(quoted(region)).append('\n'));
+    broker.ifPresent(
+        address -> text.append(BROKER + ": ").append(quoted(address.text())).append('\n'));
+    write(text, LINKS, links);
+    write(text, INBOXES, inboxes);
+    try {
+      PrivateText.write(folders.kept(), text.toString());
+    } catch (IOException e) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "cannot write " + folders.kept() + ": " + FileErrors.of(e),
+          "check its owner and the free space",
+          e);
+    }
+  }
+
+  private static void write(StringBuilder text, String key, List<String> values) {
+    if (!values.isEmpty()) {
+      text.append(key).append(":\n");
+      values.forEach(value -> text.append("  - ").append(quoted(value)).append('\n'));
+    }
+  }
+
+  /** Single quotes, within which YAML knows no other escape than a doubled one. */
+  private static String quoted(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
+
+  public StoredSettings withBroker(HostPort address) {
+    return new StoredSettings(name, topicRoot, cell, Optional.of(address), links, inboxes);
+  }
+
+  public StoredSettings withTopics(String root, String region) {
+    return new StoredSettings(name, Optional.of(root), Optional.of(region), broker, links, inboxes);
+  }
+
+  public StoredSettings withName(NodeId node) {
+    return new StoredSettings(Optional.of(node), topicRoot, cell, broker, links, inboxes);
+  }
+
+  /**
+   * With more links, each in place of earlier ones that lead to the same place, or in the same way
+   * to the same node, which has moved then. Such a link takes over the name and `metered`, unless
+   * it has its own.
+   */
+  public StoredSettings withLinks(List<String> more) {
+    List<String> all = new ArrayList<>();
+    List<String> added = new ArrayList<>(more);
+    for (String text : links) {
+      StoredLink earlier = new StoredLink(text);
+      Optional<StoredLink> newer =
+          more.stream().map(StoredLink::new).filter(one -> one.replaces(earlier)).findFirst();
+      if (newer.isEmpty()) {
+        all.add(text);
+      } else if (added.remove(newer.get().text())) {
+        all.add(newer.get().inPlaceOf(earlier).text());
+      }
+    }
+    all.addAll(added);
+    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+  }
+
+  /**
+   * With the names that the links have now, so that none gets another one's when links come and go.
+   *
+   * @param configured the node's settings without what is kept here
+   * @throws AgentException if a kept link is none
+   */
+  public StoredSettings withNames(Settings configured) throws AgentException {
+    Map<String, LinkName> names = new TreeMap<>();
+    over(configured).links().forEach(link -> names.put(link.address(), link.name()));
+    List<String> all = new ArrayList<>();
+    for (String text : links) {
+      StoredLink link = new StoredLink(text);
+      LinkName now = names.get(link.place());
+      all.add(now == null ? text : link.named(now).text());
+    }
+    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+  }
+
+  /** With one more place for carried media. */
+  public StoredSettings withInbox(Path place) {
+    List<String> all = new ArrayList<>(inboxes);
+    if (!all.contains(place.toString())) {
+      all.add(place.toString());
+    }
+    return new StoredSettings(name, topicRoot, cell, broker, links, all);
+  }
+
+  /**
+   * The places for carried media, by the names of their links.
+   *
+   * @param settings those in force, whose links have names already
+   */
+  public SortedMap<LinkName, Path> inboxes(Settings settings) {
+    SortedMap<LinkName, Path> named = new TreeMap<>();
+    List<LinkName> taken = LinkNames.all(settings);
+    for (String place : inboxes) {
+      Path folder = Path.of(place);
+      String wanted = NodeId.nearest(String.valueOf(folder.getFileName())).text();
+      named.put(
+          LinkName.unused(wanted, name -> taken.contains(name) || named.containsKey(name)), folder);
+    }
+    return named;
+  }
+
+  /**
+   * Without a link.
+   *
+   * @param configured the node's settings without what is kept here
+   * @param link as {@code link list} calls it
+   * @throws AgentException if there is none of this name, or it is configured
+   */
+  public StoredSettings without(Settings configured, String link) throws AgentException {
+    Settings now = over(configured);
+    for (Map.Entry<LinkName, Path> inbox : inboxes(now).entrySet()) {
+      if (inbox.getKey().text().equals(link)) {
+        List<String> others = new ArrayList<>(inboxes);
+        others.remove(inbox.getValue().toString());
+        return new StoredSettings(name, topicRoot, cell, broker, links, others);
+      }
+    }
+    Optional<LinkSetting> gone =
+        now.links().stream().filter(l -> l.name().text().equals(link)).findFirst();
+    if (gone.isEmpty() && link.startsWith(BrokerSelection.PREFIX)) {
+      throw new AgentException(
+          Exit.USAGE,
+          "the node finds the link %s automatically as long as that broker is near".formatted(link),
+          "write \"discovery: {mdns: false}\" in the configuration");
+    }
+    if (gone.isEmpty() && link.equals(OwnLinks.LOCAL.text()) && now.broker().enabled()) {
+      throw new AgentException(
+          Exit.USAGE,
+          "the link %s leads to this node's own broker, and stays as long as that runs"
+              .formatted(link),
+          configured.broker().enabled()
+              ? "to do without that broker, switch it off: echofield config show names the place"
+              : "to do without that broker, stop the node and delete the line \"broker\" in "
+                  + new NodeFolders(configured.dataDir()).kept());
+    }
+    if (gone.isEmpty()) {
+      throw new AgentException(Exit.USAGE, "there is no link " + link, "see: echofield link list");
+    }
+    Origin at = Origin.flag("--link");
+    List<String> rest = new ArrayList<>();
+    for (String text : withNames(configured).links) {
+      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(OwnLinks.LOCAL);
+      if (!each.address().equals(gone.get().address())) {
+        rest.add(text);
+      }
+    }
+    if (rest.size() == links.size()) {
+      throw new AgentException(
+          Exit.USAGE,
+          "the link %s comes from the configuration, not from an invitation".formatted(link),
+          "delete it there: echofield config show names the place");
+    }
+    return new StoredSettings(name, topicRoot, cell, broker, rest, inboxes);
+  }
+
+  /**
+   * The configured settings and these: a link of the same place is there once, a configured broker
+   * or topic root stays. The name is the one by which the swarm knows the node.
+   *
+   * @throws AgentException if a kept link is none
+   */
+  public Settings over(Settings configured) throws AgentException {
+    if (equals(NONE)) {
+      return configured;
+    }
+    BrokerSetting own = configured.broker();
+    BrokerSetting brokerNow = broker.map(own::openTo).orElse(own);
+    boolean usualRoot = configured.topicRoot().equals(Settings.TOPIC_ROOT_DEFAULT);
+    boolean usualCell = configured.cell().equals(Settings.CELL_DEFAULT);
+    return configured.with(
+        name.orElse(configured.nodeId()),
+        usualRoot ? topicRoot.orElse(configured.topicRoot()) : configured.topicRoot(),
+        usualCell ? cell.orElse(configured.cell()) : configured.cell(),
+        brokerNow,
+        links(configured));
+  }
+
+  /**
+   * For people: the settings as they hold, by their keys.
+   *
+   * @param chosen those of the configuration
+   * @throws AgentException if a kept link is none
+   */
+  public Map<String, EffectiveSetting> inForce(
+      Settings configured, Map<String, EffectiveSetting> chosen) throws AgentException {
+    Origin here = Origin.file(new NodeFolders(configured.dataDir()).kept().toString());
+    Settings now = over(configured);
+    Map<String, EffectiveSetting> all = new LinkedHashMap<>(chosen);
+    name.ifPresent(node -> all.put("node_id", new EffectiveSetting(node.text(), here)));
+    if (!now.topicRoot().equals(configured.topicRoot())) {
+      all.put("topic_root", new EffectiveSetting(now.topicRoot(), here));
+    }
+    if (!now.cell().equals(configured.cell())) {
+      all.put("cell", new EffectiveSetting(now.cell(), here));
+    }
+    if (!now.broker().equals(configured.broker())) {
+      all.put(
+          "broker", new EffectiveSetting("for members on " + broker.orElseThrow().text(), here));
+    }
+    for (LinkSetting link : now.links()) {
+      if (!configured.links().contains(link)) {
+        all.put(
+            "links." + link.name(),
+            new EffectiveSetting(
+                link.address()
+                    + link.tariff().map(tariff -> " metered: " + tariff.text()).orElse(""),
+                here));
+      }
+    }
+    inboxes(now)
+        .forEach(
+            (link, place) ->
+                all.put("inboxes." + link, new EffectiveSetting(place.toString(), here)));
+    return all;
+  }
+
+  private List<LinkSetting> links(Settings configured) throws AgentException {
+    List<LinkDraft> drafts = new ArrayList<>();
+    Origin at = Origin.file(new NodeFolders(configured.dataDir()).kept().toString());
+    Set<String> places = new TreeSet<>();
+    for (LinkSetting link : configured.links()) {
+      places.add(link.address());
+      drafts.add(new LinkDraft(at, "", Optional.of(link.name()), "", name -> link));
+    }
+    for (String text : links) {
+      LinkDraft draft = draft(text, at, configured.dataDir()).renamable();
+      // Of two to one place the newer one counts: a broker may have a new key.
+      if (places.add(draft.make().apply(OwnLinks.LOCAL).address())) {
+        drafts.add(draft);
+      }
+    }
+    Faults faults = new Faults();
+    List<LinkSetting> all =
+        LinkDraft.named(drafts, faults).stream().map(SourcedValue::value).toList();
+    if (!faults.isEmpty()) {
+      throw new AgentException(Exit.CONFIG, faults.inOrder().get(0).line(), "delete the line");
+    }
+    return all;
+  }
+
+  /**
+   * One link as it is typed.
+   *
+   * @throws AgentException if it is none
+   */
+  public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
+    Decoded<LinkDraft> read = LinkTexts.uri(text, at, base, base);
+    if (read instanceof Decoded.Rejected<LinkDraft> rejected) {
+      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + rejected.reason(), "");
+    }
+    return ((Decoded.Accepted<LinkDraft>) read).value();
+  }
+}

@@ -1,0 +1,115 @@
+package io.echofield.swarmkit.app.settings.value;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Wording;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads names of files and folders, wherever a user may write one.
+ *
+ * <p>Most texts are legal names on Linux, also those that only a shell or Windows understands, and
+ * templates that nobody filled in. They are refused: nobody means a folder that is called {@code
+ * $HOME}.
+ */
+public final class PathText {
+  /** Quotes that word processors and web pages put in place of straight ones. */
+  public static final String TYPOGRAPHIC_QUOTES = "“”„‟‘’‚‛«»‹›";
+
+  /** Linux opens no longer path: PATH_MAX. */
+  private static final int CHARACTERS_MAX = 4_096;
+
+  private static final boolean BACKSLASH_SEPARATES = File.separatorChar == '\\';
+  private static final String BLANK = "[\\s\\p{Z}\\p{Cf}]";
+  private static final String QUOTE = "[\"'`" + TYPOGRAPHIC_QUOTES + "]";
+  private static final List<Slip> SLIPS =
+      List.of(
+          new Slip(
+              "^" + BLANK + "|" + BLANK + "$|\\p{Cntrl}",
+              "a path without blanks around it or control characters",
+              "remove them, invisible ones too"),
+          new Slip("^" + QUOTE + "|" + QUOTE + "$", "a path without quotes", "remove them"),
+          new Slip(
+              "\\$[A-Za-z_{(]|%[A-Za-z_]+%",
+              "a path without variables", "write out what they stand for; ~ is the home folder"),
+          new Slip(
+              "^~[^/]+/|^~[a-z_][a-z0-9_-]*$",
+              "a path without ~NAME",
+              "write out that user's home folder"),
+          new Slip(
+              "^[A-Za-z][A-Za-z0-9+.-]+:/", "a path, not an address", "write it like /srv/swarm"),
+          new Slip(
+              "\\{\\{|\\{%|%\\(|\\{[A-Za-z_][A-Za-z0-9_.]*\\}|<[^<>]+>"
+                  + "|@[A-Za-z_][A-Za-z0-9_.-]*@|![A-Za-z_][A-Za-z0-9_]*!",
+              "a path without placeholders", "write out what they stand for"),
+          new Slip("\\*", "one path, not a pattern", "write it without *"));
+
+  /** What is a path on Windows alone. */
+  private static final List<Slip> WINDOWS =
+      List.of(
+          new Slip("^[A-Za-z]:|\\\\", "a path of this system", "write it like /srv/swarm"),
+          new Slip(
+              "^//[^/]",
+              "a path of this machine",
+              "mount the share and name its folder here, like /mnt/swarm"));
+
+  private PathText() {}
+
+  /**
+   * What a text shows that is no plain path.
+   *
+   * @param what follows "must be"
+   * @param next what to do
+   */
+  public record Slip(Pattern form, String what, String next) {
+    Slip(String form, String what, String next) {
+      this(Pattern.compile(form), what, next);
+    }
+
+    private boolean isIn(String text) {
+      return form.matcher(text).find();
+    }
+  }
+
+  /** Why a text is no plain path; empty if it may be one. */
+  public static Optional<Slip> slip(String text) {
+    return Stream.concat(SLIPS.stream(), BACKSLASH_SEPARATES ? Stream.empty() : WINDOWS.stream())
+        .filter(slip -> slip.isIn(text))
+        .findFirst();
+  }
+
+  /**
+   * An absolute path.
+   *
+   * @param base where a relative one begins
+   * @param home what {@code ~} stands for
+   */
+  public static Decoded<Path> read(String text, Path base, Path home) {
+    if (text.isBlank()) {
+      return refused("a path", text, "write the name of a file or folder");
+    } else if (text.length() > CHARACTERS_MAX) {
+      return refused("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
+    }
+    Optional<Slip> slip = slip(text);
+    if (slip.isPresent()) {
+      return refused(slip.get().what(), text, slip.get().next());
+    }
+    try {
+      boolean atHome = text.equals("~") || text.startsWith("~/");
+      Path path =
+          atHome ? home.resolve(text.substring(1).replaceFirst("^/+", "")) : base.resolve(text);
+      return new Decoded.Accepted<>(path.toAbsolutePath().normalize());
+    } catch (InvalidPathException e) {
+      return refused("a path", text, "write the name of a file or folder");
+    }
+  }
+
+  private static Decoded<Path> refused(String what, String text, String next) {
+    return new Decoded.Rejected<>("must be " + what + ", not " + Wording.shown(text) + "; " + next);
+  }
+}

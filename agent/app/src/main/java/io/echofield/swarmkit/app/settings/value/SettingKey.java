@@ -1,0 +1,292 @@
+package io.echofield.swarmkit.app.settings.value;
+
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.LogLevel;
+import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.OrderSetting;
+import io.echofield.swarmkit.app.RepairSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
+import io.echofield.swarmkit.app.settings.links.LinkTexts;
+import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
+import io.echofield.swarmkit.check.host.Limit;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.FromMembers;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * The table of settings: every key of the configuration file, with the type of its value.
+ *
+ * <p>Most settings are a single {@link Value}; the table has their defaults and says which texts
+ * are allowed. Each of the others has keys or a list of its own, and a reader for them.
+ */
+public class SettingKey<T> {
+  /** Filled while this class is initialised, and never changed afterwards. */
+  private static final List<Value<?>> VALUES = new ArrayList<>();
+
+  // single values
+  public static final Value<NodeId> NODE_ID = value("node_id", ValueReader::nodeId, NodeId::text);
+  public static final Value<Path> DATA_DIR = path("data_dir");
+  public static final Value<Boolean> UNPROTECTED_DATA = truth("unprotected_data", false);
+  public static final Value<Path> TASK_STORE = path("task_store_path");
+  public static final Value<Path> STATE_STORE = path("state_store_path");
+  public static final Value<String> TOPIC_ROOT =
+      text(
+          "topic_root",
+          Settings.TOPIC_ROOT_DEFAULT,
+          text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
+  public static final Value<String> CELL =
+      text("cell", Settings.CELL_DEFAULT, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
+  public static final Value<Boolean> BROKER_ENABLED = truth("broker.enabled", false);
+  public static final Value<String> BROKER_BIND =
+      text("broker.bind", "127.0.0.1", ValueReader::ownAddress);
+  public static final Value<Integer> BROKER_PORT = port("broker.port");
+  public static final Value<Anonymous> BROKER_ANONYMOUS =
+      word("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
+
+  /** Of the first release; has never had an effect. */
+  public static final Value<Boolean> BROKER_IN_PROCESS = truth("broker.in_process", false);
+
+  public static final Value<Boolean> BROKER_INSECURE = truth("broker.insecure", false);
+  public static final Value<Boolean> MDNS = truth("discovery.mdns", false);
+  public static final Value<Long> HEALTH_INTERVAL = interval("health.interval", 30_000);
+  public static final Value<Publishing> HEALTH_PUBLISH =
+      word("health.publish", Publishing.CHANGES, each -> each.name().toLowerCase(Locale.ROOT));
+  public static final Value<Long> SYNC_INTERVAL = interval("sync.interval", 10_000);
+  public static final Value<Long> MAX_AGE =
+      span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
+
+  /** Its default depends on the sync interval, see {@code SettingsResolver}. */
+  public static final Value<Long> LEASE =
+      span("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
+
+  public static final Value<Boolean> SHARED_PROGRAMS = truth(SharingSetting.PROGRAMS, false);
+  public static final Value<FromMembers> FROM_MEMBERS =
+      word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
+  public static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
+  public static final Value<RemedyMode> REMEDY_MODE =
+      word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
+  public static final Value<Long> VERIFY =
+      span("remediation.verify", RepairSetting.USUAL.verifyMillis(), 1_000, 86_400_000);
+  public static final Value<String> HTTP_BIND =
+      text("http.bind", "127.0.0.1", ValueReader::loopback);
+  public static final Value<Integer> HTTP_PORT = port("http.port");
+  public static final Value<HostPort> HTTP_LINKS =
+      value("http.links", ValueReader::ownHostPort, HostPort::text);
+  public static final Value<Boolean> HTTP_INSECURE = truth("http.insecure", false);
+  public static final Value<HostPort> HTTP_PAGE =
+      value("http.page", ValueReader::ownHostPort, HostPort::text);
+  public static final Value<Boolean> HTTP_METRICS = truth("http.metrics", true);
+  public static final Value<Boolean> HA_DISCOVERY = truth("homeassistant.discovery", false);
+  public static final Value<String> HA_PREFIX =
+      text("homeassistant.prefix", "homeassistant", LinkTexts::topicPrefix);
+  public static final Value<Boolean> TASK_EVENTS = truth("tasks.events", false);
+  public static final Value<Long> SILENT_AFTER =
+      span(
+          "notices.silent_after",
+          NoticeSetting.USUAL.silentAfterMillis(),
+          Bounds.SILENT_MILLIS_MIN,
+          Bounds.SILENT_MILLIS_MAX);
+  public static final Value<Boolean> NOTICES_SHUTDOWNS =
+      truth("notices.shutdowns", NoticeSetting.USUAL.shutdowns());
+  public static final Value<Boolean> NOTICES_RULES =
+      truth("notices.rules", NoticeSetting.USUAL.rules());
+  public static final Value<Boolean> NOTICES_REPAIRS =
+      truth("notices.repairs", NoticeSetting.USUAL.repairs());
+  public static final Value<String> ALIVE =
+      add("notices.alive", UrlReader::alive, Optional.empty(), UrlReader::name);
+  public static final Value<Presence> PRESENCE =
+      word("presence", Presence.ALWAYS, each -> each.name().toLowerCase(Locale.ROOT));
+  public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
+  public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
+  public static final Value<LogLevel> LOG_LEVEL =
+      add(
+          "log_level",
+          (text, paths) -> ValueReader.logLevel(text),
+          Optional.of(LogLevel.INFO),
+          LogLevel::word);
+
+  // read by FileReader; peers and links may be options too
+  public static final SettingKey<SortedMap<String, SourcedValue<String>>> LABELS =
+      new SettingKey<>("labels");
+  public static final SettingKey<List<NodeId>> PEERS = new SettingKey<>("peers");
+  public static final SettingKey<List<SourcedValue<LinkSetting>>> LINKS = new SettingKey<>("links");
+
+  // found by OwnOrders
+  public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
+
+  // read by KeepReader
+  public static final SettingKey<List<String>> KEEP = new SettingKey<>("keep");
+
+  // read by ProxyReader
+  public static final SettingKey<String> NO_PROXY = new SettingKey<>("no_proxy");
+
+  // read by NoticeReader
+  public static final SettingKey<List<Destination>> NOTICES_TO = new SettingKey<>("notices.to");
+
+  // read by ChecksReader
+  public static final SettingKey<Limit> CHECK_DISK = new SettingKey<>("health.checks.disk");
+  public static final SettingKey<Limit> CHECK_MEMORY = new SettingKey<>("health.checks.memory");
+  public static final SettingKey<Limit> CHECK_LOAD = new SettingKey<>("health.checks.load");
+  public static final SettingKey<Limit> CHECK_TEMPERATURE =
+      new SettingKey<>("health.checks.temperature");
+  public static final SettingKey<List<String>> CHECK_SENSORS_IGNORED =
+      new SettingKey<>("health.checks.temperature.ignore");
+  public static final SettingKey<Limit> CHECK_BATTERY = new SettingKey<>("health.checks.battery");
+  public static final SettingKey<List<SourcedValue<NamedCheck>>> CHECKS_NAMED =
+      new SettingKey<>("health.checks.named");
+
+  // read by RemediationReader
+  public static final SettingKey<List<SourcedValue<Action>>> ACTIONS =
+      new SettingKey<>("remediation.actions");
+  public static final SettingKey<List<SourcedValue<Action>>> RULE_ACTIONS =
+      new SettingKey<>("remediation.rules.actions");
+  public static final SettingKey<List<SourcedValue<Rule>>> RULES =
+      new SettingKey<>("remediation.rules");
+  public static final SettingKey<SortedMap<String, RemedyMode>> RULE_MODES =
+      new SettingKey<>("remediation.rules.modes");
+  public static final SettingKey<SortedMap<String, List<Allowance>>> LIMITS =
+      new SettingKey<>("remediation.limits");
+  public static final SettingKey<List<Path>> HOLD = new SettingKey<>("remediation.hold");
+
+  /** When the health document is published. */
+  public enum Publishing {
+    CHANGES,
+    ALWAYS
+  }
+
+  /** Whether a machine is to be there at any time. */
+  public enum Presence {
+    ALWAYS,
+    SOMETIMES
+  }
+
+  private final String name;
+
+  private SettingKey(String name) {
+    this.name = name;
+  }
+
+  /** As the structured file has it, with dots. */
+  public String name() {
+    return name;
+  }
+
+  /** All single values, in the order of the table. */
+  public static List<Value<?>> values() {
+    return Collections.unmodifiableList(VALUES);
+  }
+
+  /** Safe for what {@link Layer} stored under this key: only values of its type. */
+  @SuppressWarnings("unchecked")
+  SourcedValue<T> cast(SourcedValue<?> stored) {
+    return (SourcedValue<T>) stored;
+  }
+
+  /** Reads a text; {@code paths} reads a path, which begins elsewhere for options and for files. */
+  private interface Form<T> {
+    Decoded<T> read(String text, Function<String, Decoded<Path>> paths);
+  }
+
+  /** A setting that is written as a single text. */
+  public static final class Value<T> extends SettingKey<T> {
+    private final Form<T> form;
+    private final Optional<T> byDefault;
+    private final Function<T, String> text;
+
+    private Value(String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
+      super(name);
+      this.form = form;
+      this.byDefault = byDefault;
+      this.text = text;
+    }
+
+    /** The value that a text means, or why it means none. */
+    public Decoded<T> read(String written, Function<String, Decoded<Path>> paths) {
+      return form.read(written, paths);
+    }
+
+    /** The default. */
+    public T defaultValue() {
+      return byDefault.orElseThrow();
+    }
+
+    /** The value as {@code config show} prints it. */
+    public String text(T value) {
+      return text.apply(value);
+    }
+  }
+
+  private static <T> Value<T> add(
+      String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
+    Value<T> value = new Value<>(name, form, byDefault, text);
+    VALUES.add(value);
+    return value;
+  }
+
+  private static <T> Value<T> value(
+      String name, Function<String, Decoded<T>> read, Function<T, String> text) {
+    return add(name, (written, paths) -> read.apply(written), Optional.empty(), text);
+  }
+
+  private static Value<String> text(
+      String name, String byDefault, Function<String, Decoded<String>> read) {
+    return add(name, (text, paths) -> read.apply(text), Optional.of(byDefault), text -> text);
+  }
+
+  private static Value<Path> path(String name) {
+    return add(name, (text, paths) -> paths.apply(text), Optional.empty(), Path::toString);
+  }
+
+  private static Value<Boolean> truth(String name, boolean byDefault) {
+    return add(
+        name, (text, paths) -> ValueReader.flag(text), Optional.of(byDefault), String::valueOf);
+  }
+
+  /** The default is any free port. */
+  private static Value<Integer> port(String name) {
+    return add(
+        name,
+        (text, paths) -> ValueReader.whole(text, 0, HostPort.PORT_MAX),
+        Optional.of(0),
+        String::valueOf);
+  }
+
+  private static Value<Long> interval(String name, long usualMillis) {
+    return span(name, usualMillis, Bounds.INTERVAL_MILLIS_MIN, Bounds.INTERVAL_MILLIS_MAX);
+  }
+
+  private static Value<Long> span(String name, long usualMillis, long minMillis, long maxMillis) {
+    return add(
+        name,
+        (text, paths) -> ValueReader.duration(text, minMillis, maxMillis),
+        Optional.of(usualMillis),
+        Spans::text);
+  }
+
+  /** One of an enum's values, by the word that stands for each. */
+  private static <E extends Enum<E>> Value<E> word(
+      String name, E byDefault, Function<E, String> wordOf) {
+    Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
+    return add(
+        name, (text, paths) -> ValueReader.word(text, words), Optional.of(byDefault), wordOf);
+  }
+}

@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.app.settings.value;
+
+import io.echofield.swarmkit.app.ProxySetting;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.Destination.Kind;
+import io.echofield.swarmkit.notice.host.AddressFile;
+import io.echofield.swarmkit.remedy.YesNo;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads the settings that are one address: the proxy, and where messages go. */
+public final class UrlReader {
+  private static final Pattern WITH_PORT = Pattern.compile(".*:[0-9]{1,5}/?");
+
+  private UrlReader() {}
+
+  /** The URL of {@code notices.alive}, or the file with it. */
+  static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
+    if (text.startsWith(Destination.FILE)) {
+      return file(text, paths)
+          .fold(
+              path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
+    }
+    return isWeb(text)
+        ? Address.parse(text).fold(good -> new Decoded.Accepted<>(text), Decoded.Rejected::new)
+        : new Decoded.Rejected<>(
+            "must begin with https://, http:// or file:/; write the whole URL");
+  }
+
+  /** An address as {@code config show} prints it. */
+  static String name(String address) {
+    return Destination.of(Kind.URL, address).name();
+  }
+
+  public static Decoded<Path> file(String text, Function<String, Decoded<Path>> paths) {
+    // The number of an address follows this sign.
+    return text.contains("#")
+        ? new Decoded.Rejected<>("must be a path without #; rename the file")
+        : paths.apply(text.substring(Destination.FILE.length()));
+  }
+
+  public static boolean isWeb(String text) {
+    return text.startsWith("https://") || text.startsWith("http://");
+  }
+
+  /**
+   * A proxy, or the word for none. No reason for a refusal shows the text: it may have a password.
+   */
+  static Decoded<String> proxy(String text) {
+    if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {
+      return new Decoded.Accepted<>(ProxySetting.NONE);
+    }
+    return ProxyServer.parse(text, "").fold(proxy -> checked(proxy, text), Decoded.Rejected::new);
+  }
+
+  private static Decoded<String> checked(ProxyServer proxy, String text) {
+    if (!WITH_PORT.matcher(text).matches()) {
+      return new Decoded.Rejected<>("must have the port of the proxy; " + ProxyServer.FORMS);
+    }
+    return proxy.password().isEmpty()
+        ? new Decoded.Accepted<>(proxy.toString())
+        : new Decoded.Rejected<>(
+            "must not hold a password; write it into a file (chmod 600) and name that as "
+                + SettingKey.PROXY_PASSWORD.name());
+  }
+}

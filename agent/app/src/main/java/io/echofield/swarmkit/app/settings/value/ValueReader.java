@@ -1,0 +1,223 @@
+package io.echofield.swarmkit.app.settings.value;
+
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LogLevel;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.remedy.TimeSpan;
+import io.echofield.swarmkit.remedy.YesNo;
+import io.echofield.swarmkit.setting.Wording;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Reads single values of options and files.
+ *
+ * <p>A reason for a refusal begins with "must be" and ends, after a semicolon, with what to write.
+ * The name of the option or key stands before it.
+ */
+public final class ValueReader {
+  /** Form of the blanks before a unit. A search tries each run of them only once. */
+  public static final String BLANKS = "(?<![\\s\\p{Zs}])[\\s\\p{Zs}]*+";
+
+  /** Form of a per cent sign behind a number. */
+  public static final String PER_CENT = BLANKS + "%";
+
+  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
+  private static final Pattern WHOLE = Pattern.compile("[0-9]{1,9}");
+  private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
+  private static final Pattern LITERAL =
+      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
+
+  /** Words for nothing at all. */
+  private static final List<String> NO = List.of("off", "none");
+
+  private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
+
+  private ValueReader() {}
+
+  /** A time span in milliseconds. */
+  public static Decoded<Long> duration(String text, long minMillis, long maxMillis) {
+    OptionalLong millis = TimeSpan.millis(text);
+    if (millis.isEmpty()) {
+      return refused(
+          "a duration, not " + Wording.shown(text),
+          TimeSpan.advice(text).orElse("write it like 30s, 5m or 2h"));
+    }
+    if (millis.getAsLong() < minMillis || millis.getAsLong() > maxMillis) {
+      String range = Spans.text(minMillis) + " to " + Spans.text(maxMillis);
+      String next = millis.getAsLong() < minMillis ? Spans.text(minMillis) : Spans.text(maxMillis);
+      return refused(range + ", not " + Wording.shown(text), "write " + next);
+    }
+    return new Decoded.Accepted<>(millis.getAsLong());
+  }
+
+  public static Decoded<Boolean> flag(String text) {
+    return YesNo.of(text)
+        .<Decoded<Boolean>>map(Decoded.Accepted::new)
+        .orElseGet(
+            () -> refused("true or false, not " + Wording.shown(text), "write one of these words"));
+  }
+
+  public static Decoded<Integer> whole(String text, int min, int max) {
+    int number = WHOLE.matcher(text).matches() ? Integer.parseInt(text) : -1;
+    if (number < min || number > max) {
+      return refused(
+          "a whole number from " + min + " to " + max + ", not " + Wording.shown(text),
+          "write a number of this range");
+    }
+    return new Decoded.Accepted<>(number);
+  }
+
+  /**
+   * A number with at most three decimals, in thousandths.
+   *
+   * @param unit form of what may stand behind it
+   */
+  public static Decoded<Long> decimal(String written, long min, long max, String unit) {
+    String text = written.replaceFirst(unit + "$", "");
+    if (!DECIMAL.matcher(text).matches()
+        || milli(text) < min * 1_000
+        || milli(text) > max * 1_000) {
+      return refused(
+          "a number from " + min + " to " + max + ", not " + Wording.shown(written),
+          "write it with at most three decimals and without a unit");
+    }
+    return new Decoded.Accepted<>(milli(text));
+  }
+
+  public static Decoded<String> someText(String text) {
+    return text.isBlank()
+        ? refused("some text, not " + Wording.shown(text), "write it or remove the key")
+        : new Decoded.Accepted<>(text);
+  }
+
+  public static Decoded<NodeId> nodeId(String text) {
+    if (!NodeId.isLegal(text)) {
+      return refused(
+          "1 to "
+              + NodeId.CHARACTERS_MAX
+              + " characters of a-z, 0-9 and - (not first), not "
+              + Wording.shown(text),
+          "write for example `" + NodeId.nearest(text) + "`");
+    }
+    return new Decoded.Accepted<>(new NodeId(text));
+  }
+
+  /** Node ids separated by spaces or commas. */
+  public static Decoded<List<NodeId>> nodeIds(String text) {
+    List<NodeId> nodes = new ArrayList<>();
+    for (String word : SEPARATOR.split(text, -1)) {
+      if (!word.isEmpty()) {
+        Decoded<NodeId> node = nodeId(word);
+        if (node instanceof Decoded.Rejected<NodeId> rejected) {
+          return new Decoded.Rejected<>(rejected.reason());
+        }
+        nodes.add(new NodeId(word));
+      }
+    }
+    return new Decoded.Accepted<>(nodes);
+  }
+
+  /** A level of an MQTT topic. */
+  public static Decoded<String> level(String text, int charactersMax) {
+    if (text.length() > charactersMax || !LEVEL.matcher(text).matches()) {
+      return refused(
+          "1 to " + charactersMax + " characters of a-z, 0-9 and -, not " + Wording.shown(text),
+          "choose such a name");
+    }
+    return new Decoded.Accepted<>(text);
+  }
+
+  /** An address of this machine that no other machine can reach. */
+  static Decoded<String> loopback(String text) {
+    if (!HostPort.isLoopback(text)) {
+      return refused(
+          "a loopback address in this version, not " + Wording.shown(text), "write 127.0.0.1");
+    }
+    return new Decoded.Accepted<>(text);
+  }
+
+  /** An address of this machine: a literal, so that no name service decides who can reach us. */
+  static Decoded<String> ownAddress(String text) {
+    if (!HostPort.isLoopback(text) && !LITERAL.matcher(text).matches()) {
+      return refused(
+          "an address of this machine, not " + Wording.shown(text),
+          "write 127.0.0.1, or 0.0.0.0 to let other machines in");
+    }
+    return new Decoded.Accepted<>(text);
+  }
+
+  /** {@code HOST:PORT} with a host that {@link #loopback} accepts. */
+  public static Decoded<HostPort> loopbackHostPort(String text) {
+    return hostPort(text, ValueReader::loopback);
+  }
+
+  /** {@code HOST:PORT} with a host that {@link #ownAddress} accepts. */
+  public static Decoded<HostPort> ownHostPort(String text) {
+    return hostPort(text, ValueReader::ownAddress);
+  }
+
+  private static Decoded<HostPort> hostPort(
+      String text, Function<String, Decoded<String>> readHost) {
+    return HostPort.parse(text)
+        .fold(
+            good ->
+                readHost
+                    .apply(good.host())
+                    .fold(host -> new Decoded.Accepted<>(good), Decoded.Rejected::new),
+            Decoded.Rejected::new);
+  }
+
+  /**
+   * One of these words. Tools that write YAML turn {@code off} into {@code false}: a written no
+   * stands for the word that says so, if there is one.
+   */
+  public static <E> Decoded<E> word(String text, Map<String, E> words) {
+    E meant = words.get(text);
+    if (meant == null && YesNo.of(text).equals(Optional.of(false))) {
+      meant = NO.stream().map(words::get).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+    return meant == null
+        ? refused(
+            "one of " + String.join(", ", words.keySet()) + ", not " + Wording.shown(text),
+            Wording.misspelt(text, words.keySet())
+                .map(word -> "the nearest is `" + word + "`")
+                .orElse("write one of these words"))
+        : new Decoded.Accepted<>(meant);
+  }
+
+  /** An enum's values by the words that stand for them, in their order. */
+  public static <E extends Enum<E>> Map<String, E> words(
+      Class<E> type, Function<E, String> wordOf) {
+    Map<String, E> words = new LinkedHashMap<>();
+    for (E each : type.getEnumConstants()) {
+      words.put(wordOf.apply(each), each);
+    }
+    return words;
+  }
+
+  /** In any case; {@code warning}, as other programs have it, is {@code warn}. */
+  static Decoded<LogLevel> logLevel(String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    return word(word.equals("warning") ? "warn" : word, words(LogLevel.class, LogLevel::word));
+  }
+
+  private static long milli(String decimal) {
+    return new BigDecimal(decimal).movePointRight(3).longValueExact();
+  }
+
+  private static <T> Decoded<T> refused(String what, String next) {
+    return new Decoded.Rejected<>("must be " + what + "; " + next);
+  }
+}

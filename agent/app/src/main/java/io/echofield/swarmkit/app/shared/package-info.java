@@ -1,9 +1,0 @@
-/**
- * Settings that operators share with all machines.
- *
- * <p>{@code ShareCalls} writes a text into the ledger, cut by {@code TextParts}. On each machine
- * {@code SharedVersions} finds the texts there, and {@code SharedSettingsService} applies them,
- * keeps them in {@code SharedFile} and writes an {@code RolloutAnswer}. {@code SharedReport} lists
- * the answers.
- */
-package io.echofield.swarmkit.app.shared;

@@ -1,0 +1,333 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.problem.ReadingReasons;
+import io.echofield.swarmkit.core.alarm.Alert;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
+import io.echofield.swarmkit.core.alarm.Incident;
+import io.echofield.swarmkit.core.alarm.Kind;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.notice.Notice;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Formats alerts about machines: the main fact first, and the incident's number last. */
+final class AlarmTexts {
+  private static final int NAMED_MAX = 4;
+
+  /** Leaves room for the text around the names. */
+  private static final int SUMMARY_CHARACTERS_MAX = 120;
+
+  /** From this number of incidents a day on, the alert says that the machine is flapping. */
+  private static final int OFTEN = 4;
+
+  /** Leaves room for the incident's number, so that a command at the end is never cut. */
+  private static final int TEXT_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 6;
+
+  private static final int REASON_CHARACTERS_MAX = 60;
+
+  private final NoticeTimes times;
+
+  AlarmTexts(NoticeTimes times) {
+    this.times = times;
+  }
+
+  /** Returns the text, without the incident's number. */
+  String of(Alert statement, Instant now) {
+    return switch (statement.stage()) {
+      case BEGUN -> statement.untilMillis() > 0 ? over(statement, now) : begun(statement, now);
+      case LASTS -> lasts(statement, now);
+      case BACK -> back(statement);
+    };
+  }
+
+  private String begun(Alert statement, Instant now) {
+    String names = names(statement.machines());
+    boolean one = statement.machines().size() == 1;
+    String since = since(statement, now);
+    String text =
+        switch (statement.kind()) {
+          case SILENT -> {
+            boolean never = statement.machines().stream().allMatch(AlertedMachine::isUnknown);
+            String silent =
+                names
+                    + (one ? " has" : " have")
+                    + (never ? " never been reachable, expected since " : " been silent since ")
+                    + since;
+            String where =
+                !statement.subject().isEmpty()
+                    ? "The link " + statement.subject() + " is down: " + silent
+                    : silent
+                        + (statement.over().isEmpty() || OwnLinks.has(statement.over())
+                            ? ""
+                            : ", last heard over " + statement.over());
+            yield where
+                + (one ? battery(statement.machines().get(0), "; its battery was at ") : "");
+          }
+          case OFF ->
+              names
+                  + " switched itself off at "
+                  + since
+                  + battery(statement.machines().get(0), ", battery ");
+          case SHUTDOWN ->
+              names
+                  + " shut down at "
+                  + since
+                  + (one ? " and has not come back" : " and have not come back")
+                  + (one ? battery(statement.machines().get(0), "; its battery was at ") : "");
+          case LATE ->
+              names + " should be back since " + since + ", and nothing has been heard of it";
+          case CRITICAL ->
+              critical(statement)
+                  + (statement.machines().get(0).flaps() ? ", on and off since " : ", since ")
+                  + since;
+          case STUCK ->
+              names
+                  + ": "
+                  + statement
+                      .machines()
+                      .get(0)
+                      .stalled()
+                      .map(AlarmTexts::wish)
+                      .orElse("a task needs you");
+        };
+    String often =
+        statement.times() >= OFTEN && statement.kind() != Kind.STUCK
+            ? "; this happened " + statement.times() + " times within a day"
+            : "";
+    String others = statement.others().isEmpty() ? "" : "; back: " + names(statement.others());
+    String wish =
+        statement.kind() == Kind.CRITICAL
+            ? statement
+                .machines()
+                .get(0)
+                .stalled()
+                .map(AlarmTexts::wish)
+                .or(() -> advice(statement))
+                .map("; "::concat)
+                .orElse("")
+            : "";
+    return clipped(text + often + others, TEXT_CHARACTERS_MAX - wish.length()) + wish;
+  }
+
+  /** Returns what to do about a ledger that outgrows heap or disk, which few people know. */
+  private static Optional<String> advice(Alert statement) {
+    AlertedMachine first = statement.machines().get(0);
+    return faults(first, Incident.readings(statement.subject())).stream()
+        .limit(1)
+        .filter(reading -> Resource.of(reading.name()).isPresent())
+        .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
+        .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
+        .map(next -> next.replaceFirst("\\.$", ""))
+        .findFirst();
+  }
+
+  /** Returns what a machine waits for, and what to type. */
+  private static String wish(StalledTask stalled) {
+    String task = stalled.task().toString().substring(0, 8);
+    return switch (stalled.kind()) {
+      case APPROVAL ->
+          stalled.action() + " waits for your approval: echofield task approve " + task;
+      case REPAIR ->
+          "the repair of "
+              + stalled
+                  .repair()
+                  .map(RepairNote::reading)
+                  .map(ReadingText::subject)
+                  .orElse(stalled.action())
+              + " does not help: echofield why task "
+              + task;
+      case FAILED ->
+          "the task "
+              + stalled.action()
+              + " has failed"
+              + (stalled.reason().isEmpty()
+                  ? ""
+                  : ", " + clipped(RepairNote.plain(stalled.reason()), REASON_CHARACTERS_MAX))
+              + ": echofield why task "
+              + task;
+    };
+  }
+
+  private static String clipped(String text, int characters) {
+    return text.length() <= characters
+        ? text
+        : text.substring(0, characters - 1).strip() + "\u2026";
+  }
+
+  private static String critical(Alert statement) {
+    List<AlertedMachine> machines = statement.machines();
+    AlertedMachine first = machines.get(0);
+    List<Reading> faults = faults(first, Incident.readings(statement.subject()));
+    String what =
+        faults.isEmpty()
+            ? first.name() + " is unwell" + checks(statement)
+            : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
+                .replaceFirst("\\.$", "");
+    return what
+        + (faults.size() <= 1
+            ? ""
+            : "; also critical: " + checks(faults.stream().skip(1).map(Reading::name).toList()))
+        + (machines.size() == 1
+            ? ""
+            : "; the same on " + names(machines.subList(1, machines.size())));
+  }
+
+  /** Returns the critical readings of an incident; of a missing machine, from its last report. */
+  private static List<Reading> faults(AlertedMachine machine, List<String> names) {
+    return !machine.faults().isEmpty()
+        ? machine.faults()
+        : machine.report().stream()
+            .flatMap(report -> report.readings().stream())
+            .filter(reading -> reading.state() == HealthState.CRITICAL)
+            .filter(reading -> names.isEmpty() || names.contains(reading.name()))
+            .toList();
+  }
+
+  /** Returns the checks of an incident in brackets; empty if it names none. */
+  private static String checks(Alert statement) {
+    return statement.kind() != Kind.CRITICAL || statement.subject().isEmpty()
+        ? ""
+        : " (" + checks(Incident.readings(statement.subject())) + ")";
+  }
+
+  private static String checks(List<String> readings) {
+    return NoticeReport.joined(readings.stream().map(ReadingText::subject).distinct().toList());
+  }
+
+  private String over(Alert statement, Instant now) {
+    String names = names(statement.machines());
+    boolean one = statement.machines().size() == 1;
+    String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
+    String until = times.of(Instant.ofEpochMilli(statement.untilMillis()), now);
+    return names
+        + (one ? " was " : " were ")
+        + switch (statement.kind()) {
+          case CRITICAL, STUCK -> "in trouble" + checks(statement);
+          case OFF, SHUTDOWN -> "down";
+          case LATE -> "overdue";
+          case SILENT -> "silent";
+        }
+        + " from "
+        + since(statement, now)
+        + " to "
+        + until
+        + " ("
+        + span
+        + ")";
+  }
+
+  private String lasts(Alert statement, Instant now) {
+    String names = names(statement.machines());
+    boolean one = statement.machines().size() == 1;
+    String what =
+        switch (statement.kind()) {
+          case SILENT -> "silent";
+          case OFF -> "off";
+          case SHUTDOWN -> "down";
+          case LATE -> "missing";
+          case CRITICAL -> "in trouble" + checks(statement);
+          case STUCK -> "waiting for you";
+        };
+    return names + (one ? " is" : " are") + " still " + what + ", since " + since(statement, now);
+  }
+
+  private static String back(Alert statement) {
+    String names = names(statement.machines());
+    boolean one = statement.machines().size() == 1;
+    String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
+    String are = one ? " is" : " are";
+    String still = statement.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
+    String others = statement.others().isEmpty() ? "" : still + names(statement.others());
+    if (statement.machines().stream().allMatch(AlertedMachine::hasLeft)) {
+      return names + (one ? " was" : " were") + " shut down properly after " + span + others;
+    } else if (statement.kind() == Kind.LATE) {
+      return names + are + " back, " + span + " later than expected" + others;
+    } else if (statement.kind() != Kind.CRITICAL) {
+      return names + are + " back after " + span + others;
+    }
+    List<String> critical =
+        statement.machines().stream()
+            .flatMap(machine -> machine.report().stream())
+            .flatMap(report -> report.critical().stream())
+            .toList();
+    return critical.isEmpty() || statement.subject().isEmpty()
+        ? names + are + " well again after " + span + checks(statement) + others
+        : names
+            + ": "
+            + checks(Incident.readings(statement.subject()))
+            + " recovered after "
+            + span
+            + "; still critical: "
+            + checks(critical)
+            + others;
+  }
+
+  /** Returns one summary of many alerts, with missing machines first. */
+  String summary(List<Alert> alerts, Instant now) {
+    long since = alerts.stream().mapToLong(Alert::sinceMillis).min().orElseThrow();
+    List<String> missing = names(alerts, false);
+    List<String> back = names(alerts, true);
+    back.removeAll(missing);
+    String begin = alerts.size() + " incidents since " + times.of(Instant.ofEpochMilli(since), now);
+    int room = SUMMARY_CHARACTERS_MAX - begin.length();
+    String first = missing.isEmpty() ? "" : ". Missing or in trouble: " + fitting(missing, room);
+    String second =
+        back.isEmpty() ? "" : ". Back: " + fitting(back, Math.max(0, room - first.length()));
+    return begin + first + second;
+  }
+
+  private static List<String> names(List<Alert> alerts, boolean over) {
+    return alerts.stream()
+        .filter(each -> over == (each.untilMillis() > 0))
+        .flatMap(each -> each.machines().stream())
+        .map(AlertedMachine::name)
+        .distinct()
+        .sorted()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** Returns as many names as fit, and the number of others. */
+  private static String fitting(List<String> names, int characters) {
+    StringBuilder text = new StringBuilder(names.get(0));
+    for (int i = 1; i < names.size(); i++) {
+      if (text.length() + names.get(i).length() > characters) {
+        return text + " and " + (names.size() - i) + " others";
+      }
+      text.append(", ").append(names.get(i));
+    }
+    return text.toString();
+  }
+
+  private String since(Alert statement, Instant now) {
+    return times.of(Instant.ofEpochMilli(statement.sinceMillis()), now);
+  }
+
+  private static String battery(AlertedMachine machine, String words) {
+    return machine.report().stream()
+        .flatMap(report -> report.readings().stream())
+        .filter(reading -> reading.name().equals("battery_pct"))
+        .findFirst()
+        .map(reading -> words + Math.round(reading.milli() / 1_000.0) + " %")
+        .orElse("");
+  }
+
+  private static String names(List<AlertedMachine> machines) {
+    List<String> names = machines.stream().map(AlertedMachine::name).sorted().toList();
+    if (names.size() <= NAMED_MAX) {
+      return NoticeReport.joined(names);
+    }
+    List<String> first = names.subList(0, NAMED_MAX - 1);
+    return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";
+  }
+}

@@ -1,0 +1,377 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alarm.AlarmWatch;
+import io.echofield.swarmkit.core.alarm.Alert;
+import io.echofield.swarmkit.core.alarm.AlertPlan;
+import io.echofield.swarmkit.core.alarm.Declarations;
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.driver.Clocks;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends alerts about the machines of the swarm, and queued notices. Runs every few seconds, on its
+ * own thread.
+ */
+public final class AlertService implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
+  private static final long LOOK_MILLIS = 5_000;
+  private static final long ANSWER_SECONDS_MAX = 10;
+  private static final long CLOSE_SECONDS_MAX = 3;
+  private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  /** A slower destination's result is collected at the next poll. */
+  private static final long TELL_SECONDS_MAX = 2;
+
+  /** More alerts than this, or any that waited longer than a week, become one message. */
+  private static final int SINGLY_MAX = 5;
+
+  private static final Duration LONG = Duration.ofDays(7);
+
+  // fixed
+  private final NoticeSetting settings;
+  private final String node;
+  private final NodeDriver driver;
+  private final Clocks clocks = new Clocks();
+  private final BooleanSupplier waitsForBroker;
+  private final NoticeDispatcher dispatcher;
+  private final NoticeTimes times = new NoticeTimes();
+  private final AlarmTexts texts = new AlarmTexts(times);
+  private final PendingIncidentsFile file;
+  private final AlarmWatch watch;
+  private final RuleAlertService rules;
+  private final ScheduledExecutorService thread = Daemons.timer("notices");
+
+  /** When each message was tried first. */
+  private final Map<String, Instant> tried = new HashMap<>();
+
+  /** Commands without a result yet: a slow disk must not write them twice. */
+  private final Map<Command, CompletableFuture<Reply.Result>> writing = new HashMap<>();
+
+  /** Empty once everything is declared. */
+  private Optional<Declarations> declarations = Optional.of(new Declarations());
+
+  /** The message in flight; no other one starts before its result is known. */
+  private Optional<Sending> sending = Optional.empty();
+
+  private volatile long workedNanos = System.nanoTime();
+
+  /** A message, its alerts, and whether a destination accepted it. */
+  private record Sending(List<Alert> alerts, Notice notice, Future<Boolean> accepted) {}
+
+  private AlertService(
+      Settings all,
+      Path folder,
+      NodeDriver driver,
+      NoticeDispatcher dispatcher,
+      BooleanSupplier waitsForBroker) {
+    this.waitsForBroker = waitsForBroker;
+    this.settings = all.notices();
+    this.node = all.nodeId().text();
+    this.driver = driver;
+    this.dispatcher = dispatcher;
+    this.file = new PendingIncidentsFile(folder);
+    this.watch = new AlarmWatch(settings(settings), file.read());
+    this.rules = new RuleAlertService(settings, node, driver, dispatcher, watch.alarmIndex());
+  }
+
+  /**
+   * Starts the service.
+   *
+   * @param folder for incidents not reported yet
+   * @param lastLinks of the machines, as an earlier process knew them
+   * @param waitsForBroker whether the node's own broker is starting
+   */
+  public static AlertService start(
+      Settings settings,
+      Path folder,
+      NodeDriver driver,
+      NoticeDispatcher dispatcher,
+      Map<Author, LinkName> lastLinks,
+      BooleanSupplier waitsForBroker) {
+    AlertService service = new AlertService(settings, folder, driver, dispatcher, waitsForBroker);
+    service.watch.recall(lastLinks);
+    ScheduledFuture<?> unused =
+        service.thread.scheduleWithFixedDelay(
+            service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return service;
+  }
+
+  /** Returns the part of the settings that decides what an incident is. */
+  public static AlarmSettings settings(NoticeSetting notices) {
+    return new AlarmSettings(notices.silentAfterMillis(), !notices.shutdowns());
+  }
+
+  private void work() {
+    try {
+      declare();
+      if (dispatcher.hasReceivers()) {
+        alarm();
+        rules.work();
+      }
+      dispatcher.deliver(this::isOver);
+      workedNanos = System.nanoTime();
+    } catch (TimeoutException | ExecutionException | RuntimeException e) {
+      // The store is down or the node is stopping: the next poll continues here.
+      LOG.debug("notices=wait reason=\"{}\"", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private <T> T ask(Function<SwarmNode, T> question)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    return driver.query(question).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+  }
+
+  /** Repeats a query that reads a part of the ledger each time. */
+  private <T> T askUntilReady(Function<SwarmNode, Optional<T>> question)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Optional<T> answer = Optional.empty();
+    while (answer.isEmpty()) {
+      answer = ask(question);
+    }
+    return answer.get();
+  }
+
+  /** Writes into the ledger; returns whether that was possible. */
+  @CanIgnoreReturnValue
+  private boolean write(Command command)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    CompletableFuture<Reply.Result> answer = writing.computeIfAbsent(command, driver::command);
+    boolean done = false;
+    try {
+      done = answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS) instanceof Reply.Accepted;
+    } finally {
+      if (answer.isDone()) {
+        writing.remove(command);
+      }
+    }
+    return done;
+  }
+
+  private void declare() throws InterruptedException, ExecutionException, TimeoutException {
+    if (declarations.isPresent()) {
+      List<Command> missing =
+          askUntilReady(
+              swarmNode ->
+                  declarations
+                      .get()
+                      .missing(swarmNode, dispatcher.hasReceivers(), settings.comesAndGoes()));
+      boolean done = true;
+      for (Command each : missing) {
+        done &= write(each);
+      }
+      declarations = done ? Optional.empty() : declarations;
+    }
+  }
+
+  private void alarm() throws InterruptedException, ExecutionException, TimeoutException {
+    settle();
+    OptionalLong open = dispatcher.openSinceNanos();
+    AlertPlan plan =
+        askUntilReady(
+            swarmNode ->
+                watch.catchUp(swarmNode) ? Optional.of(look(swarmNode, open)) : Optional.empty());
+    Instant now = Instant.now();
+    file.write(watch.waiting());
+    for (var record : plan.records().entrySet()) {
+      if (write(record.getValue())) {
+        watch.recorded(record.getKey());
+      }
+    }
+    if (!plan.alerts().isEmpty() && sending.isEmpty() && dispatcher.isReady()) {
+      say(plan.alerts(), now);
+    } else if (plan.waits()) {
+      dispatcher.look();
+    }
+  }
+
+  private AlertPlan look(SwarmNode swarmNode, OptionalLong openNanos) {
+    // Not the time of the node's last event, which advances in jumps that look like stalls.
+    Now now = clocks.get();
+    long nanos = System.nanoTime();
+    long mono = now.monoMillis();
+    OptionalLong openMono =
+        openNanos.isPresent()
+            ? OptionalLong.of(mono - TimeUnit.NANOSECONDS.toMillis(nanos - openNanos.getAsLong()))
+            : openNanos;
+    return watch.look(
+        swarmNode,
+        link -> isBroken(link, now.wallMillis()),
+        waitsForBroker.getAsBoolean(),
+        openMono,
+        now);
+  }
+
+  private boolean isBroken(LinkName name, long nowMillis) {
+    return driver.links().stream()
+        .filter(link -> link.name().equals(name))
+        .map(Link::status)
+        .anyMatch(status -> status.isBroken(nowMillis));
+  }
+
+  private void say(List<Alert> alerts, Instant now)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    tried.keySet().retainAll(alerts.stream().map(Alert::key).toList());
+    boolean old =
+        alerts.stream()
+            .filter(each -> each.stage() == Alert.Stage.BEGUN)
+            .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
+    if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
+      Alert first = alerts.get(0);
+      tell(alerts, notice(first, texts.summary(alerts, now), now));
+      return;
+    }
+    for (Alert each : alerts) {
+      if (!tell(List.of(each), notice(each, texts.of(each, now), now))) {
+        return;
+      }
+    }
+  }
+
+  /** Sends a message; returns whether a destination has accepted it by now. */
+  @CanIgnoreReturnValue
+  private boolean tell(List<Alert> alerts, Notice notice)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    sending = Optional.of(new Sending(alerts, notice, dispatcher.tell(notice)));
+    return settle();
+  }
+
+  /** Records the message in flight if it was accepted; returns whether it was. */
+  @CanIgnoreReturnValue
+  private boolean settle() throws InterruptedException, ExecutionException, TimeoutException {
+    if (sending.isEmpty()) {
+      return false;
+    }
+    Sending message = sending.get();
+    boolean accepted;
+    try {
+      accepted = message.accepted().get(TELL_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      return false;
+    }
+    sending = Optional.empty();
+    if (accepted) {
+      for (Alert each : message.alerts()) {
+        told(each, message.notice());
+      }
+    }
+    return accepted;
+  }
+
+  private Notice notice(Alert statement, String text, Instant now) {
+    String number = " #" + statement.number();
+    String clean = NoticeText.clean(text);
+    int most = Notice.TEXT_CHARACTERS_MAX - number.length();
+    String cut = clean.length() > most ? clean.substring(0, most - 1).strip() + "\u2026" : clean;
+    return new Notice(
+        node,
+        cut + number,
+        statement.number(),
+        // The same at each retry, so that services recognise duplicates.
+        tried.computeIfAbsent(statement.key(), key -> now),
+        statement.stage() == Alert.Stage.BEGUN);
+  }
+
+  private void told(Alert statement, Notice notice)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    LOG.warn("alarm incident={} text=\"{}\"", statement.number(), notice.text());
+    Command record = watch.sent(statement, notice.text());
+    file.write(watch.waiting());
+    if (write(record)) {
+      watch.recorded(statement.key());
+    }
+  }
+
+  /** Whether the problem for which a rule's action wrote a notice is resolved. */
+  private boolean isOver(String action) {
+    try {
+      return ask(swarmNode -> isOver(swarmNode, action));
+    } catch (TimeoutException | ExecutionException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private static boolean isOver(SwarmNode node, String action) {
+    List<Episode> episodes =
+        node.healer().episodes().stream()
+            .filter(each -> each.rule().steps().stream().anyMatch(s -> s.text().equals(action)))
+            .toList();
+    return !episodes.isEmpty()
+        && episodes.stream()
+            .allMatch(each -> each.phase() == Phase.CALM || !each.trouble().orElse(true));
+  }
+
+  /** Whether a poll of the swarm succeeded recently. Any thread. */
+  public boolean isWorking() {
+    return System.nanoTime() - workedNanos < WORKING_NANOS;
+  }
+
+  private void finish() {
+    try {
+      if (sending.filter(message -> message.accepted().isDone()).isPresent()) {
+        settle();
+      }
+      rules.settle(0);
+    } catch (TimeoutException | ExecutionException e) {
+      LOG.debug("notices=not-recorded reason=\"{}\"", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Lets a message in flight be recorded, so that no node resends it. */
+  @Override
+  public void close() {
+    dispatcher.close();
+    if (!thread.isShutdown()) {
+      thread.execute(this::finish);
+    }
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+        thread.shutdownNow();
+      }
+    } catch (InterruptedException e) {
+      thread.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

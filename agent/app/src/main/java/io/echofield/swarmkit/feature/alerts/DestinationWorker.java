@@ -1,0 +1,296 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.DeliveryException.Outcome;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeSender;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One destination: its sender, rate limit and backoff. Any thread. One call at a time; meanwhile,
+ * the state can be read.
+ */
+final class DestinationWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(DestinationWorker.class);
+
+  /**
+   * Rate limit: messages per {@link NoticeClass} and hour that may have arrived; further ones wait
+   * for a summary.
+   */
+  static final int HOUR_MAX = 20;
+
+  private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+  /** A reachable destination is probed again after this time. */
+  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+  /** While a message is queued, the next attempt comes sooner after the backoff. */
+  private static final long TRYING_NANOS = 2 * PAUSE_NANOS_MAX;
+
+  /** If no attempt follows the backoff within this time, probably no message is queued. */
+  private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** Overall timeout of a call; each sender has shorter timeouts for its steps. */
+  private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
+
+  // fixed
+  private final NoticeSender sender;
+  private final LongSupplier nanos;
+
+  /** Held during a call, which may take many minutes. */
+  private final Lock calls = new ReentrantLock();
+
+  // guarded by this object's monitor
+  private final Map<NoticeClass, Deque<Long>> sent = new EnumMap<>(NoticeClass.class);
+  private Optional<String> fault = Optional.empty();
+  private boolean lasting;
+
+  /** Whether the error is only that no connection was possible. */
+  private boolean unreachable;
+
+  private long failingNanos;
+  private long failedNanos;
+  private int failures;
+  private long againNanos;
+
+  /** Until when the service asked for no requests. */
+  private long quietNanos;
+
+  private boolean sending;
+  private boolean looking;
+  private Optional<String> refusedReceiver = Optional.empty();
+  private long lookedNanos;
+  private OptionalLong openNanos = OptionalLong.empty();
+
+  DestinationWorker(NoticeSender sender, LongSupplier nanos) {
+    this.sender = sender;
+    this.nanos = nanos;
+    this.againNanos = nanos.getAsLong();
+    this.quietNanos = againNanos;
+  }
+
+  /** Returns the deadline for a call that begins now. */
+  static long deadline() {
+    return System.nanoTime() + CALL_NANOS_MAX;
+  }
+
+  String name() {
+    return sender.name();
+  }
+
+  /** Returns why the last message was not accepted; empty if it was. */
+  synchronized Optional<String> fault() {
+    return fault;
+  }
+
+  /**
+   * Returns whether a person has to do something: correct the address, or find out why it was
+   * unreachable for an hour.
+   */
+  synchronized boolean needsSomebody() {
+    long until = quietNanos - failedNanos > 0 ? quietNanos : failedNanos;
+    return refuses() || (isFailing(TRYING_NANOS) && until - failingNanos >= HOUR_NANOS);
+  }
+
+  /** Whether the last attempt failed, and the next one is not overdue by this time. */
+  private synchronized boolean isFailing(long overdueNanos) {
+    return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < overdueNanos);
+  }
+
+  /** Whether a message would probably be accepted now. */
+  synchronized boolean isWorking() {
+    return openNanos.isPresent() && !refuses() && !isFailing(RETRY_NANOS);
+  }
+
+  /** Returns the reason if the last mail was accepted, but permanently refused for a recipient. */
+  synchronized Optional<String> refusedReceiver() {
+    return refusedReceiver;
+  }
+
+  /** Returns whether the destination refuses messages until a person corrects something. */
+  synchronized boolean refuses() {
+    return fault.isPresent() && lasting;
+  }
+
+  /** Returns since when the destination is reachable; empty if it is not, or if it is unknown. */
+  synchronized OptionalLong openNanos() {
+    return openNanos;
+  }
+
+  /** Whether the backoff and the rate limit allow an attempt. */
+  synchronized boolean isReady(NoticeClass quota) {
+    long now = nanos.getAsLong();
+    sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
+    return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
+  }
+
+  /** The same for an alert about an incident. */
+  boolean isReady() {
+    return isReady(NoticeClass.INCIDENTS);
+  }
+
+  private synchronized Deque<Long> sent(NoticeClass quota) {
+    return sent.computeIfAbsent(quota, each -> new ArrayDeque<>());
+  }
+
+  private synchronized void count(Notice notice) {
+    sent(NoticeClass.of(notice)).addLast(nanos.getAsLong());
+  }
+
+  /** Allows the next attempt now, unless the service asked for a delay. */
+  synchronized void endBackoff() {
+    long now = nanos.getAsLong();
+    againNanos = quietNanos - now > 0 ? quietNanos : now;
+  }
+
+  /** Begins the backoff for a recipient that a mail server deferred on another route. */
+  synchronized void defer(String reason) {
+    if (!isFailing(RETRY_NANOS)) {
+      fails(reason, false, false);
+    }
+  }
+
+  /**
+   * Sends a notice, unless the service asked for a delay.
+   *
+   * @return the service's response
+   */
+  String send(Notice notice, long deadlineNanos) throws DeliveryException {
+    calls.lock();
+    try {
+      begin();
+      return call(notice, deadlineNanos);
+    } finally {
+      end();
+      calls.unlock();
+    }
+  }
+
+  private synchronized void begin() throws DeliveryException {
+    long left = quietNanos - nanos.getAsLong();
+    if (left > 0) {
+      throw DeliveryException.busy(fault.orElse(""), Duration.ofNanos(left));
+    }
+    sending = true;
+  }
+
+  private synchronized void end() {
+    sending = false;
+  }
+
+  private String call(Notice notice, long deadlineNanos) throws DeliveryException {
+    try {
+      String answer = sender.send(notice, deadlineNanos);
+      count(notice);
+      works(Optional.empty());
+      return answer;
+    } catch (DeliveryException e) {
+      if (e.isPartial() || e.outcome() == Outcome.UNKNOWN) {
+        count(notice);
+      }
+      ended(e);
+      throw e;
+    } catch (RuntimeException e) {
+      // A bug in one sender must not block the other destinations.
+      LOG.warn("notice=failed to=\"{}\"", sender.name(), e);
+      fails(sender.name() + " cannot be used: see the log", true, false);
+      throw new DeliveryException(sender.name() + " cannot be used: see the log", true, e);
+    }
+  }
+
+  private synchronized void ended(DeliveryException e) {
+    if (e.isPartial()) {
+      works(Optional.of(e.getMessage()).filter(why -> e.outcome() == Outcome.PARTLY_REFUSED));
+      return;
+    }
+    fails(e.getMessage(), e.isLasting(), false);
+    quietNanos = failedNanos + e.retryAfter().toNanos();
+    againNanos = quietNanos - againNanos > 0 ? quietNanos : againNanos;
+  }
+
+  /** Probes whether the destination is reachable, if a probe is due. */
+  void look(long deadlineNanos) {
+    synchronized (this) {
+      if (!isDue()) {
+        return;
+      }
+      looking = true;
+    }
+    try {
+      if (sender.isOpen(deadlineNanos)) {
+        looksOpen();
+      } else {
+        cannotBeReached();
+      }
+    } finally {
+      synchronized (this) {
+        looking = false;
+      }
+    }
+  }
+
+  /** Whether it is time to {@link #look}. */
+  synchronized boolean isDue() {
+    long now = nanos.getAsLong();
+    return !looking
+        && now - againNanos >= 0
+        && (openNanos.isEmpty() || now - lookedNanos >= LOOK_NANOS);
+  }
+
+  private synchronized void looksOpen() {
+    lookedNanos = nanos.getAsLong();
+    // Only the next message shows whether a refusal still applies.
+    fault = unreachable ? Optional.empty() : fault;
+    unreachable = false;
+    opens();
+  }
+
+  private synchronized void opens() {
+    openNanos = openNanos.isEmpty() ? OptionalLong.of(nanos.getAsLong()) : openNanos;
+  }
+
+  private synchronized void works(Optional<String> refused) {
+    refusedReceiver = refused;
+    fault = Optional.empty();
+    unreachable = false;
+    failures = 0;
+    againNanos = nanos.getAsLong();
+    opens();
+  }
+
+  private synchronized void cannotBeReached() {
+    if (sending || quietNanos - nanos.getAsLong() > 0) {
+      return; // A message is the better probe, and its call may use the server's only connection.
+    }
+    boolean only = unreachable || fault.isEmpty();
+    fails(fault.orElseGet(() -> sender.name() + " cannot be reached"), refuses(), only);
+  }
+
+  private synchronized void fails(String reason, boolean isLasting, boolean isUnreachable) {
+    long now = nanos.getAsLong();
+    failingNanos = fault.isEmpty() ? now : failingNanos;
+    failedNanos = now;
+    fault = Optional.of(reason);
+    lasting = isLasting;
+    unreachable = isUnreachable;
+    long pause = Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN << Math.min(failures, 10));
+    failures++;
+    againNanos = now + pause;
+    openNanos = OptionalLong.empty();
+  }
+}

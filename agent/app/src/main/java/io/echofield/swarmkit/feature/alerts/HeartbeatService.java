@@ -1,0 +1,170 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.host.HeartbeatCall;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls the dead man's switch of {@code notices.alive}, a service that raises an alarm when these
+ * calls end. Works on its own thread; its state can be read on any.
+ */
+public final class HeartbeatService implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HeartbeatService.class);
+  private static final Duration PERIOD = Duration.ofMinutes(5);
+
+  /** The service waits for two periods, so a missed call is retried several times within one. */
+  private static final Duration RETRY_MIN = Duration.ofSeconds(10);
+
+  private static final Duration RETRY_MAX = Duration.ofMinutes(1);
+  private static final Duration CALL_MAX = Duration.ofMinutes(1);
+  private static final Duration FIRST = Duration.ofSeconds(5);
+
+  // fixed
+  private final String url;
+  private final HeartbeatCall service;
+  private final BooleanSupplier works;
+  private final LongSupplier nanos;
+  private final ScheduledExecutorService thread = Daemons.timer("notices-alive");
+
+  // guarded by this object's monitor
+  private Optional<DeliveryException> fault = Optional.empty();
+  private long failingNanos;
+  private int failures;
+  private boolean heldBack;
+
+  /** {@code works}: whether this node could send an alert. */
+  HeartbeatService(String url, HeartbeatCall service, BooleanSupplier works, LongSupplier nanos) {
+    this.url = url;
+    this.service = service;
+    this.works = works;
+    this.nanos = nanos;
+  }
+
+  /** Starts, if the settings have a dead man's switch. */
+  public static Optional<HeartbeatService> start(
+      Settings settings, NoticeDispatcher dispatcher, AlertService alarms) {
+    BooleanSupplier works =
+        () -> alarms.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
+    Optional<HeartbeatService> duty =
+        settings
+            .notices()
+            .alive()
+            .map(
+                url ->
+                    new HeartbeatService(
+                        url,
+                        new HeartbeatCall(LinkModule.proxies(settings.proxy())),
+                        works,
+                        System::nanoTime));
+    duty.ifPresent(each -> each.schedule(FIRST));
+    return duty;
+  }
+
+  private synchronized void schedule(Duration delay) {
+    if (!thread.isShutdown()) {
+      ScheduledFuture<?> unused =
+          thread.schedule(this::repeat, delay.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void repeat() {
+    Duration delay = PERIOD;
+    try {
+      delay = work();
+    } catch (RuntimeException e) {
+      LOG.warn("alive=failed", e);
+    }
+    schedule(delay);
+  }
+
+  /** Calls the service if this node works; returns the time until the next attempt. */
+  Duration work() {
+    boolean well = works.getAsBoolean();
+    holdBack(!well);
+    if (!well) {
+      return RETRY_MAX;
+    }
+    try {
+      String unused = call();
+      return PERIOD;
+    } catch (DeliveryException e) {
+      Duration backoff = e.isLasting() ? PERIOD : backoff();
+      return backoff.compareTo(e.retryAfter()) < 0 ? e.retryAfter() : backoff;
+    }
+  }
+
+  private synchronized void holdBack(boolean holds) {
+    if (holds && !heldBack) {
+      LOG.info("alive=not-called reason=\"this node cannot send alerts\"");
+    }
+    heldBack = holds;
+  }
+
+  private synchronized Duration backoff() {
+    Duration doubled = RETRY_MIN.multipliedBy(1L << Math.min(Math.max(0, failures - 1), 10));
+    return doubled.compareTo(RETRY_MAX) < 0 ? doubled : RETRY_MAX;
+  }
+
+  private String call() throws DeliveryException {
+    try {
+      String answer = service.call(url, System.nanoTime() + CALL_MAX.toNanos());
+      answered(Optional.empty());
+      return answer;
+    } catch (DeliveryException e) {
+      answered(Optional.of(e));
+      throw e;
+    }
+  }
+
+  private synchronized void answered(Optional<DeliveryException> failure) {
+    if (failure.isPresent() && fault.isEmpty()) {
+      LOG.warn("alive=not-called reason=\"{}\"", failure.get().getMessage());
+      failingNanos = nanos.getAsLong();
+    }
+    failures = failure.isPresent() ? failures + 1 : 0;
+    fault = failure;
+  }
+
+  /** Calls the service now; returns a row like those of {@link NoticeDispatcher#test}. */
+  public Map<String, Object> test() {
+    try {
+      return NoticeReport.tested(HeartbeatCall.name(url), true, call());
+    } catch (DeliveryException e) {
+      return NoticeReport.tested(HeartbeatCall.name(url), false, e.getMessage());
+    }
+  }
+
+  /**
+   * Returns a row like those of {@link NoticeDispatcher#rows}, without {@code waiting}; {@code
+   * held_back} is whether the node makes no calls because it cannot send alerts.
+   */
+  public Map<String, Object> row() {
+    Row row = new Row().with("to", HeartbeatCall.name(url));
+    synchronized (this) {
+      boolean refuses = fault.filter(DeliveryException::isLasting).isPresent();
+      boolean missed = fault.isPresent() && nanos.getAsLong() - failingNanos >= PERIOD.toNanos();
+      return row.with("fault", fault.map(DeliveryException::getMessage))
+          .with("refuses", refuses)
+          .with("needs_you", refuses || (missed && !heldBack))
+          .with("held_back", heldBack);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    thread.shutdownNow();
+  }
+}

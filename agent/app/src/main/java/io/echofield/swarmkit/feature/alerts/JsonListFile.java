@@ -1,0 +1,75 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.security.UnixPermissions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A JSON list in a private file, replaced as a whole. If it cannot be written, the list stays in
+ * memory. Any thread.
+ */
+final class JsonListFile {
+  private static final Logger LOG = LoggerFactory.getLogger(JsonListFile.class);
+  private static final long BYTES_MAX = 4 << 20;
+
+  private final Path file;
+  private String written = "[]";
+  private boolean failing;
+
+  JsonListFile(Path file) {
+    this.file = file;
+  }
+
+  synchronized List<Map<?, ?>> read() {
+    List<Map<?, ?>> rows = new ArrayList<>();
+    try {
+      if (Files.size(file) > BYTES_MAX) {
+        throw new IOException("more than " + BYTES_MAX + " bytes");
+      }
+      written = Files.readString(file);
+      for (Object row : JSON.std.listFrom(written)) {
+        if (row instanceof Map<?, ?> map) {
+          rows.add(map);
+        }
+      }
+    } catch (NoSuchFileException e) {
+      // Nothing was queued.
+    } catch (IOException e) {
+      LOG.warn("notices=not-read file={} reason=\"{}\"", file, e.getMessage());
+    }
+    return rows;
+  }
+
+  synchronized void write(List<Map<String, Object>> rows) {
+    try {
+      String text = JSON.std.asString(rows);
+      if (text.equals(written)) {
+        return;
+      }
+      Files.createDirectories(file.getParent());
+      Path fresh = file.resolveSibling(file.getFileName() + ".new");
+      Files.deleteIfExists(fresh);
+      // Addresses are secrets.
+      Files.createFile(fresh, UnixPermissions.forNew(file.getParent(), "rw-------"));
+      Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      written = text;
+      failing = false;
+    } catch (IOException e) {
+      if (!failing) {
+        LOG.warn("notices=not-kept file={} reason=\"{}\"", file, e.toString());
+      }
+      failing = true;
+    }
+  }
+}

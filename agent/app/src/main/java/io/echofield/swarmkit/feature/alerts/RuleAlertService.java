@@ -1,0 +1,156 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.RuleAlert;
+import io.echofield.swarmkit.core.alarm.RuleWatch;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.notice.Notice;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the alerts of rules that {@link RuleWatch} finds due. On the thread of {@link
+ * AlertService}.
+ */
+final class RuleAlertService {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
+  private static final long ANSWER_SECONDS_MAX = 10;
+
+  /** A slower destination's result is collected at the next poll. */
+  private static final long TELL_SECONDS_MAX = 1;
+
+  /** Further messages wait for the next poll, so that incidents do not wait for them. */
+  private static final int MESSAGES_MAX = 5;
+
+  /** A message and the alerts in it. */
+  private record Message(List<RuleAlert> alerts, Notice notice) {}
+
+  private record Sending(Message message, Future<Boolean> accepted) {}
+
+  // fixed
+  private final NodeDriver driver;
+  private final NoticeDispatcher dispatcher;
+  private final RuleTexts texts;
+  private final RuleWatch watch;
+  private final boolean sends;
+
+  /** Records without a result yet: a slow disk must not write them twice. */
+  private final Map<Command, Future<Reply.Result>> writing = new HashMap<>();
+
+  /** The message in flight; no other one starts before its result is known. */
+  private Optional<Sending> sending = Optional.empty();
+
+  RuleAlertService(
+      NoticeSetting settings,
+      String node,
+      NodeDriver driver,
+      NoticeDispatcher dispatcher,
+      AlarmIndex alarmIndex) {
+    Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
+    if (settings.rules()) {
+      causes.add(RuleAlert.Cause.NOTIFY);
+    }
+    if (settings.repairs()) {
+      causes.add(RuleAlert.Cause.REPAIR);
+    }
+    this.driver = driver;
+    this.dispatcher = dispatcher;
+    this.texts = new RuleTexts(node, new NoticeTimes());
+    this.watch = new RuleWatch(causes, alarmIndex);
+    this.sends = !causes.isEmpty();
+  }
+
+  /** Sends what is due. Call every few seconds, once the index is up to date. */
+  void work() throws InterruptedException, ExecutionException, TimeoutException {
+    if (!sends) {
+      return;
+    }
+    settle(0);
+    Optional<List<Message>> due = Optional.empty();
+    while (due.isEmpty()) {
+      OptionalLong open = dispatcher.openSinceNanos();
+      due = driver.query(node -> look(node, open)).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+    dispatcher.rulesWait(watch.unsent());
+    if (watch.waits()) {
+      dispatcher.look();
+    }
+    for (Message message : sending.isEmpty() ? due.get() : List.<Message>of()) {
+      sending = Optional.of(new Sending(message, dispatcher.tell(message.notice())));
+      if (!settle(TELL_SECONDS_MAX)) {
+        return;
+      }
+    }
+  }
+
+  /** Returns the messages to send; empty if more of the ledger must be read first. */
+  private Optional<List<Message>> look(SwarmNode node, OptionalLong openNanos) {
+    if (!watch.catchUp(node)) {
+      return Optional.empty();
+    }
+    OptionalLong open = openNanos.stream().map(TimeUnit.NANOSECONDS::toMillis).findFirst();
+    Now now = new Now(node.now().wallMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    Instant wall = Instant.ofEpochMilli(now.wallMillis());
+    return Optional.of(
+        RuleWatch.messages(watch.due(node, open, now), now.wallMillis()).stream()
+            .limit(MESSAGES_MAX)
+            .map(alerts -> new Message(alerts, texts.of(alerts, node::nameOf, wall)))
+            .toList());
+  }
+
+  /** Records what was accepted; returns whether the message in flight was, within this time. */
+  @CanIgnoreReturnValue
+  boolean settle(long seconds) throws InterruptedException, ExecutionException, TimeoutException {
+    boolean accepted = false;
+    if (sending.isPresent()) {
+      Message message = sending.get().message();
+      try {
+        accepted = sending.get().accepted().get(seconds, TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        return false;
+      }
+      sending = Optional.empty();
+      if (accepted) {
+        LOG.info("alert of=rule text=\"{}\"", message.notice().text());
+        watch.sent(message.alerts());
+        dispatcher.rulesWait(watch.unsent());
+      }
+    }
+    for (Command record : watch.records()) {
+      write(record);
+    }
+    return accepted;
+  }
+
+  private void write(Command record)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Future<Reply.Result> answer = writing.computeIfAbsent(record, driver::command);
+    try {
+      if (answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS) instanceof Reply.Accepted) {
+        watch.recorded(record);
+      }
+    } finally {
+      if (answer.isDone()) {
+        writing.remove(record);
+      }
+    }
+  }
+}

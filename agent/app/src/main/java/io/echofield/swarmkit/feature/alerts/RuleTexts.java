@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.core.alarm.RuleAlert;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Formats the alerts of rules. Pure. */
+final class RuleTexts {
+  /** An alert that waited longer says when it happened. */
+  private static final Duration SOON = Duration.ofMinutes(5);
+
+  /** Leaves room for the number of texts that do not fit. */
+  private static final int SUMMARY_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 15;
+
+  private final String sender;
+  private final NoticeTimes times;
+
+  RuleTexts(String sender, NoticeTimes times) {
+    this.sender = sender;
+    this.times = times;
+  }
+
+  /**
+   * Returns the message for one alert, or the summary of several.
+   *
+   * @param alerts the oldest first
+   */
+  Notice of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
+    Instant at = Instant.ofEpochMilli(alerts.get(0).at().wallMillis());
+    String text;
+    if (alerts.size() > 1) {
+      text = summary(alerts, names, times.of(at, now));
+    } else {
+      String when = at.isBefore(now.minus(SOON)) ? " (" + times.of(at, now) + ")" : "";
+      text = cut(line(alerts.get(0), names), Notice.TEXT_CHARACTERS_MAX - when.length()) + when;
+    }
+    // The same time at each retry, so that services recognise duplicates.
+    return new Notice(sender, text, "", at, false);
+  }
+
+  private static String line(RuleAlert alert, Function<Author, String> names) {
+    String with = alert.action().isEmpty() ? "" : " with " + alert.action();
+    String what =
+        switch (alert.cause()) {
+          case NOTIFY -> alert.text();
+          case REPAIR -> "repaired \"" + alert.text() + "\"" + with;
+        };
+    return NoticeText.clean(names.apply(alert.machine()) + ": " + what);
+  }
+
+  /** Names each text once, the newest first. */
+  private static String summary(
+      List<RuleAlert> alerts, Function<Author, String> names, String since) {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    for (int i = alerts.size() - 1; i >= 0; i--) {
+      counts.merge(line(alerts.get(i), names), 1, Integer::sum);
+    }
+    StringBuilder text = new StringBuilder(alerts.size() + " alerts of rules since " + since);
+    int left = alerts.size();
+    for (Map.Entry<String, Integer> each : counts.entrySet()) {
+      String often = each.getValue() == 1 ? "" : " (" + each.getValue() + " times)";
+      int room = SUMMARY_CHARACTERS_MAX - text.length() - often.length() - 2;
+      boolean first = left == alerts.size();
+      if (!first && each.getKey().length() > room) {
+        return text + "; and " + left + " more";
+      }
+      text.append(first ? ". " : "; ").append(cut(each.getKey(), room)).append(often);
+      left -= each.getValue();
+    }
+    return text.toString();
+  }
+
+  private static String cut(String text, int charactersMax) {
+    if (text.length() <= charactersMax) {
+      return text;
+    }
+    int end = charactersMax - (Character.isHighSurrogate(text.charAt(charactersMax - 2)) ? 2 : 1);
+    return text.substring(0, end).strip() + "\u2026";
+  }
+}

@@ -1,0 +1,119 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.store.Progress;
+import io.echofield.swarmkit.wire.BundleManifest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Writes entries of a ledger to one file, or to several of a limited size. One thread. */
+public final class BundleFiles {
+  /** The folder in which inboxes exchange files. */
+  public static final String FOLDER = MediumFinder.FOLDER;
+
+  /** The largest file on FAT, less some room for the end of a file. */
+  public static final long FAT_BYTES_MAX = (4L << 30) - (1L << 20);
+
+  /** The smallest size limit, since the end of a file has to fit. */
+  public static final long VOLUME_BYTES_MIN = 1L << 20;
+
+  private final BundleAuthor maker;
+  private final LedgerSource stock;
+  private final long volumeBytesMax;
+  private final Progress progress;
+
+  /** {@code volumeBytesMax}: the next file starts at this size. */
+  public BundleFiles(
+      BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
+    this.maker = maker;
+    this.stock = stock;
+    this.volumeBytesMax = volumeBytesMax;
+    this.progress = progress;
+  }
+
+  /** The files that were written, all of them safely on the medium. */
+  public record Written(List<Path> files, long entries, long bytes) {}
+
+  /**
+   * Returns the name of a file of an export: the second one ends in {@code .2}.
+   *
+   * @param number starts at 1
+   */
+  public static Path volume(Path first, int number) {
+    return number == 1 ? first : first.resolveSibling(first.getFileName() + "." + number);
+  }
+
+  /** Returns whether a file was named by an inbox, not by an export. */
+  public static boolean isOfInbox(Path file) {
+    return BundleIndex.NAME.matcher(file.getFileName().toString()).matches();
+  }
+
+  /**
+   * Writes the entries with these arrival numbers, and the heads of all logs.
+   *
+   * @param names returns the name of each file, numbered from 1; existing files are replaced
+   * @throws IOException if the medium is full, was removed, or fails; finished files stay
+   */
+  public Written write(SeqRanges arrivals, IntFunction<Path> names) throws IOException {
+    List<LogState> logs = stock.logs();
+    long total = arrivals.countTo(arrivals.max());
+    long entries = 0;
+    long bytes = 0;
+    List<Path> files = new ArrayList<>();
+    files.add(names.apply(1));
+    BundleVolume volume = begin(files, total);
+    try {
+      for (SeqRanges.Range range : arrivals.ranges()) {
+        long last = range.from() - 1;
+        while (last < range.to()) {
+          List<StoredEntry> page = stock.after(last);
+          if (page.isEmpty()) {
+            break;
+          }
+          for (StoredEntry stored : page) {
+            last = stored.arrival();
+            if (last > range.to()) {
+              break;
+            }
+            if (volume.bytes() >= volumeBytesMax) {
+              bytes += volume.finish(true);
+              files.add(names.apply(files.size() + 1));
+              volume = begin(files, total);
+            }
+            volume.add(stored.entry());
+            entries++;
+          }
+          progress.at("writing entries", entries, total);
+        }
+      }
+      HeadsWriter.write(volume.bundle(), logs);
+      progress.at("finishing the file", total, total);
+      bytes += volume.finish(false);
+    } finally {
+      volume.close();
+    }
+    return new Written(files, entries, bytes);
+  }
+
+  private BundleVolume begin(List<Path> files, long total) throws IOException {
+    HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
+    return new BundleVolume(
+        files.get(files.size() - 1),
+        maker,
+        new BundleManifest(maker.signer().author(), now, total, files.size(), maker.name()));
+  }
+
+  /** Removes further volumes of an earlier, larger export. */
+  public static void removeFurther(Path first, int volumes) throws IOException {
+    for (int number = volumes + 1; Files.deleteIfExists(volume(first, number)); number++) {
+      // until one is missing
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.store.Progress;
+import io.echofield.swarmkit.wire.BundleCheck;
+import io.echofield.swarmkit.wire.BundleHead;
+import io.echofield.swarmkit.wire.BundlePiece;
+import io.echofield.swarmkit.wire.BundleReader;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Imports a carried file into a node, as far as its signatures are valid. Known entries only cost a
+ * look-up, so importing a file again continues where it stopped. One thread.
+ */
+public final class BundleImporter {
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final AgentCalls node;
+  private final Optional<LinkName> link;
+  private final Progress progress;
+
+  /**
+   * Imports files into a node.
+   *
+   * @param link of the medium that holds the files; empty for files elsewhere
+   */
+  public BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
+    this.node = node;
+    this.link = link;
+    this.progress = progress;
+  }
+
+  /**
+   * A file with a valid beginning.
+   *
+   * @param maker the name of the node that wrote it, or its key ID
+   * @param extent how much of it is valid
+   */
+  public record Checked(Path file, BundleHead head, String maker, BundleCheck.Extent extent) {
+    /** Returns why it is not valid to its end; empty if it is. */
+    public Optional<BundleReader.Broken> fault() {
+      return extent.fault();
+    }
+  }
+
+  /**
+   * The result of importing a file.
+   *
+   * @param entries that were read, known ones included
+   * @param fresh of these, the ones that were new here
+   * @param arrivals their numbers in this ledger
+   */
+  public record Taken(Checked checked, long entries, long fresh, SeqRanges arrivals) {}
+
+  /**
+   * Checks a file.
+   *
+   * @param mayTake whether to import the roster in the file if only that names its author
+   * @throws CarryException if it is not a file of this swarm, or its author is not a member
+   * @throws IOException if it cannot be read
+   */
+  public Checked check(Path file, boolean mayTake) throws IOException {
+    Decoded<BundleHead> read;
+    try (InputStream in = open(file)) {
+      read = BundleCheck.head(in);
+    }
+    if (read instanceof Decoded.Rejected<BundleHead> bad) {
+      throw new CarryException(
+          Exit.FAILED,
+          file + " cannot be used: " + bad.reason(),
+          "copy it again, or name a file that sync export wrote",
+          null);
+    }
+    BundleHead head = ((Decoded.Accepted<BundleHead>) read).value();
+    ApiAnswer maker = maker(file, head);
+    if (mayTake && maker.text("state").equals("unknown")) {
+      takeRoster(file, head);
+      maker = maker(file, head);
+    }
+    String name = maker.text("node");
+    String state = maker.text("state");
+    if (state.equals("unknown") || state.equals("removed")) {
+      throw new CarryException(
+          Exit.DENIED,
+          state.equals("removed")
+              ? "%s was written by %s, which was removed from the swarm".formatted(file, name)
+              : "%s was written by a machine with the key %s, which is not a member"
+                  .formatted(file, name),
+          "export it on a member: echofield swarm members",
+          null);
+    }
+    boolean nameless = name.equals(head.manifest().maker().toString());
+    // Only for display, and only in an open swarm: closed ones have a roster.
+    if (nameless && state.equals("open") && !head.manifest().name().isEmpty()) {
+      name = head.manifest().name();
+    }
+    Optional<Bytes> key =
+        Optional.ofNullable(maker.document().get("key")).map(hex -> Bytes.ofHex(hex.toString()));
+    long size = Files.size(file);
+    try (InputStream in = open(file)) {
+      BundleCheck check =
+          new BundleCheck(
+              new SwarmHash(head.swarm()),
+              new Ed25519Verifier(),
+              key,
+              bytes -> progress.at("checking the file", bytes, size));
+      return new Checked(file, head, name, check.check(in));
+    }
+  }
+
+  private ApiAnswer maker(Path file, BundleHead head) throws CarryException {
+    Map<String, Object> arguments = new LinkedHashMap<>();
+    arguments.put("swarm", head.swarm().bytes().hex());
+    arguments.put("maker", head.manifest().maker().toString());
+    arguments.put("file", file.toString());
+    return call("sync.maker", arguments);
+  }
+
+  /** Imports the roster from a file, which may name the file's author. The authority signed it. */
+  private void takeRoster(Path file, BundleHead head) throws IOException {
+    long readable;
+    try (InputStream in = open(file)) {
+      readable =
+          new BundleCheck(
+                  new SwarmHash(head.swarm()), new Ed25519Verifier(), Optional.empty(), any -> {})
+              .check(in)
+              .goodBytes();
+    }
+    Sender sender = new Sender(head, true);
+    try (InputStream in = open(file)) {
+      BundleCheck.pieces(in, readable, sender);
+    }
+  }
+
+  /**
+   * Imports the valid part of a file.
+   *
+   * @throws CarryException if the node refuses it
+   * @throws IOException if it cannot be read
+   */
+  public Taken take(Checked checked) throws IOException {
+    Sender sender = new Sender(checked.head(), false);
+    try (InputStream in = open(checked.file())) {
+      BundleCheck.pieces(in, checked.extent().goodBytes(), sender);
+    }
+    return new Taken(checked, sender.entries, sender.fresh, Ranges.union(sender.arrivals));
+  }
+
+  /**
+   * Returns the number of entries in the valid part of a file. Its manifest only has the number for
+   * the whole export.
+   *
+   * @throws IOException if it cannot be read
+   */
+  public long entries(Checked checked) throws IOException {
+    BundleHead head = checked.head();
+    BundleCheck.Extent extent = checked.extent();
+    if (extent.whole() && !extent.more() && head.manifest().volume() <= 1) {
+      return head.manifest().entries();
+    }
+    EntryWire codec = new EntryWire(new SwarmHash(head.swarm()));
+    AtomicLong entries = new AtomicLong();
+    try (InputStream in = open(checked.file())) {
+      BundleCheck.pieces(
+          in,
+          extent.goodBytes(),
+          (payload, offset) -> {
+            entries.addAndGet(
+                BundlePiece.decode(payload, codec).fold(piece -> piece.entries().size(), why -> 0));
+            progress.at("counting entries", offset, extent.goodBytes());
+          });
+    }
+    return entries.get();
+  }
+
+  /** Opens a file, but never a symbolic link that was planted on the medium. */
+  private static InputStream open(Path file) throws IOException {
+    return new BufferedInputStream(
+        Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);
+  }
+
+  private ApiAnswer call(String call, Map<String, Object> arguments) throws CarryException {
+    ApiAnswer answer = node.call(call, arguments);
+    if (answer.isError()) {
+      throw CarryException.of(answer);
+    }
+    return answer;
+  }
+
+  /** Sends the records of a file to the node. */
+  private final class Sender implements BundleCheck.Pieces {
+    private final BundleHead head;
+    private final boolean rosterOnly;
+    private final List<SeqRanges> arrivals = new ArrayList<>();
+    private long entries;
+    private long fresh;
+
+    Sender(BundleHead head, boolean rosterOnly) {
+      this.head = head;
+      this.rosterOnly = rosterOnly;
+    }
+
+    @Override
+    public void take(Bytes payload, long offset) throws IOException {
+      Row arguments =
+          new Row()
+              .with("maker", head.manifest().maker().toString())
+              .withSaid("maker_name", head.manifest().name())
+              .with("record", Base64.getEncoder().encodeToString(payload.toArray()));
+      if (rosterOnly) {
+        arguments.put("roster_only", true);
+      }
+      link.ifPresent(name -> arguments.put("link", name.text()));
+      ApiAnswer answer = call("sync.take", arguments);
+      entries += number(answer, "entries");
+      fresh += number(answer, "new");
+      link.ifPresent(name -> arrivals.add(Ranges.ofDocument(answer.document().get("arrivals"))));
+      progress.at("taking entries", entries, Math.max(entries, head.manifest().entries()));
+    }
+
+    private static long number(ApiAnswer answer, String field) {
+      return ((Number) answer.document().get(field)).longValue();
+    }
+  }
+}

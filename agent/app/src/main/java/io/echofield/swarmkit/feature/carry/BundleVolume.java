@@ -1,0 +1,114 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.wire.BundleManifest;
+import io.echofield.swarmkit.wire.BundleWriter;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Writes one file. It has a hidden name until all of it is on the medium, so that a visible file is
+ * always complete, even if the medium is removed. One thread.
+ */
+final class BundleVolume implements AutoCloseable {
+  /** The entries are signed after this many bytes, which fill a record. */
+  private static final int SIGNED_BYTES = 56_000;
+
+  /**
+   * Data is forced to the medium after this many bytes. The system accepts data faster than a slow
+   * USB drive, and closing the file would take minutes.
+   */
+  private static final long FORCED_BYTES = 16L * 1024 * 1024;
+
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final Path file;
+  private final Path hidden;
+  private final FileChannel out;
+  private final OutputStream buffered;
+  private final BundleWriter bundle;
+  private long forcedBytes;
+  private int unsignedBytes;
+  private boolean done;
+
+  BundleVolume(Path file, BundleAuthor maker, BundleManifest manifest) throws IOException {
+    this.file = file.toAbsolutePath();
+    this.hidden = hidden(this.file);
+    Files.deleteIfExists(hidden);
+    // CREATE_NEW: never follow a link that somebody planted under this name.
+    this.out = FileChannel.open(hidden, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    this.buffered = new BufferedOutputStream(Channels.newOutputStream(out), BUFFER_BYTES);
+    try {
+      this.bundle =
+          new BundleWriter(buffered, maker.hash(), maker.swarm(), maker.signer(), manifest);
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Returns the name of an unfinished file. */
+  static Path hidden(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".tmp");
+  }
+
+  BundleWriter bundle() {
+    return bundle;
+  }
+
+  void add(Entry entry) throws IOException {
+    bundle.entry(entry);
+    unsignedBytes += entry.canonical().size();
+    if (unsignedBytes >= SIGNED_BYTES) {
+      bundle.checkpoint();
+      unsignedBytes = 0;
+    }
+    if (bundle.bytes() - forcedBytes >= FORCED_BYTES) {
+      buffered.flush();
+      out.force(false);
+      forcedBytes = bundle.bytes();
+    }
+  }
+
+  /** Returns the minimum size of the file. */
+  long bytes() {
+    return bundle.bytes() + unsignedBytes;
+  }
+
+  /**
+   * Completes the file and gives it its name; returns once both are on the medium.
+   *
+   * @param more whether another file follows
+   * @return the size of the file
+   */
+  long finish(boolean more) throws IOException {
+    bundle.end(more);
+    buffered.flush();
+    out.force(true);
+    out.close();
+    Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    done = true;
+    FolderSync.force(file.getParent());
+    return bundle.bytes();
+  }
+
+  /** Removes the file if it is unfinished. */
+  @Override
+  public void close() throws IOException {
+    if (!done) {
+      try {
+        out.close();
+      } finally {
+        Files.deleteIfExists(hidden);
+      }
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.driver.StoreRefusedException;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.wire.BundlePiece;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Answers calls about carried files: who wrote one, which of its entries are new, and which entries
+ * a peer lacks. Any thread; each call waits for the node's thread.
+ */
+public final class CarryCalls implements AgentCalls {
+
+  /** Pages read for one answer: some ten milliseconds. */
+  private static final int PAGES_MAX = 16;
+
+  private final NodeDriver driver;
+  private final NodeId self;
+  private final SwarmId swarm;
+  private final Optional<String> title;
+  private final EntryWire codec;
+
+  /** {@code title}: the name of the swarm for people; empty in an open swarm. */
+  public CarryCalls(NodeDriver driver, NodeId self, SwarmId swarm, Optional<String> title) {
+    this.driver = driver;
+    this.self = self;
+    this.swarm = swarm;
+    this.title = title;
+    this.codec = new EntryWire(new SwarmHash(swarm));
+  }
+
+  @Override
+  public ApiAnswer call(String call, Map<String, Object> values) {
+    Arguments arguments = new Arguments(values);
+    try {
+      return switch (call) {
+        case "sync.maker" -> maker(arguments);
+        case "sync.take" -> take(arguments);
+        case "sync.lacking" -> lacking(arguments);
+        default -> ApiAnswer.error(Exit.USAGE, "there is no call " + call, "");
+      };
+    } catch (IllegalArgumentException e) {
+      return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
+    } catch (StoreRefusedException e) {
+      return ApiAnswer.error(
+          Exit.CANNOT_CREATE,
+          e.getMessage(),
+          e.reason() == StoreException.Reason.NO_SPACE
+              ? "free disk space, then import the file again"
+              : "check the disk, then import the file again");
+    }
+  }
+
+  @Override
+  public void close() {
+    // the node outlives its calls
+  }
+
+  /** Returns whose signatures a file of this swarm must have. */
+  private ApiAnswer maker(Arguments arguments) {
+    if (!arguments.text("swarm").equals(swarm.bytes().hex())) {
+      return ApiAnswer.error(
+          Exit.DENIED,
+          "%s is from another swarm; this node belongs to %s"
+              .formatted(
+                  arguments.optionalText("file").orElse("the file"),
+                  title.map(name -> "\"" + name + "\"").orElse("an open one")),
+          title.isPresent()
+              ? "import it on a member of that swarm"
+              : "join it: echofield join CODE");
+    }
+    Author author = new Author(Bytes.ofHex(arguments.text("maker")));
+    return ask(
+        node -> {
+          Row document = Documents.of("sync.maker").with("node", node.nameOf(author));
+          boolean open = node.roster().open();
+          boolean member = node.roster().member(author).isPresent();
+          boolean removed = node.roster().revoked().containsKey(author);
+          document.put(
+              "state", open ? "open" : member ? "member" : removed ? "removed" : "unknown");
+          if (!open) {
+            node.roster().publicKey(author).ifPresent(key -> document.put("key", key.hex()));
+          }
+          return document.ok();
+        });
+  }
+
+  /** Merges one record. */
+  private ApiAnswer take(Arguments arguments) {
+    Bytes record = Bytes.copyOf(Base64.getDecoder().decode(arguments.text("record")));
+    Decoded<BundlePiece> decoded = BundlePiece.decode(record, codec);
+    if (decoded instanceof Decoded.Rejected<BundlePiece> bad) {
+      return ApiAnswer.error(
+          Exit.FAILED,
+          "the file contains data that this version does not know: " + bad.reason(),
+          "update this node, then import the file again");
+    }
+    BundlePiece piece = ((Decoded.Accepted<BundlePiece>) decoded).value();
+    boolean rosterOnly = arguments.flag("roster_only");
+    List<Entry> entries = rosterOnly ? roster(piece.entries()) : piece.entries();
+    long fresh = entries.isEmpty() ? 0 : ask(node -> fresh(node, entries));
+    Optional<LinkName> link = arguments.optionalText("link").map(LinkName::new);
+    boolean known = fresh == 0 && piece.proof().isEmpty() && piece.heads().isEmpty();
+    if (!known && !(rosterOnly && entries.isEmpty())) {
+      Command command =
+          new Command.TakeCarried(
+              link,
+              new Author(Bytes.ofHex(arguments.text("maker"))),
+              arguments.optionalText("maker_name").filter(NodeId::isLegal).orElse(""),
+              entries,
+              rosterOnly ? List.of() : piece.proof().stream().toList(),
+              rosterOnly ? List.of() : piece.heads().stream().toList());
+      if (NodeAnswers.await(driver.command(command)) instanceof Reply.Refused refused) {
+        return ApiAnswer.error(Exit.CANNOT_CREATE, refused.reason(), "then import the file again");
+      }
+    }
+    Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
+    if (link.isPresent() && !entries.isEmpty()) {
+      document.put("arrivals", Ranges.document(ask(node -> arrivals(node, entries))));
+    }
+    return document.ok();
+  }
+
+  /**
+   * Returns the valid roster entries: they may come from anybody, since the authority signed them.
+   */
+  private List<Entry> roster(List<Entry> entries) {
+    List<Entry> items =
+        entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
+    return items.isEmpty()
+        ? items
+        : ask(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
+  }
+
+  private static long fresh(SwarmNode node, List<Entry> entries) {
+    return entries.stream().filter(each -> !node.ledger().reader().contains(each.id())).count();
+  }
+
+  private static SeqRanges arrivals(SwarmNode node, List<Entry> entries) {
+    List<Long> arrivals = new ArrayList<>();
+    for (Entry entry : entries) {
+      node.ledger()
+          .reader()
+          .byPrefix(entry.id().bytes(), 1)
+          .forEach(stored -> arrivals.add(stored.arrival()));
+    }
+    arrivals.sort(null);
+    return SeqRanges.ofAscending(arrivals);
+  }
+
+  /**
+   * Returns the arrival numbers, after the given one, of entries that a member has not confirmed;
+   * and the last number that was examined, or 0 at the end.
+   */
+  private ApiAnswer lacking(Arguments arguments) {
+    String name = arguments.text("node");
+    Author peer = ask(node -> new Lookup(node).node(name, self));
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    List<Long> lacking = new ArrayList<>();
+    long next = after;
+    for (int page = 0; page < PAGES_MAX; page++) {
+      long from = next;
+      List<StoredEntry> entries =
+          ask(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
+      if (entries.isEmpty()) {
+        next = 0;
+        break;
+      }
+      ask(
+          node -> {
+            entries.stream()
+                .filter(entry -> !node.holds(peer, entry))
+                .forEach(entry -> lacking.add(entry.arrival()));
+            return true;
+          });
+      next = entries.get(entries.size() - 1).arrival();
+    }
+    return Documents.of("sync.lacking")
+        .with("arrivals", Ranges.document(SeqRanges.ofAscending(lacking)))
+        .with("next", next)
+        .ok();
+  }
+
+  private <T> T ask(Function<SwarmNode, T> question) {
+    return NodeAnswers.await(driver.query(question));
+  }
+}

@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The node's links to carried media, one for each place where they are mounted. Any thread. */
+public final class Inboxes {
+  /** Longest wait for media in {@link #look}; commands wait 10 s for their answer. */
+  private static final long LOOK_MILLIS_MAX = 4_000;
+
+  private final NodeId node;
+  private final Supplier<BundleAuthor> maker;
+  private final NodeDriver driver;
+  private final CarryCalls carry;
+  private final MediaInUse mediaInUse = new MediaInUse();
+  private final List<InboxLink> links = new CopyOnWriteArrayList<>();
+
+  /** Starts without any; {@code maker} signs the files that are written. */
+  public Inboxes(NodeId node, Supplier<BundleAuthor> maker, NodeDriver driver, CarryCalls carry) {
+    this.node = node;
+    this.maker = maker;
+    this.driver = driver;
+    this.carry = carry;
+  }
+
+  /** Starts to read and write media that are mounted at this place. */
+  public void add(LinkName name, Path place) {
+    InboxLink link = new InboxLink(name, place, node, maker.get(), driver, carry, mediaInUse);
+    links.add(link);
+    driver.addLink(link);
+  }
+
+  /**
+   * Brings the states of all links up to date: whether their media have what this node has now.
+   * Waits for that, and marks those as doubtful that take too long.
+   */
+  public void look() {
+    Map<InboxLink, CompletableFuture<Void>> looks = new LinkedHashMap<>();
+    links.forEach(link -> looks.put(link, link.lookNow()));
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(looks.values().toArray(CompletableFuture[]::new));
+    CompletableFuture<Void> unused =
+        all.completeOnTimeout(null, LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    all.join();
+    looks.forEach(
+        (link, look) -> {
+          if (!look.isDone()) {
+            link.doubt();
+          }
+        });
+  }
+
+  /** As {@link #look}, without waiting. */
+  public void lookSoon() {
+    for (InboxLink link : links) {
+      CompletableFuture<Void> unused = link.lookNow();
+    }
+  }
+
+  /** Writes what the media lack, for at most this time each, and ends. */
+  public void finish(long graceMillis) {
+    links.forEach(link -> link.finish(graceMillis));
+  }
+}

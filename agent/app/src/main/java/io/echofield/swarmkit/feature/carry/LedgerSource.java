@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import java.io.IOException;
+import java.util.List;
+
+/** A ledger whose entries are written to files. */
+public interface LedgerSource {
+  /** Entries that are read in one step. */
+  int PAGE_ENTRIES = 512;
+
+  /** Returns the state of each log, in any order. */
+  List<LogState> logs() throws IOException;
+
+  /**
+   * Returns the next entries in the order of arrival, at most {@value #PAGE_ENTRIES}; none after
+   * the last.
+   */
+  List<StoredEntry> after(long arrival) throws IOException;
+}

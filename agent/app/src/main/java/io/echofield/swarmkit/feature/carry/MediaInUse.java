@@ -1,0 +1,26 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.core.id.LinkName;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Knows which inbox of a node uses a medium. Two inboxes on one medium, reached through a link or a
+ * parent folder, would write files with the same names. Any thread.
+ */
+public final class MediaInUse {
+  private final Map<Object, LinkName> users = new LinkedHashMap<>();
+
+  /** Reserves a medium for a link; returns the other link that already uses it. */
+  synchronized Optional<LinkName> take(Object medium, LinkName link) {
+    LinkName user = users.putIfAbsent(medium, link);
+    return Optional.ofNullable(user).filter(other -> !other.equals(link));
+  }
+
+  /** Releases all media of a link except these. */
+  synchronized void keepOnly(LinkName link, Collection<Object> media) {
+    users.entrySet().removeIf(use -> use.getValue().equals(link) && !media.contains(use.getKey()));
+  }
+}

@@ -1,0 +1,103 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.machine.mount.MountTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds carried media at a place. A mount point without a mounted medium is a folder of another
+ * disk, which must not be mistaken for the medium.
+ */
+final class MediumFinder {
+  /** The folder of the swarm's files on a medium. */
+  static final String FOLDER = "echofield";
+
+  /** The most media that are used at one place. */
+  static final int MEDIA_MAX = 16;
+
+  private final Path place;
+  private final Path proc;
+
+  MediumFinder(Path place, Path proc) {
+    this.place = place;
+    this.proc = proc;
+  }
+
+  /**
+   * A mounted medium.
+   *
+   * @param device identifies the volume; empty if the system does not report it
+   */
+  record Medium(Path place, boolean readOnly, Optional<Object> device) {
+    Path folder() {
+      return place.resolve(FOLDER);
+    }
+
+    /** Returns an identity that is the same for each path to the medium. */
+    Object identity() throws IOException {
+      Object key = Files.readAttributes(place, BasicFileAttributes.class).fileKey();
+      return key == null ? place : key;
+    }
+
+    /**
+     * Returns whether a file or folder is on the medium, and not on the disk below after it was
+     * removed.
+     */
+    boolean holds(Path file) throws IOException {
+      return device.equals(MediumFinder.device(file));
+    }
+  }
+
+  /**
+   * Returns the medium that is mounted at the place, or otherwise those mounted directly below,
+   * where desktops mount them by label; at most {@value #MEDIA_MAX}.
+   */
+  List<Medium> look() throws IOException {
+    if (!Files.isDirectory(place)) {
+      return List.of();
+    }
+    Path real = place.toRealPath();
+    Optional<Medium> here = at(real);
+    if (here.isPresent()) {
+      return List.of(here.get());
+    }
+    List<Medium> below = new ArrayList<>();
+    for (Path point : MountTable.now(proc).below(real)) {
+      if (below.size() < MEDIA_MAX && Files.isDirectory(point)) {
+        at(point).ifPresent(below::add);
+      }
+    }
+    return below;
+  }
+
+  private Optional<Medium> at(Path real) throws IOException {
+    Optional<Object> device = device(real);
+    Optional<MountTable.Mount> mount = MountTable.now(proc).of(real);
+    if (mount.filter(MountTable.Mount::automatic).isPresent()) {
+      boolean unused = Files.exists(real.resolve(FOLDER)); // looking mounts it
+      device = device(real);
+      mount = MountTable.now(proc).of(real).filter(now -> !now.automatic());
+    }
+    boolean mounted = mount.filter(at -> at.point().equals(real)).isPresent();
+    // A user may have created the folder to use this place itself.
+    boolean meant = Files.isDirectory(real.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS);
+    return mounted || meant
+        ? Optional.of(
+            new Medium(real, mount.filter(MountTable.Mount::readOnly).isPresent(), device))
+        : Optional.empty();
+  }
+
+  private static Optional<Object> device(Path file) throws IOException {
+    try {
+      return Optional.of(Files.getAttribute(file, "unix:dev", LinkOption.NOFOLLOW_LINKS));
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return Optional.empty(); // not a Unix
+    }
+  }
+}

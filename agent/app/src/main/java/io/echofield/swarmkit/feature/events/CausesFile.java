@@ -1,0 +1,85 @@
+package io.echofield.swarmkit.feature.events;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
+import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps since when machines and links have their states, and the last link of each machine, in a
+ * JSON file that is replaced as a whole. Without it the node only knows less. One thread at a time.
+ */
+public final class CausesFile {
+  private static final Logger LOG = LoggerFactory.getLogger(CausesFile.class);
+
+  /** The most peers that a node knows need half of this. */
+  private static final int BYTES_MAX = 4 << 20;
+
+  private final Path file;
+  private String written = "";
+  private boolean failing;
+
+  public CausesFile(Path file) {
+    this.file = file;
+  }
+
+  /** Returns what it has; nothing if it is missing or damaged. */
+  public Kept read() {
+    Kept kept = new Kept(new TreeMap<>(), new TreeMap<>());
+    try {
+      Map<String, Object> document = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
+      ((Map<?, ?>) document.get("states"))
+          .forEach((key, spell) -> kept.spells().put((String) key, spell((List<?>) spell)));
+      ((Map<?, ?>) document.get("last_links"))
+          .forEach(
+              (key, link) ->
+                  kept.lastLinks()
+                      .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
+      return kept;
+    } catch (NoSuchFileException e) {
+      return kept;
+    } catch (IOException | RuntimeException e) {
+      LOG.info("causes=not-read file={} reason=\"{}\"", file, e.getClass().getSimpleName());
+      return new Kept(new TreeMap<>(), new TreeMap<>());
+    }
+  }
+
+  private static Spell spell(List<?> parts) {
+    return new Spell(
+        parts.get(0).toString(), ((Number) parts.get(1)).longValue(), (Boolean) parts.get(2));
+  }
+
+  /** Replaces the content if it differs; the first failure is logged. */
+  void write(Kept kept) {
+    Map<String, Object> states = new TreeMap<>();
+    kept.spells()
+        .forEach(
+            (key, one) -> states.put(key, List.of(one.state(), one.sinceMillis(), one.watched())));
+    Map<String, Object> links = new TreeMap<>();
+    kept.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
+    try {
+      String text = JSON.std.asString(new TreeMap<>(Map.of("states", states, "last_links", links)));
+      if (!text.equals(written)) {
+        PrivateText.write(file, text);
+        written = text;
+      }
+      failing = false;
+    } catch (IOException e) {
+      if (!failing) {
+        LOG.info("causes=not-kept file={} reason=\"{}\"", file, e.toString());
+      }
+      failing = true;
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.feature.events;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stores events in two files, one JSON object per line. When the newer file is full, it replaces
+ * the older one. Events that cannot be written stay in memory only. One thread at a time.
+ */
+final class EventFiles {
+  static final int FILE_BYTES_MAX = 1 << 19;
+  private static final int LINE_CHARS_MAX = 16_384;
+
+  private final Path newer;
+  private final Path older;
+  private boolean begun;
+
+  EventFiles(Path folder) {
+    this.newer = folder.resolve("events.jsonl");
+    this.older = folder.resolve("events.old.jsonl");
+  }
+
+  /** Returns the stored events, oldest first, without damaged lines. */
+  List<FleetEvent> read() throws IOException {
+    List<FleetEvent> all = new ArrayList<>();
+    for (Path file : List.of(older, newer)) {
+      // Unlike Files.newBufferedReader, this reader survives a byte that is no UTF-8.
+      try (InputStream in = Files.newInputStream(file);
+          BufferedReader lines =
+              new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+          parse(line).ifPresent(all::add);
+        }
+      } catch (NoSuchFileException e) {
+        // There is none yet.
+      }
+    }
+    return all;
+  }
+
+  private static Optional<FleetEvent> parse(String line) {
+    if (line.isEmpty() || line.length() > LINE_CHARS_MAX) {
+      return Optional.empty();
+    }
+    try {
+      return FleetEvent.read(JSON.std.mapFrom(line));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  void append(List<FleetEvent> happenings) throws IOException {
+    Files.createDirectories(newer.getParent());
+    if (Files.exists(newer) && Files.size(newer) > FILE_BYTES_MAX) {
+      Files.move(newer, older, StandardCopyOption.REPLACE_EXISTING);
+    }
+    // Starts on a new line: a crash may have left an incomplete one.
+    StringBuilder lines = new StringBuilder(begun ? "" : "\n");
+    begun = true;
+    for (FleetEvent each : happenings) {
+      lines.append(JSON.std.asString(each.document())).append('\n');
+    }
+    Files.writeString(newer, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  }
+}

@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.feature.events;
+
+import io.echofield.swarmkit.machine.Daemons;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls the listeners of a Java program, each on a thread of its own. Any thread. */
+public final class EventListeners implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EventListeners.class);
+
+  private final Set<CountDownLatch> ends = ConcurrentHashMap.newKeySet();
+
+  /** Passes the events of a feed to a listener, until the result is closed. */
+  public AutoCloseable add(EventFeed feed, Consumer<Map<String, Object>> listener) {
+    CountDownLatch end = new CountDownLatch(1);
+    ends.add(end);
+    Daemons.start("listener", () -> run(feed, listener, end));
+    return end::countDown;
+  }
+
+  private void run(EventFeed feed, Consumer<Map<String, Object>> listener, CountDownLatch end) {
+    try {
+      while (!end.await(EventFeed.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        feed.next().stream()
+            .takeWhile(any -> end.getCount() > 0)
+            .forEach(event -> tell(listener, event));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      ends.remove(end);
+    }
+  }
+
+  private static void tell(Consumer<Map<String, Object>> listener, Map<String, Object> event) {
+    try {
+      listener.accept(event);
+    } catch (RuntimeException | AssertionError | LinkageError e) {
+      LOG.warn("listener=failed event={} reason=\"{}\"", event.get("event"), e.toString(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    ends.forEach(CountDownLatch::countDown);
+  }
+}

@@ -1,0 +1,187 @@
+package io.echofield.swarmkit.feature.events;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.AgentApi;
+import io.echofield.swarmkit.api.problem.FleetHistory;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Detects events, and keeps them for a week. Any thread. */
+public final class EventLogger implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EventLogger.class);
+
+  private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final long LOOK_MILLIS = 2_000;
+  private static final int KEPT_MAX = 2_000;
+
+  // fixed
+  private final AgentApi api;
+  private final CausesFile causes;
+  private final EventFiles files;
+  private final RepairEventFinder repairs;
+  private final String node;
+  private final OverviewDiff difference = new OverviewDiff();
+  private final ScheduledExecutorService thread = Daemons.timer("events");
+
+  /** The events, oldest first; guarded by this object's monitor. */
+  private final Deque<FleetEvent> kept = new ArrayDeque<>();
+
+  private long last;
+  private boolean failing;
+  private boolean undescribed;
+
+  private EventLogger(
+      Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
+    this.api = api;
+    this.causes = causes;
+    this.node = node;
+    this.files = new EventFiles(folder);
+    this.repairs = new RepairEventFinder(driver);
+  }
+
+  /** Starts to watch. */
+  public static EventLogger start(
+      Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
+    EventLogger logger = new EventLogger(folder, node, api, driver, causes);
+    logger.thread.execute(logger::begin);
+    ScheduledFuture<?> unused =
+        logger.thread.scheduleWithFixedDelay(
+            logger::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return logger;
+  }
+
+  private void begin() {
+    try {
+      List<FleetEvent> before = files.read();
+      synchronized (this) {
+        before.forEach(this::keep);
+      }
+    } catch (IOException e) {
+      LOG.info("events=not-read reason=\"{}\"", e.toString());
+    }
+    long now = System.currentTimeMillis();
+    add(List.of(FleetEvent.of(now, "ok", List.of(node), node + " started.", false)));
+    look(); // a machine that was known before is not new
+  }
+
+  private void look() {
+    try {
+      Optional<FleetHistory.Kept> changed = api.glance();
+      changed.ifPresent(causes::write);
+      // The overview costs far more than a snapshot, so it is made only to describe a change.
+      undescribed |= changed.isPresent();
+      List<FleetEvent> found = new ArrayList<>();
+      if (undescribed) {
+        ApiAnswer overview = api.call("overview", Map.of("quick", true));
+        undescribed = overview.isError();
+        found.addAll(
+            undescribed ? List.of() : difference.next(overview, System.currentTimeMillis()));
+      }
+      found.addAll(repairs.next());
+      add(found);
+    } catch (RuntimeException e) {
+      // The store is down or the node has stopped: the next poll finds the events.
+    }
+  }
+
+  private void add(List<FleetEvent> found) {
+    if (found.isEmpty()) {
+      return;
+    }
+    List<FleetEvent> numbered = new ArrayList<>();
+    synchronized (this) {
+      for (FleetEvent each : found) {
+        FleetEvent next = each.with(last + 1);
+        keep(next);
+        numbered.add(next);
+      }
+    }
+    try {
+      files.append(numbered);
+      failing = false;
+    } catch (IOException e) {
+      if (!failing) {
+        LOG.info("events=not-kept reason=\"{}\"", e.toString());
+      }
+      failing = true;
+    }
+  }
+
+  private void keep(FleetEvent happening) {
+    last = Math.max(last, happening.id());
+    kept.addLast(happening);
+    if (kept.size() > KEPT_MAX) {
+      kept.removeFirst();
+    }
+  }
+
+  /** Returns the events after a number, newest first. */
+  synchronized List<FleetEvent> after(long id, int max) {
+    long from = System.currentTimeMillis() - KEPT_MILLIS;
+    List<FleetEvent> found = new ArrayList<>();
+    Iterator<FleetEvent> newestFirst = kept.descendingIterator();
+    while (newestFirst.hasNext() && found.size() < max) {
+      FleetEvent each = newestFirst.next();
+      if (each.id() <= id) {
+        break;
+      } else if (each.wallMillis() >= from) {
+        found.add(each);
+      }
+    }
+    return found;
+  }
+
+  /** Returns the events after a number as rows of a document, newest first. */
+  public List<Map<String, Object>> rows(long after, int max) {
+    long now = System.currentTimeMillis();
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (FleetEvent each : after(after, max)) {
+      Map<String, Object> row = each.document();
+      row.put("age_s", Math.max(0, (now - each.wallMillis()) / 1_000));
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  /** Returns how many repairs started on all machines in the last day, and their outcomes. */
+  public synchronized Map<String, Object> repairs() {
+    long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
+
+    long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED);
+    long helped = repairs(from, "done");
+    long failed = repairs(from, "failed");
+    // Those that somebody approved have no event of their own at their start.
+    return new Row()
+        .with("begun", Math.max(begun, helped + failed))
+        .with("helped", helped)
+        .with("failed", failed)
+        .with("rehearsed", repairs(from, RepairEventFinder.REHEARSED));
+  }
+
+  private long repairs(long fromMillis, String state) {
+    return kept.stream()
+        .filter(each -> !each.rule().isEmpty() && each.state().equals(state))
+        .filter(each -> each.wallMillis() >= fromMillis)
+        .count();
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,147 @@
+package io.echofield.swarmkit.feature.events;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.time.Spans;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds what changed between two answers of {@code overview}. One thread. */
+final class OverviewDiff {
+  private static final Set<String> GONE = Set.of("offline", "silent");
+  private static final Set<String> UNWELL = Set.of("degraded", "critical");
+
+  /**
+   * The state of a machine or a link, and since when; {@code seen}: whether it was ever reachable.
+   */
+  private record Seen(String state, long sinceMillis, boolean seen) {}
+
+  private final SortedMap<String, Seen> machines = new TreeMap<>();
+  private final SortedMap<String, Seen> links = new TreeMap<>();
+
+  /** Machines that were listed after the start and have not been reachable yet. */
+  private final Set<String> unannounced = new TreeSet<>();
+
+  private boolean first = true;
+
+  /** Returns the events since the last answer. */
+  List<FleetEvent> next(ApiAnswer overview, long nowMillis) {
+    List<FleetEvent> found = new ArrayList<>();
+    Set<Object> reported = new LinkedHashSet<>();
+    for (Map<String, Object> row : overview.rows("nodes")) {
+      machine(row, overview.rows("problems"), reported, nowMillis).ifPresent(found::add);
+    }
+    for (Map<String, Object> row : overview.rows("links")) {
+      link(row, nowMillis).ifPresent(found::add);
+    }
+    first = false;
+    return found;
+  }
+
+  private Optional<FleetEvent> machine(
+      Map<String, Object> row, List<Map<String, Object>> problems, Set<Object> reported, long now) {
+    String name = String.valueOf(row.get("node"));
+    String state = String.valueOf(row.get("state"));
+    String key = row.get("key") + " " + (String.valueOf(row.get("key")).isEmpty() ? name : "");
+    Seen before = machines.get(key);
+    // A broken connection may return immediately.
+    if (state.equals("suspect") || state.equals("starting")) {
+      return Optional.empty();
+    }
+    boolean isThere = !GONE.contains(state);
+    boolean same = before != null && before.state().equals(state);
+    if (!same) {
+      machines.put(key, new Seen(state, now, isThere || (before != null && before.seen())));
+    }
+    boolean begins = before == null && Boolean.TRUE.equals(row.get("self"));
+    if (same || first || begins) {
+      return Optional.empty();
+    } else if (before == null && !isThere) {
+      unannounced.add(key); // an invitation, an entry or a beacon without health may come first
+      return Optional.empty();
+    } else if (before == null || (isThere && unannounced.remove(key))) {
+      return Optional.of(FleetEvent.of(now, state, List.of(name), name + " is new here.", false));
+    } else if (state.equals("ok")) {
+      return well(name, before, now);
+    }
+    return unwell(name, state, before, problems, reported, now);
+  }
+
+  private static Optional<FleetEvent> well(String name, Seen before, long now) {
+    String span = Spans.about(now - before.sinceMillis());
+    if (UNWELL.contains(before.state())) {
+      String text = "%s is well again after %s.".formatted(name, span);
+      return Optional.of(FleetEvent.of(now, "ok", List.of(name), text, true));
+    }
+    // A node that has just started has not reached its peers yet, so they did not return.
+    return before.seen()
+        ? Optional.of(
+            FleetEvent.of(
+                now, "ok", List.of(name), "%s is back after %s.".formatted(name, span), true))
+        : Optional.empty();
+  }
+
+  private static Optional<FleetEvent> unwell(
+      String name,
+      String state,
+      Seen before,
+      List<Map<String, Object>> problems,
+      Set<Object> reported,
+      long now) {
+    Optional<Map<String, Object>> problem =
+        problems.stream()
+            .filter(each -> each.get("nodes") instanceof List<?> nodes && nodes.contains(name))
+            .filter(each -> isCause(each, state))
+            .findFirst();
+    if (GONE.contains(state) && !before.seen()) {
+      return Optional.empty();
+    } else if (problem.isEmpty()) {
+      // A shutdown notice comes before a restart of the agent too.
+      String text =
+          state.equals("offline")
+              ? "The agent of " + name + " stopped."
+              : name + " is " + state + ".";
+      return Optional.of(FleetEvent.of(now, state, List.of(name), text, false));
+    }
+    Object what = problem.get().get("what");
+    List<String> nodes =
+        ((List<?>) problem.get().get("nodes")).stream().map(String::valueOf).toList();
+    return reported.add(what)
+        ? Optional.of(FleetEvent.of(now, state, nodes, what.toString(), false))
+        : Optional.empty();
+  }
+
+  /** Whether a problem explains a machine's state. It may have others too. */
+  private static boolean isCause(Map<String, Object> problem, String state) {
+    return GONE.contains(state)
+        ? Acknowledgement.MISSING.equals(problem.get("about"))
+        : problem.get("fields") instanceof Map<?, ?> fields && fields.containsKey("reading");
+  }
+
+  private Optional<FleetEvent> link(Map<String, Object> row, long now) {
+    String name = String.valueOf(row.get("name"));
+    String state = String.valueOf(row.get("state"));
+    Seen before = links.get(name);
+    boolean isUp = state.equals("up");
+    if (before != null && before.state().equals("up") == isUp) {
+      return Optional.empty();
+    }
+    links.put(name, new Seen(state, now, isUp || (before != null && before.seen())));
+    if (before == null || !before.seen()) {
+      return Optional.empty();
+    }
+    String text =
+        isUp
+            ? "The link %s is up again after %s."
+                .formatted(name, Spans.about(now - before.sinceMillis()))
+            : "The link %s went down: %s.".formatted(name, row.get("reason"));
+    return Optional.of(FleetEvent.of(now, isUp ? "up" : "down", List.of(), text, isUp));
+  }
+}

@@ -1,0 +1,127 @@
+package io.echofield.swarmkit.feature.events;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds events about rules of all machines in new entries of the ledger. One thread. */
+final class RepairEventFinder {
+  /** The state of a repair on a machine that only reports what it would do. */
+  static final String REHEARSED = "open";
+
+  /** The state of a repair that began no action, because the trouble ended before. */
+  static final String SPARED = "cancelled";
+
+  private static final int ENTRIES_MAX = 500;
+
+  private final NodeDriver driver;
+  private long cursor = -1;
+
+  RepairEventFinder(NodeDriver driver) {
+    this.driver = driver;
+  }
+
+  /** Returns the events since the last call; of a long backlog only a part. */
+  List<FleetEvent> next() {
+    return driver.query(this::next).join();
+  }
+
+  /** Returns the events since the last call, on the node's thread. */
+  List<FleetEvent> next(SwarmNode node) {
+    List<FleetEvent> found = new ArrayList<>();
+    if (cursor < 0) {
+      cursor = node.ledger().arrivals();
+      return found;
+    }
+    List<StoredEntry> entries = node.ledger().reader().arrivals(cursor, ENTRIES_MAX);
+    for (StoredEntry stored : entries) {
+      cursor = Math.max(cursor, stored.arrival());
+      if (stored.entry().body() instanceof Body.Note
+          || stored.entry().body() instanceof Body.Cancel) {
+        happening(stored.entry(), node).ifPresent(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<FleetEvent> happening(Entry entry, SwarmNode node) {
+    Optional<TaskView> task = entry.key().flatMap((TaskKey key) -> node.ledger().task(key));
+    Optional<RepairNote> rule =
+        task.filter(TaskView::counts)
+            .filter(view -> view.creator().equals(entry.author()))
+            .flatMap(RepairNote::of);
+    if (rule.isEmpty()) {
+      return Optional.empty();
+    }
+    String name = node.nameOf(entry.author());
+    if (entry.body() instanceof Body.Cancel) {
+      return task.filter(view -> view.attempts() == 0 && view.gen() == 0)
+          .map(
+              view ->
+                  FleetEvent.of(
+                          entry.hlc().wallMillis(),
+                          SPARED,
+                          List.of(name),
+                          "%s was well again before it did anything: %s."
+                              .formatted(name, rule.get().condition()),
+                          true)
+                      .byRule(rule.get().condition()));
+    }
+    String action = task.get().body().action().text();
+    boolean asks = isInMode("approve", entry, node);
+    if (entry.body() instanceof Body.Note note && note.text().startsWith(RepairNote.ASKS)) {
+      if (asks) {
+        return Optional.empty(); // the first note said it
+      }
+      return Optional.of(
+          FleetEvent.of(
+                  entry.hlc().wallMillis(),
+                  "degraded",
+                  List.of(name),
+                  name + " " + note.text() + ".",
+                  false)
+              .byRule(rule.get().condition()));
+    }
+    // By this note, not by the task: several notes may arrive together.
+    String noted = entry.body() instanceof Body.Note note ? note.text() : "";
+    Optional<String> cured = RepairNote.curedIn(noted).map(RepairNote::plainSeen);
+    Optional<String> back = RepairNote.backIn(noted).map(RepairNote::plainSeen);
+    if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {
+      return Optional.empty();
+    }
+    boolean rehearsed = isInMode("dry-run", entry, node);
+    String text =
+        cured
+            .map(seen -> "%s repaired itself: %s. It used %s.".formatted(name, seen, action))
+            .or(() -> back.map(seen -> "The problem of %s came back: %s.".formatted(name, seen)))
+            .orElseGet(
+                () ->
+                    "%s has a problem: %s. %s %s."
+                        .formatted(
+                            name,
+                            RepairNote.plainSeen(rule.get().seen()),
+                            rehearsed
+                                ? "It only reports that it would try"
+                                : asks ? "It waits for your approval of" : "It tries",
+                            action));
+    String state =
+        cured.isPresent()
+            ? "done"
+            : back.isPresent() ? "failed" : rehearsed ? REHEARSED : asks ? "degraded" : "running";
+    return Optional.of(
+        FleetEvent.of(entry.hlc().wallMillis(), state, List.of(name), text, cured.isPresent())
+            .byRule(rule.get().condition()));
+  }
+
+  private static boolean isInMode(String mode, Entry entry, SwarmNode node) {
+    return node.card(entry.author()).filter(card -> card.remediation().equals(mode)).isPresent();
+  }
+}

@@ -1,0 +1,115 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.setting.Wording;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.TimeUnit;
+
+/** Answers calls about the past health of this node and of others. */
+public final class HistoryCalls {
+  private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
+  private static final int POINTS_MAX = 1_000;
+
+  /** Wait for another node: long enough for three requests, shorter than a command's timeout. */
+  private static final long WAIT_SECONDS = 7;
+
+  private static final long WAIT_SECONDS_MAX = 40;
+
+  /** Shorter gaps do not count as an absence: the node may have been busy. */
+  private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
+
+  private final NodeHost agent;
+
+  public HistoryCalls(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  /** {@code paid}: whether the history of another node may come over metered links. */
+  public Map<String, Object> answer(Arguments arguments, boolean paid)
+      throws AgentException, IOException {
+    AgentNode node = agent.node();
+    if (paid && arguments.optionalText("node").isEmpty()) {
+      throw new AgentException(
+          Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE");
+    }
+    Optional<PeerHistoryView> other = PeerHistoryView.find(node, arguments.optionalText("node"));
+    long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
+    long seconds = arguments.number("since_s", usual / 1_000, 1, YEAR_SECONDS);
+    Map<String, Object> document = Documents.of("health.history");
+    document.put("node", other.map(PeerHistoryView::name).orElse(node.settings().nodeId().text()));
+    document.put("since_s", seconds);
+    long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
+    HistoryReport report =
+        report(
+            other.isPresent()
+                ? other.get().fetch(seconds, paid, waitSeconds, document)
+                : node.history());
+    Optional<String> reading = arguments.optionalText("reading");
+    if (reading.isEmpty()) {
+      report.periods(seconds * 1_000, document);
+      return document;
+    }
+    int points = (int) arguments.number("points", POINTS_MAX, 1, POINTS_MAX);
+    Optional<SortedSet<String>> others =
+        report.points(reading.get(), seconds * 1_000, points, document);
+    if (others.isPresent() && other.isEmpty()) {
+      throw unknown("this node has never had", reading.get(), "", others.get());
+    } else if (others.isPresent() && !others.get().isEmpty()) {
+      String name = other.get().name();
+      throw unknown(name + " has not sent", reading.get(), " --on " + name, others.get());
+    }
+    return document;
+  }
+
+  private HistoryReport report(SampleStore history) {
+    long interval = agent.node().settings().healthIntervalMillis();
+    return new HistoryReport(
+        history,
+        agent.isLive(),
+        System.currentTimeMillis(),
+        Math.max(GAP_MILLIS_MIN, 4 * interval));
+  }
+
+  /** Adds to an answer of {@code why.health} since when each reading has been unwell. */
+  public Map<String, Object> withSince(ApiAnswer answer) {
+    Map<String, String> since;
+    try {
+      since = report(agent.node().history()).lasting(TimeUnit.DAYS.toMillis(1));
+    } catch (IOException e) {
+      return answer.document(); // the reasons are useful without a time
+    }
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    List<Map<String, Object>> troubles = answer.rows("troubles");
+    for (Map<String, Object> row : troubles) {
+      Optional.ofNullable(since.get(String.valueOf(row.get("name"))))
+          .ifPresent(from -> row.put("since", from));
+    }
+    document.put("troubles", troubles);
+    return document;
+  }
+
+  private static AgentException unknown(
+      String lacks, String name, String option, SortedSet<String> there) {
+    return new AgentException(
+        Exit.FAILED,
+        there.isEmpty()
+            ? "there is no health history yet"
+            : lacks + " a reading " + Wording.shown(name),
+        there.isEmpty()
+            ? "start the node: echofield agent run"
+            : Wording.misspelt(name, there)
+                .map(near -> "type: echofield health history " + near + option)
+                .orElse("there are " + String.join(", ", there)));
+  }
+}

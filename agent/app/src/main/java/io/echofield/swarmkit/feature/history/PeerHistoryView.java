@@ -1,0 +1,74 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The history of another node, for a person who looks at it.
+ *
+ * @param heard whether the node was ever reachable
+ */
+record PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean heard) {
+  /** Even a caller that does not wait learns that there is no way to the node. */
+  private static final long WAIT_MILLIS_MIN = 200;
+
+  /**
+   * Finds a node by its name or key; empty if that is this node, or none is named.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  static Optional<PeerHistoryView> find(AgentNode own, Optional<String> typed) throws IOException {
+    try {
+      return typed.flatMap(name -> own.driver().query(node -> find(own, node, name)).join());
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IllegalArgumentException unknown) {
+        throw unknown;
+      }
+      throw new IOException(e.getCause().getMessage(), e);
+    }
+  }
+
+  private static Optional<PeerHistoryView> find(AgentNode own, SwarmNode node, String typed) {
+    Author author = new Lookup(node).node(typed, own.settings().nodeId());
+    // The name comes from another machine, and goes into a command that people copy.
+    String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
+    boolean heard = node.board().peer(author).isPresent();
+    return Optional.of(new PeerHistoryView(own.histories(), author, name, heard))
+        .filter(other -> !author.equals(node.self()));
+  }
+
+  /** Fetches what this node lacks of a period, and adds to a document what it still lacks then. */
+  HistoryCopy fetch(long seconds, boolean paid, long waitSeconds, Map<String, Object> document)
+      throws IOException {
+    long spanMillis = seconds * 1_000;
+    long waitMillis = Math.max(WAIT_MILLIS_MIN, waitSeconds * 1_000);
+    HistoryGap why =
+        exchange
+            .fetch(author, spanMillis, paid)
+            .completeOnTimeout(HistoryGap.ASKING, waitMillis, TimeUnit.MILLISECONDS)
+            .join();
+    String since = spanMillis < HistoryExchange.KEPT_MILLIS ? " --since " + span(seconds) : "";
+    HistoryCopy copy = exchange.copy(author);
+    new CopyReport(copy, name, "echofield health history --on " + name + since + " --fetch")
+        .add(
+            spanMillis,
+            System.currentTimeMillis(),
+            why == HistoryGap.UNREACHABLE && !heard ? HistoryGap.NEVER_REACHABLE : why,
+            document);
+    return copy;
+  }
+
+  /** Returns a time as it is typed, rounded up to hours. */
+  private static String span(long seconds) {
+    long hours = (seconds + 3_599) / 3_600;
+    return hours % 24 == 0 ? hours / 24 + "d" : hours + "h";
+  }
+}

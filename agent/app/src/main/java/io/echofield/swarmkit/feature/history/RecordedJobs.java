@@ -1,0 +1,28 @@
+package io.echofield.swarmkit.feature.history;
+
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.driver.Jobs;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Runs jobs, and also adds each finished health cycle to the history. */
+public record RecordedJobs(Jobs jobs, HealthHistory history) implements Jobs {
+  @Override
+  public void start(Job job, Consumer<Function<Now, Event>> ended) {
+    jobs.start(job, event -> ended.accept(now -> recorded(event.apply(now))));
+  }
+
+  private Event recorded(Event event) {
+    if (event instanceof Event.CheckFinished checked) {
+      history.add(checked.now().wallMillis(), checked.now().monoMillis(), checked.findings());
+    }
+    return event;
+  }
+
+  @Override
+  public void stop(long graceMillis) {
+    jobs.stop(graceMillis);
+  }
+}

@@ -1,0 +1,226 @@
+package io.echofield.swarmkit.feature.homeassistant;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.Secrets;
+import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Member;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.link.mqtt.SideConnection;
+import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows the swarm's nodes as devices in Home Assistant, at this node's own broker and at configured
+ * ones that are not the swarm's. The brokers of other nodes are their owners' business.
+ */
+public final class HomeAssistant implements AutoCloseable {
+  private static final int EXPIRE_AGES = 9;
+  private static final Logger LOG = LoggerFactory.getLogger(HomeAssistant.class);
+
+  /** Its account in the node's own broker; no account that people add can have this name. */
+  private static final String ACCOUNT = "-home-assistant";
+
+  private static final String PURPOSE = "-home";
+
+  /** Home Assistant announces its start here, whatever its discovery prefix is. */
+  private static final String USUAL_STATUS = "homeassistant/status";
+
+  private static final String STARTED = "online";
+  private static final int SECRET_BYTES = 16;
+
+  // fixed
+  private final Settings settings;
+  private final String prefix;
+  private final NodeDriver driver;
+  private final AgentCalls api;
+  private final String clientId;
+  private final SecureRandom random = new SecureRandom();
+  private final String password;
+
+  private final List<SideConnection> connections = new CopyOnWriteArrayList<>();
+
+  /**
+   * Connects to the brokers that are configured.
+   *
+   * @param prefix Home Assistant's discovery prefix
+   */
+  public HomeAssistant(
+      Settings settings, String prefix, Identity identity, NodeDriver driver, AgentCalls api) {
+    this.api = api;
+    this.settings = settings;
+    this.prefix = prefix;
+    this.driver = driver;
+    this.clientId = settings.nodeId() + PURPOSE + "-" + identity.signer().author();
+    this.password = Secrets.random(random, SECRET_BYTES).hex();
+    for (LinkSetting link : settings.links()) {
+      if (link instanceof MqttLinkSetting mqtt
+          && !mqtt.swarm()
+          && mqtt.radio().isEmpty()
+          && mqtt.tariff().isEmpty()) {
+        String id = mqtt.login().clientId().map(given -> given + PURPOSE).orElse(clientId);
+        String root = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";
+        connect(LinkModule.stranger(mqtt, settings), id, root + settings.topicRoot());
+      }
+    }
+  }
+
+  /** Returns its account in the node's own broker, valid while this process runs. */
+  public ToolAccount account() {
+    byte[] hash = SwarmHash.sha256().digest(password.getBytes(StandardCharsets.US_ASCII));
+    HomeDevices devices = devices(settings.topicRoot());
+    List<String> read =
+        Stream.concat(status().stream(), Stream.of(devices.healthFilter(), devices.deviceFilter()))
+            .toList();
+    List<String> write = List.of(devices.deviceFilter(), problems(settings.topicRoot()).topic());
+    return new ToolAccount(ACCOUNT, Bytes.copyOf(hash), read, write);
+  }
+
+  /** Connects to the node's own broker, which listens now. */
+  public void ownBroker(String host, int port) {
+    connect(
+        MqttLinkSettings.of(OwnLinks.LOCAL, LinkModule.near(host), port, settings.topicRoot())
+            .withUser(ACCOUNT, password::toCharArray),
+        clientId,
+        settings.topicRoot());
+  }
+
+  private void connect(MqttLinkSettings broker, String id, String root) {
+    connections.add(
+        SideConnection.start(broker, id, new Talk(devices(root), problems(root)), random));
+  }
+
+  private HomeDevices devices(String root) {
+    // Over a metered link a node renews its values after two maximum ages, with a budget later.
+    long expireMillis = EXPIRE_AGES * settings.maxAgeMillis();
+    return new HomeDevices(prefix, root, TimeUnit.MILLISECONDS.toSeconds(expireMillis));
+  }
+
+  private ProblemSensor problems(String root) {
+    return new ProblemSensor(
+        prefix, root, settings.nodeId().text(), () -> api.call("overview", Map.of()));
+  }
+
+  private List<String> status() {
+    return Stream.of(USUAL_STATUS, prefix + "/status").distinct().toList();
+  }
+
+  @Override
+  public void close() {
+    connections.forEach(SideConnection::close);
+  }
+
+  private static long monoMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** The conversation at one broker. */
+  private final class Talk implements SideConnection.Talk {
+    private final HomeDevices devices;
+    private final ProblemSensor problems;
+
+    Talk(HomeDevices devices, ProblemSensor problems) {
+      this.devices = devices;
+      this.problems = problems;
+    }
+
+    @Override
+    public List<String> filters() {
+      return Stream.concat(
+              Stream.of(devices.healthFilter(), devices.deviceFilter()), status().stream())
+          .toList();
+    }
+
+    @Override
+    public void connected() {
+      devices.connected(monoMillis());
+      problems.again();
+    }
+
+    @Override
+    public void arrived(String topic, Bytes payload) {
+      if (status().contains(topic)) {
+        if (new String(payload.toArray(), StandardCharsets.UTF_8).equals(STARTED)) {
+          devices.born();
+          problems.again();
+        }
+      } else {
+        devices.arrived(topic, payload, monoMillis());
+      }
+    }
+
+    @Override
+    public List<Retained> look() {
+      List<HomeDevices.Announcement> news = new ArrayList<>();
+      try {
+        Swarm swarm = NodeAnswers.await(driver.query(this::swarm));
+        news.addAll(devices.look(swarm.known(), swarm.gone()::contains, monoMillis()));
+        // Last, because a broker that refuses its topic may end the connection.
+        if (devices.isSettled(monoMillis())) {
+          news.addAll(problems.look(monoMillis()));
+        }
+      } catch (RuntimeException e) {
+        // The store is down or the node is stopping: there is nothing new to publish.
+        LOG.debug("home-assistant=waits reason=\"{}\"", e.getMessage());
+      }
+      return news.stream().map(said -> new Retained(said.topic(), said.payload())).toList();
+    }
+
+    private Swarm swarm(SwarmNode node) {
+      Map<String, Member> known = new TreeMap<>();
+      for (Peer peer : node.board().peers()) {
+        known.putIfAbsent(node.nameOf(peer.author()), member(node, peer.author()));
+      }
+      known.put(settings.nodeId().text(), member(node, node.self()));
+      Set<String> gone = new TreeSet<>(devices.keys());
+      gone.removeIf(key -> !isGone(node, key));
+      return new Swarm(known, gone);
+    }
+  }
+
+  /**
+   * What the node knows about other nodes.
+   *
+   * @param known by name
+   * @param gone key IDs of nodes that were forgotten or removed
+   */
+  private record Swarm(Map<String, Member> known, Set<String> gone) {}
+
+  private static Member member(SwarmNode node, Author author) {
+    return new Member(author.toString(), node.card(author).map(Card::page).orElse(""));
+  }
+
+  private static boolean isGone(SwarmNode node, String key) {
+    try {
+      Author author = new Author(Bytes.ofHex(key));
+      return node.board().isForgotten(author) || node.roster().revoked().containsKey(author);
+    } catch (IllegalArgumentException e) {
+      return false; // another program wrote that
+    }
+  }
+}

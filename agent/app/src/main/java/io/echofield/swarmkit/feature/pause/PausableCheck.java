@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.feature.pause;
+
+import io.echofield.swarmkit.check.CheckException;
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.alarm.Maintenance;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.Reading;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Does not run while its name is paused. Its readings are missing then, so that no rule acts on
+ * them and nobody is alarmed; {@code NAME_pause} tells all nodes why.
+ */
+public final class PausableCheck implements HealthCheck {
+  private final String name;
+  private final HealthCheck check;
+  private final Pauses pauses;
+
+  public PausableCheck(String name, HealthCheck check, Pauses pauses) {
+    this.name = name;
+    this.check = check;
+    this.pauses = pauses;
+  }
+
+  /** Returns a check that only reports whether the whole node is paused. */
+  public static HealthCheck ofNode(Pauses pauses) {
+    return new HealthCheck() {
+      @Override
+      public List<Reading> run(long deadlineNanos) {
+        return look(deadlineNanos).readings();
+      }
+
+      @Override
+      public Findings look(long deadlineNanos) {
+        return pauses
+            .ofNode()
+            .map(pause -> found(Maintenance.PAUSE, pause, pauses))
+            .orElseGet(() -> Findings.of(List.of()));
+      }
+    };
+  }
+
+  @Override
+  public List<Reading> run(long deadlineNanos) throws CheckException {
+    return look(deadlineNanos).readings();
+  }
+
+  @Override
+  public Findings look(long deadlineNanos) throws CheckException {
+    Optional<Pause> pause = pauses.of(name);
+    return pause.isPresent()
+        ? found(name + "_" + Maintenance.PAUSE, pause.get(), pauses)
+        : check.look(deadlineNanos);
+  }
+
+  private static Findings found(String reading, Pause pause, Pauses pauses) {
+    SortedMap<String, String> reasons = new TreeMap<>();
+    String words = pause.words(pauses.now());
+    if (!words.isEmpty()) {
+      reasons.put(reading, words);
+    }
+    return new Findings(List.of(pause.reading(reading, pauses.now())), List.of(), reasons);
+  }
+}

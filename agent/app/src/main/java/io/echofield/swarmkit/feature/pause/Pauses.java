@@ -1,0 +1,172 @@
+package io.echofield.swarmkit.feature.pause;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.echofield.swarmkit.api.problem.ProblemCode;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The pauses of one node, each a file in its data folder: {@code STOP} for the node, {@code
+ * STOP-web} for the check {@code web}. They survive a restart, and people can make and remove them
+ * without an agent. Any thread and process.
+ */
+public final class Pauses {
+  /** Room for any reason that a call may give. A longer file is a pause without end. */
+  private static final int FILE_BYTES_MAX = 4 << 20;
+
+  private final Path node;
+  private final Path swarm;
+  private final InstantSource clock;
+
+  public Pauses(Path dataFolder) {
+    this(dataFolder, InstantSource.system());
+  }
+
+  Pauses(Path dataFolder, InstantSource clock) {
+    this.node = new NodeFolders(dataFolder).stopFile();
+    this.swarm = dataFolder.resolve("swarm-pause");
+    this.clock = clock;
+  }
+
+  private Path file(String check) {
+    return node.resolveSibling(node.getFileName() + "-" + check);
+  }
+
+  /** Returns the pause of the whole node. */
+  public Optional<Pause> ofNode() {
+    return read(node);
+  }
+
+  /** Returns the pause of one check. */
+  public Optional<Pause> of(String check) {
+    return read(file(check));
+  }
+
+  /** Returns the pauses of single checks by their names. */
+  public SortedMap<String, Pause> ofChecks() throws IOException {
+    SortedMap<String, Pause> pauses = new TreeMap<>();
+    String begin = node.getFileName() + "-";
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(node.getParent(), begin + "*")) {
+      for (Path file : files) {
+        String check = file.getFileName().toString().substring(begin.length());
+        read(file).ifPresent(pause -> pauses.put(check, pause));
+      }
+    }
+    return pauses;
+  }
+
+  /**
+   * Returns the pause of the swarm that this node has to end; it may be over. The roster decides
+   * whether the swarm is paused.
+   */
+  public Optional<Pause> ofSwarm() {
+    return parsed(swarm);
+  }
+
+  /** Returns the pauses of the node and of its checks as problems. */
+  public List<Reason> problems() {
+    List<Reason> problems = new ArrayList<>();
+    ofNode().ifPresent(pause -> problems.add(pause.problem("")));
+    try {
+      ofChecks().forEach((check, pause) -> problems.add(pause.problem(check)));
+    } catch (IOException e) {
+      problems.add(ProblemCode.PAUSES_UNREADABLE.reason().with("cause", e.toString()));
+    }
+    return problems;
+  }
+
+  /** Returns the pause in a file, which is removed once it is over. */
+  private Optional<Pause> read(Path file) {
+    Optional<Pause> pause = parsed(file);
+    if (pause.filter(one -> one.isOver(clock.instant())).isEmpty()) {
+      return pause;
+    }
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      return Optional.empty(); // of another user; its time is over all the same
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Pause> parsed(Path file) {
+    try {
+      return Optional.of(Pause.parse(FileText.readLenient(file, FILE_BYTES_MAX)));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      // Damaged, or of another user: it was made to pause something, so it does.
+      return Optional.of(new Pause(Optional.empty(), ""));
+    }
+  }
+
+  /** Pauses the whole node. */
+  public void begin(Pause pause) throws IOException {
+    write(node, pause);
+  }
+
+  /** Pauses one check, and with it the rules that use its readings. */
+  public void begin(String check, Pause pause) throws IOException {
+    write(file(check), pause);
+  }
+
+  /** Notes a pause of the swarm that this node has to end. */
+  public void beginOfSwarm(Pause pause) throws IOException {
+    write(swarm, pause);
+  }
+
+  /** Forgets the pause of the swarm. */
+  public void endOfSwarm() throws IOException {
+    Files.deleteIfExists(swarm);
+  }
+
+  private static void write(Path file, Pause pause) throws IOException {
+    // Complete or not at all: half a pause would have no end.
+    Path hidden = file.resolveSibling("." + file.getFileName() + ".tmp");
+    try (FileChannel channel = FileChannel.open(hidden, CREATE, TRUNCATE_EXISTING, WRITE)) {
+      ByteBuffer text = StandardCharsets.UTF_8.encode(pause.text());
+      while (text.hasRemaining()) {
+        channel.write(text);
+      }
+      channel.force(true); // before the rename, or a power cut leaves a name without its text
+    }
+    Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    FolderSync.force(file.getParent());
+  }
+
+  /** Ends the pause of the whole node; returns whether there was one. */
+  public boolean end() throws IOException {
+    return Files.deleteIfExists(node);
+  }
+
+  /** Ends the pause of one check; returns whether there was one. */
+  public boolean end(String check) throws IOException {
+    return Files.deleteIfExists(file(check));
+  }
+
+  /** Returns the time by which pauses end. */
+  public Instant now() {
+    return clock.instant();
+  }
+}

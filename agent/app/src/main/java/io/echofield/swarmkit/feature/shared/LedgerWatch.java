@@ -1,0 +1,133 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.IOException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a job at the start, and whenever new entries may change the shared settings. Has no thread
+ * and no timer while no entries arrive.
+ */
+final class LedgerWatch implements AfterCommitHook, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
+
+  /** Entries that arrive together are read together. */
+  private static final long GATHER_MILLIS = 200;
+
+  /** With more new entries than this, it is cheaper to run the job than to read them. */
+  private static final int ENTRIES_MAX = 500;
+
+  /** Pause after a job that had to wait, or after very many entries. */
+  private static final long AGAIN_MILLIS = 2_000;
+
+  private static final long FAILED_MILLIS = 30_000;
+  private static final long CLOSE_SECONDS_MAX = 5;
+
+  /** Brings the node up to date. */
+  interface Job {
+    /** Returns false if it must run again soon. */
+    boolean run() throws IOException, InterruptedException;
+  }
+
+  // fixed
+  private final NodeDriver driver;
+  private final Job job;
+  private final AtomicBoolean planned = new AtomicBoolean();
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1, Daemons.named("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
+
+  // the node's thread
+  private long noticed = -1;
+  private long read = -1;
+  private volatile long pauseMillis = GATHER_MILLIS;
+
+  // the thread of the job
+  private boolean due;
+
+  LedgerWatch(NodeDriver driver, Job job) {
+    this.driver = driver;
+    this.job = job;
+    thread.setKeepAliveTime(1, TimeUnit.SECONDS);
+    thread.allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public long attend(NodeDriver unused, SwarmNode node, Now now) {
+    if (node.ledger().arrivals() != noticed) {
+      noticed = node.ledger().arrivals();
+      plan(pauseMillis);
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private void plan(long millis) {
+    if (planned.compareAndSet(false, true)) {
+      Future<?> unused = thread.schedule(this::look, millis, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void look() {
+    planned.set(false);
+    try {
+      due |= SharedVersions.ask(driver, this::hasNews);
+      due = due && !job.run();
+      if (due) {
+        plan(AGAIN_MILLIS);
+      }
+    } catch (IOException | RuntimeException e) {
+      if (!thread.isShutdown()) {
+        LOG.warn("shared-settings=postponed reason=\"{}\"", e.toString());
+        due = true;
+        plan(FAILED_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the node stops
+    }
+  }
+
+  private boolean hasNews(SwarmNode node) {
+    long from = read;
+    read = node.ledger().arrivals();
+    boolean many = from >= 0 && read - from > ENTRIES_MAX;
+    pauseMillis = many ? AGAIN_MILLIS : GATHER_MILLIS;
+    // After a fault of the store, there may also be fewer entries than before.
+    return from < 0
+        || from > read
+        || many
+        || node.ledger().reader().arrivals(from, ENTRIES_MAX).stream()
+            .anyMatch(stored -> matters(stored.entry(), node));
+  }
+
+  /** An entry of a removed member may show which of its other entries are accepted. */
+  private static boolean matters(Entry entry, SwarmNode node) {
+    return entry.body() instanceof Body.RosterItem
+        || (entry.body() instanceof Body.Create create && SettingsTasks.has(create.action()))
+        || node.roster().revoked().containsKey(entry.author());
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    try {
+      if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+        LOG.warn("stop=shared-settings reason=\"timed out\"");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What one {@code config share} has announced. Only the signed entry that created its task counts,
+ * so nothing that happens to the task later changes it.
+ *
+ * @param label {@code NAME=VALUE} of the machines that it is for; empty: all
+ * @param parts the tasks with the text; none if the sharing for these machines ends
+ */
+record Rollout(
+    TaskKey key,
+    Author author,
+    HybridTime time,
+    long number,
+    String label,
+    String file,
+    List<TaskKey> parts) {
+  static final long NUMBER_MAX = 999_999_999;
+  static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}=\\P{Cntrl}{1,64}");
+
+  /** The same on all nodes, also if two operators chose one number. */
+  static final Comparator<Rollout> NEWEST_FIRST =
+      Comparator.comparingLong(Rollout::number)
+          .thenComparing(Rollout::time)
+          .thenComparing(Rollout::key)
+          .reversed();
+
+  /** For all, then for labels with the newest last, then for single nodes. */
+  static final Comparator<Rollout> LAYERS =
+      Comparator.comparing((Rollout share) -> !share.label().isEmpty())
+          .thenComparing(share -> share.label().startsWith(Settings.NODE_LABEL + "="))
+          .thenComparing(NEWEST_FIRST.reversed());
+
+  private static final Pattern PARTS =
+      Pattern.compile("([0-9a-f]{16}( [0-9a-f]{16}){0," + (TextParts.PARTS_MAX - 1) + "})?");
+
+  /** Returns the parameters of the task. */
+  static SortedMap<String, String> parameters(
+      long number, String label, String file, List<TaskKey> parts) {
+    SortedMap<String, String> all = new TreeMap<>();
+    all.put("number", Long.toString(number));
+    all.put("label", label);
+    all.put("file", file);
+    all.put("text", parts.stream().map(key -> key.bytes().hex()).collect(Collectors.joining(" ")));
+    all.values().removeIf(String::isEmpty);
+    return all;
+  }
+
+  /** Reads a task; empty if its parameters are not those of {@link #parameters}. */
+  static Optional<Rollout> of(TaskView task) {
+    Map<String, String> given = task.body().spec().parameters();
+    String number = given.getOrDefault("number", "");
+    String label = given.getOrDefault("label", "");
+    String parts = given.getOrDefault("text", "");
+    if (!number.matches("[1-9][0-9]{0,8}")
+        || !(label.isEmpty() || LABEL.matcher(label).matches())
+        || !PARTS.matcher(parts).matches()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Rollout(
+            task.id().key(),
+            task.creator(),
+            task.create().hlc(),
+            Long.parseLong(number),
+            label,
+            given.getOrDefault("file", ""),
+            Stream.of(parts.split(" "))
+                .filter(hex -> !hex.isEmpty())
+                .map(hex -> new TaskKey(Bytes.copyOf(HexFormat.of().parseHex(hex))))
+                .toList()));
+  }
+
+  boolean isStop() {
+    return parts.isEmpty();
+  }
+
+  /** Whether a label, or none, means a machine with this name and these labels. */
+  static boolean isFor(String label, String name, Map<String, String> labels) {
+    Map<String, String> all = new TreeMap<>(labels);
+    all.putIfAbsent(Settings.NODE_LABEL, name);
+    String[] wanted = label.split("=", 2);
+    return label.isEmpty() || wanted[1].equals(all.get(wanted[0]));
+  }
+
+  /** Returns the text; empty while a part is missing or not verified. On the node's thread. */
+  Optional<Decoded<String>> text(SwarmNode node) {
+    List<SortedMap<String, String>> found =
+        parts.stream()
+            .flatMap(part -> node.ledger().task(part).stream())
+            .filter(task -> task.counts() && task.creator().equals(author))
+            .map(task -> task.body().spec().parameters())
+            .toList();
+    if (found.size() < parts.size()) {
+      return Optional.empty();
+    }
+    return Optional.of(isStop() ? new Decoded.Accepted<>("") : TextParts.join(found));
+  }
+}

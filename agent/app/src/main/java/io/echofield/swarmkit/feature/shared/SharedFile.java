@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.feature.shared;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The shared settings with which a node has run well, so that it starts with them. New ones get
+ * here only after their trial, so a node that dies during one starts with the old ones.
+ *
+ * @param tries how many trials of a text began and did not end, by its ID
+ */
+public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> tries) {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
+
+  /** A text for all and one for each of 17 labels, with every character escaped. */
+  private static final int BYTES_MAX = 18 * 7 * SharedText.BYTES_MAX;
+
+  public SharedFile {
+    texts = List.copyOf(texts);
+    tries = Collections.unmodifiableSortedMap(new TreeMap<>(tries));
+  }
+
+  /** Reads the file. A missing or damaged one has no texts: the node finds them in its ledger. */
+  public static SharedFile read(Path dataDir) {
+    Path file = new NodeFolders(dataDir).shared();
+    try {
+      if (Files.exists(file)) {
+        Map<String, Object> content = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
+        SortedMap<String, Integer> tries = new TreeMap<>();
+        new Arguments(content == null ? Map.of() : content)
+            .texts("tries")
+            .forEach((id, count) -> tries.put(id, Integer.valueOf(count)));
+        return new SharedFile(SharedText.of(content == null ? null : content.get("texts")), tries);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.debug("shared-settings=not-read reason=\"{}\"", e.getMessage());
+    }
+    return new SharedFile(List.of(), new TreeMap<>());
+  }
+
+  /** Returns a machine's settings with the texts over them. */
+  public Settings over(Settings own) {
+    return texts.isEmpty() ? own : new SharedLayers(own, Map.of(), texts).settings();
+  }
+
+  /** Returns when the file is durable. */
+  void write(Path dataDir) throws IOException {
+    List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
+    PrivateText.write(
+        new NodeFolders(dataDir).shared(),
+        JSON.std.asString(Map.of("texts", documents, "tries", tries)));
+    FolderSync.force(dataDir);
+  }
+}

@@ -1,0 +1,158 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.settings.shared.SharedReader;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lists the shared settings and what each machine has done with them. */
+final class SharedReport {
+  /** A machine that has the text answers within seconds, but a slow link may delay the answer. */
+  private static final long ANSWER_MILLIS = 60_000;
+
+  private final SwarmNode node;
+  private final boolean live;
+  private final long nowMillis = System.currentTimeMillis();
+  private final List<Map<String, Object>> settings;
+  private final List<Map<String, Object>> ignored = new ArrayList<>();
+
+  /**
+   * Reads the node, on its thread.
+   *
+   * @param live whether it runs
+   */
+  SharedReport(SwarmNode node, boolean live, SharedVersions versions) {
+    this.node = node;
+    this.live = live;
+    versions.ignored().forEach(share -> ignored.add(ignored(share, "no-operator")));
+    List<Rollout> newest = new ArrayList<>();
+    for (List<Rollout> shares : versions.byLabel().values()) {
+      Rollout first = shares.get(0);
+      newest.add(first);
+      // Their operators did not know of the one that won.
+      shares.stream()
+          .skip(1)
+          .filter(other -> !other.author().equals(first.author()))
+          .filter(
+              other -> other.number() == first.number() || other.time().compareTo(first.time()) > 0)
+          .forEach(other -> ignored.add(ignored(other, "overtaken")));
+    }
+    settings = newest.stream().sorted(Rollout.LAYERS).map(this::settings).toList();
+  }
+
+  /** Parses the texts, so it is not for the node's thread. */
+  Map<String, Object> document() {
+    for (Map<String, Object> row : settings) {
+      String yaml = row.get("text").toString();
+      row.put(
+          "rules",
+          SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults()).rules().size());
+    }
+    return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
+  }
+
+  /** Returns the members that are known to have a label. */
+  static List<String> names(SwarmNode node, String label) {
+    return members(node)
+        .filter(one -> has(node, one, label))
+        .map(one -> one.name().text())
+        .toList();
+  }
+
+  private static Stream<Member> members(SwarmNode node) {
+    return node.roster().members().stream().sorted(Comparator.comparing(one -> one.name().text()));
+  }
+
+  private static boolean has(SwarmNode node, Member member, String label) {
+    Map<String, String> labels = node.card(member.author()).orElse(Card.BLANK).labels();
+    return Rollout.isFor(label, member.name().text(), labels);
+  }
+
+  private Row ignored(Rollout share, String why) {
+    return row(share).with("why", why);
+  }
+
+  private Row row(Rollout share) {
+    return new Row()
+        .with("id", share.key().toString())
+        .with("number", share.number())
+        .with("label", share.label())
+        .with("file", share.file())
+        .with("by", node.nameOf(share.author()))
+        .with("time", Instant.ofEpochMilli(share.time().wallMillis()).toString());
+  }
+
+  private Map<String, Object> settings(Rollout share) {
+    Map<String, Object> row = row(share);
+    row.put("stop", share.isStop());
+    row.put("by_removed", node.roster().member(share.author()).isEmpty());
+    Optional<Decoded<String>> text = share.text(node);
+    row.put("complete", text.isPresent());
+    row.put("text", text.map(found -> found.fold(good -> good, reason -> "")).orElse(""));
+    Map<Author, RolloutAnswer> answers = RolloutAnswer.to(share, node);
+    row.put(
+        "nodes",
+        members(node)
+            // By radio, labels do not arrive, but answers do.
+            .filter(
+                one ->
+                    has(node, one, share.label())
+                        || (node.card(one.author()).isEmpty() && answers.containsKey(one.author())))
+            .map(one -> machine(one, share, Optional.ofNullable(answers.get(one.author()))))
+            .toList());
+    return row;
+  }
+
+  private Map<String, Object> machine(
+      Member member, Rollout share, Optional<RolloutAnswer> answer) {
+
+    Optional<PeerView> view = node.board().view(member.author(), nowMillis);
+    String state =
+        answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
+    return new Row()
+        .with("node", member.name().text())
+        .with("state", state)
+        .with("detail", answer.map(RolloutAnswer::detail).orElse(""))
+        .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
+        .with("version", view.flatMap(PeerView::peer).map(Peer::version));
+  }
+
+  /** Returns why a machine has not answered. */
+  private String silence(Optional<PeerView> view, Member member, Rollout share) {
+    if (member.author().equals(node.self())) {
+      return live ? "sent" : "away";
+    } else if (view.filter(peer -> peer.state().isThere()).isEmpty()) {
+      return "away";
+    }
+    // No version says that it knows shared settings: one that does, answers.
+    Optional<HealthReport> report = view.flatMap(PeerView::peer).flatMap(Peer::report);
+    boolean hasThem =
+        report.map(HealthReport::ledgerPrefix).equals(node.report().map(HealthReport::ledgerPrefix))
+            || node.ledger().reader().live(share.key()).stream()
+                .filter(stored -> stored.entry().body() instanceof Body.Create)
+                .allMatch(stored -> node.holds(member.author(), stored));
+    long startedMillis =
+        report
+            .map(last -> last.time().wallMillis() - last.uptimeSeconds() * 1_000)
+            .orElse(nowMillis);
+    long waitedMillis = nowMillis - Math.max(startedMillis, share.time().wallMillis());
+    return hasThem && waitedMillis > ANSWER_MILLIS ? "old-version" : "sent";
+  }
+}

@@ -1,0 +1,279 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.problem.ProblemCode;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.plugins.Plugins;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a running node at the newest shared settings that it can use, and answers the operators.
+ *
+ * <p>New texts have a trial, until the node has ended a health cycle with them. The trial is
+ * counted on disk before it begins. If the process dies in it, the next one starts with the old
+ * texts and tries once more, since it may have been a power cut. {@link RolloutStep} decides which
+ * texts are tried together.
+ */
+public final class SharedSettingsService implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedSettingsService.class);
+  private static final int TRIES_MAX = 2;
+
+  /** A health cycle gives its checks 20 s. */
+  private static final long TRIAL_SECONDS_MAX = 25;
+
+  private static final long TRIAL_LOOK_MILLIS = 100;
+
+  /** Changes the settings of the running node. */
+  public interface Node {
+    /**
+     * Returns false, and changes nothing, if an action runs.
+     *
+     * @throws RuntimeException if the node cannot run with these settings; it keeps the old ones
+     */
+    boolean use(Settings settings);
+  }
+
+  // fixed
+  private final Settings own;
+  private final NodeDriver driver;
+  private final Node node;
+  private final LedgerWatch watch;
+
+  // the thread of the watch
+  private final Map<String, String> failures = new TreeMap<>();
+  private final Set<String> failedTogether = new TreeSet<>();
+  private final Map<TaskKey, String> notes = new TreeMap<>();
+  private final Set<TaskKey> logged = new TreeSet<>();
+
+  // any thread
+  private volatile SharedFile stored;
+  private volatile boolean onTrial;
+  private volatile List<SharedText> inForce;
+  private volatile List<Reason> problems = List.of();
+
+  /**
+   * Does nothing yet.
+   *
+   * @param own the settings of the machine itself
+   * @param stored what the node has started with
+   */
+  public SharedSettingsService(Settings own, SharedFile stored, NodeDriver driver, Node node) {
+    this.own = own;
+    this.stored = stored;
+    this.inForce = stored.texts();
+    this.driver = driver;
+    this.node = node;
+    this.watch = new LedgerWatch(driver, this::follow);
+  }
+
+  /** Follows the ledger from now on. */
+  public void start() {
+    driver.accompany(watch);
+  }
+
+  /** Returns the texts with which the node runs, the last one on top. */
+  public List<SharedText> texts() {
+    return inForce;
+  }
+
+  /** Returns a problem for each text that this machine refuses. */
+  public List<Reason> problems() {
+    return problems;
+  }
+
+  private boolean follow() throws IOException, InterruptedException {
+    SharedVersions versions = SharedVersions.read(driver);
+    versions.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
+    SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
+    Map<Rollout, RolloutAnswer> answers = new LinkedHashMap<>();
+    for (List<Rollout> shares : versions.byLabel().values()) {
+      if (Rollout.isFor(shares.get(0).label(), own.nodeId().text(), own.labels())) {
+        choose(shares, wanted, answers);
+      }
+    }
+    problems = answers.entrySet().stream().map(SharedSettingsService::problem).toList();
+    List<SharedText> texts =
+        wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
+    boolean same = texts.equals(stored.texts()) && texts.equals(inForce);
+    if (!same && NodeAnswers.await(driver.acts())) {
+      RolloutAnswer waits =
+          new RolloutAnswer(RolloutAnswer.State.WAITING, "an action is still running");
+      // A stop that is carried out has no text in force either.
+      wanted
+          .values()
+          .removeIf(
+              text ->
+                  inForce.contains(text)
+                      || (text.yaml().isEmpty()
+                          && inForce.stream().noneMatch(one -> one.label().equals(text.label()))));
+      wanted.keySet().forEach(share -> answers.put(share, waits));
+      boolean unused = answer(answers);
+      return false;
+    } else if (!same && !trial(texts)) {
+      return false;
+    }
+    if (!wanted.isEmpty()) {
+      SharedLayers layers = new SharedLayers(own, Map.of(), texts);
+      wanted.forEach(
+          (share, text) -> {
+            List<String> remarks = texts.contains(text) ? layers.remarks(text) : List.of();
+            answers.put(
+                share, new RolloutAnswer(RolloutAnswer.State.APPLIED, String.join("; ", remarks)));
+          });
+    }
+    return answer(answers);
+  }
+
+  /** Finds the newest usable one of the texts for a label; refuses the newest if it is not. */
+  private void choose(
+      List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, RolloutAnswer> refused) {
+    for (Rollout share : shares) {
+      Optional<Decoded<String>> yaml = SharedVersions.ask(driver, share::text);
+      if (yaml.isEmpty()) {
+        continue;
+      }
+      String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
+      SharedText text =
+          new SharedText(
+              share.key().toString(),
+              share.number(),
+              share.label(),
+              by,
+              yaml.get().fold(good -> good, reason -> ""));
+      Optional<String> fault = yaml.get().fold(good -> fault(text), Optional::of);
+      if (fault.isEmpty()) {
+        wanted.put(share, text);
+        return;
+      } else if (share.equals(shares.get(0))) {
+        refused.put(share, new RolloutAnswer(RolloutAnswer.State.REFUSED, fault.get()));
+      }
+    }
+  }
+
+  private Optional<String> fault(SharedText text) {
+    if (failures.containsKey(text.id())) {
+      return Optional.of("the agent cannot run with them: " + failures.get(text.id()));
+    }
+    return stored.tries().getOrDefault(text.id(), 0) >= TRIES_MAX
+        ? Optional.of("the agent ended twice while it tried them")
+        : SharedLayers.fault(text);
+  }
+
+  /**
+   * Takes one step to these texts. Returns whether the node runs with all of them now, and will
+   * start with them.
+   */
+  private boolean trial(List<SharedText> wanted) throws IOException, InterruptedException {
+    SharedFile before = stored;
+    RolloutStep trial = RolloutStep.next(before.texts(), wanted, this::hasFailed);
+    List<SharedText> texts = trial.texts();
+    SortedMap<String, Integer> tries = new TreeMap<>(before.tries());
+    trial.suspects().forEach(text -> tries.merge(text.id(), 1, Integer::sum));
+    new SharedFile(before.texts(), tries).write(own.dataDir());
+    onTrial = true;
+    boolean used = use(trial);
+    inForce = used ? texts : inForce;
+    // Throws if the node has ended with an error, so that the trial counts as failed.
+    awaitCycle();
+    if (used) {
+      trial.suspects().forEach(text -> tries.remove(text.id()));
+      LOG.info("shared-settings=applied texts={}", texts.stream().map(SharedText::source).toList());
+    }
+    SharedFile after = used ? new SharedFile(texts, tries) : before;
+    after.write(own.dataDir());
+    stored = after;
+    onTrial = false;
+    return used && texts.equals(wanted);
+  }
+
+  private boolean hasFailed(SharedText text) {
+    return stored.tries().containsKey(text.id()) || failedTogether.contains(text.id());
+  }
+
+  private boolean use(RolloutStep trial) {
+    try {
+      return node.use(new SharedFile(trial.texts(), new TreeMap<>()).over(own));
+    } catch (RuntimeException e) {
+      LOG.warn("shared-settings=not-applied reason=\"{}\"", e.toString());
+      if (trial.suspects().size() == 1) {
+        failures.put(trial.suspects().get(0).id(), Plugins.reason(e));
+      } else {
+        trial.suspects().forEach(text -> failedTogether.add(text.id()));
+      }
+      return false;
+    }
+  }
+
+  private void awaitCycle() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRIAL_SECONDS_MAX);
+    while (!SharedVersions.ask(driver, SwarmNode::hasChecked) && System.nanoTime() < end) {
+      Thread.sleep(TRIAL_LOOK_MILLIS);
+    }
+  }
+
+  /** Writes the answers that the ledger does not have yet; returns false if it could not. */
+  private boolean answer(Map<Rollout, RolloutAnswer> answers) {
+    for (Map.Entry<Rollout, RolloutAnswer> each : answers.entrySet()) {
+      Rollout share = each.getKey();
+      String note = each.getValue().note();
+      if (!note.equals(notes.get(share.key()))
+          && SharedVersions.ask(driver, n -> lacks(n, share, note))) {
+        Command add = new Command.AddNote(share.key(), note);
+        if (NodeAnswers.await(driver.command(add)) instanceof Reply.Refused) {
+          return false;
+        }
+      }
+      notes.put(share.key(), note);
+    }
+    return true;
+  }
+
+  private static boolean lacks(SwarmNode node, Rollout share, String note) {
+    RolloutAnswer last = RolloutAnswer.to(share, node).get(node.self());
+    return node.ledger().mayWrite(node.self()) && (last == null || !last.note().equals(note));
+  }
+
+  private static Reason problem(Map.Entry<Rollout, RolloutAnswer> refused) {
+    return ProblemCode.SHARED_SETTINGS_REFUSED
+        .reason()
+        .with("number", refused.getKey().number())
+        .with("cause", refused.getValue().detail());
+  }
+
+  private void logIgnored(Rollout share) {
+    String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
+    LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", by);
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    // A node that is stopped on purpose has not failed its trial.
+    if (onTrial && !driver.ended().isDone()) {
+      try {
+        stored.write(own.dataDir());
+      } catch (IOException e) {
+        LOG.warn("shared-settings=not-kept reason=\"{}\"", e.toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.Arguments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Settings that an operator has shared.
+ *
+ * @param id key of the task that announces them
+ * @param label {@code NAME=VALUE} of the machines that they are for; empty: all
+ * @param by name of the operator
+ * @param yaml as the operator wrote it
+ */
+public record SharedText(String id, long number, String label, String by, String yaml) {
+  /** Most bytes of the YAML. */
+  public static final int BYTES_MAX = 32_768;
+
+  /** Returns what stands for the name of a file before a line and a column. */
+  public String source() {
+    return "settings " + number + " (" + by + ")";
+  }
+
+  public Map<String, Object> document() {
+    return new TreeMap<>(
+        Map.of("id", id, "number", number, "label", label, "by", by, "yaml", yaml));
+  }
+
+  /**
+   * Reads a list of {@link #document}s; null is an empty one.
+   *
+   * @throws IllegalArgumentException if a field is missing
+   */
+  public static List<SharedText> of(Object documents) {
+    List<SharedText> texts = new ArrayList<>();
+    for (Object each : documents instanceof List<?> list ? list : List.of()) {
+      Map<String, Object> named = new TreeMap<>();
+      if (each instanceof Map<?, ?> map) {
+        map.forEach((name, value) -> named.put(String.valueOf(name), value));
+      }
+      Arguments fields = new Arguments(named);
+      texts.add(
+          new SharedText(
+              fields.text("id"),
+              fields.number("number", 0, 0, Long.MAX_VALUE),
+              fields.text("label"),
+              fields.text("by"),
+              fields.text("yaml")));
+    }
+    return texts;
+  }
+}

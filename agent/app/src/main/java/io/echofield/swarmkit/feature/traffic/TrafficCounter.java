@@ -1,0 +1,129 @@
+package io.echofield.swarmkit.feature.traffic;
+
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.driver.Clocks;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.traffic.TrafficMeter.Kept;
+import io.echofield.swarmkit.link.DataUse;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.machine.Daemons;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts what the links of a running node move, and slows down those whose budgets would not last.
+ *
+ * <p>The counts are written every ten minutes, to spare memory cards, and when the node stops. A
+ * crash loses what was counted since.
+ */
+public final class TrafficCounter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TrafficCounter.class);
+  private static final long LOOK_SECONDS = 60;
+  private static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  private static final long CLOSE_SECONDS = 2;
+
+  // fixed
+  private final NodeDriver driver;
+  private final Supplier<Now> clocks = new Clocks();
+  private final TrafficFile file;
+  private final TrafficMeter accounts;
+  private final ScheduledExecutorService thread = Daemons.timer("traffic");
+
+  // of the thread
+  private SortedMap<LinkName, Kept> written;
+  private long writtenMono;
+  private final Map<LinkName, Integer> pauses = new TreeMap<>();
+
+  private TrafficCounter(Path file, Collection<LinkSetting> links, NodeDriver driver) {
+    this.driver = driver;
+    this.file = new TrafficFile(file);
+    this.written = this.file.read();
+    Map<LinkName, Tariff> tariffs = new TreeMap<>();
+    links.forEach(link -> link.tariff().ifPresent(tariff -> tariffs.put(link.name(), tariff)));
+    Now now = clocks.get();
+    this.accounts = new TrafficMeter(now, ZoneId.systemDefault(), tariffs, written);
+    this.writtenMono = now.monoMillis();
+  }
+
+  /**
+   * Starts to count.
+   *
+   * @param file keeps the counts; missing or damaged: they begin with 0
+   * @param links the configured ones, for their tariffs; all others are counted too
+   */
+  public static TrafficCounter start(Path file, Collection<LinkSetting> links, NodeDriver driver) {
+    TrafficCounter counter = new TrafficCounter(file, links, driver);
+    Future<?> unused =
+        counter.thread.scheduleWithFixedDelay(counter::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    return counter;
+  }
+
+  private void look() {
+    try {
+      Now now = count();
+      accounts.pauses(now).forEach(this::slow);
+      if (now.monoMillis() - writtenMono >= WRITE_MILLIS) {
+        writtenMono = now.monoMillis();
+        write();
+      }
+    } catch (RuntimeException e) {
+      LOG.error("traffic=not-counted reason=\"{}\"", e.toString(), e);
+    }
+  }
+
+  /** Repeats longer pauses: the core forgets them if the store fails and is opened again. */
+  private void slow(LinkName link, int times) {
+    Integer before = pauses.put(link, times);
+    if (times > 1 || (before != null && before > 1)) {
+      driver.slow(link, times);
+    }
+  }
+
+  private synchronized Now count() {
+    Now now = clocks.get();
+    accounts.count(now, driver.links().stream().map(Link::status).toList());
+    return now;
+  }
+
+  private void write() {
+    SortedMap<LinkName, Kept> kept = accounts.kept();
+    if (!kept.equals(written) && file.write(kept)) {
+      written = kept;
+    }
+  }
+
+  /** Returns what a link moved until now; empty if that is not counted. Any thread. */
+  public Optional<DataUse> use(LinkName link) {
+    return accounts.use(count(), link);
+  }
+
+  /** Writes the counts a last time, if the disk is fast enough. Call it when the links are down. */
+  @Override
+  public void close() {
+    thread.execute(
+        () -> {
+          Now unused = count();
+          write();
+        });
+    thread.shutdown();
+    try {
+      boolean unused = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeSender;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class DestinationWorkerTest {
+  private static final Notice NOTICE = new Notice("base", "hello", "a1", Instant.EPOCH, false);
+
+  private long nanos = 5;
+  private Optional<DeliveryException> fault = Optional.empty();
+  private final DestinationWorker outlet = new DestinationWorker(new Scripted(), () -> nanos);
+
+  /** Accepts everything unless the test sets a fault. */
+  private final class Scripted implements NoticeSender {
+    @Override
+    public String name() {
+      return "ntfy at here";
+    }
+
+    @Override
+    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+      if (fault.isPresent()) {
+        throw fault.get();
+      }
+      return "fine";
+    }
+
+    @Override
+    public boolean isOpen(long deadlineNanos) {
+      return fault.isEmpty();
+    }
+  }
+
+  private void minutes(int minutes) {
+    nanos += TimeUnit.MINUTES.toNanos(minutes);
+  }
+
+  @Test
+  void aPersonIsNeededAfterAnHourWithoutDelivery() {
+    fault = Optional.of(new DeliveryException("no route", null));
+    for (int minute = 0; minute < 60; minute += 5) {
+      outlet.look(0);
+      assertThat(outlet.needsSomebody()).as("after %d min", minute).isFalse();
+      minutes(5);
+    }
+    outlet.look(0);
+    assertThat(outlet.needsSomebody()).isTrue();
+    assertThat(outlet.refuses()).isFalse();
+    assertThat(outlet.fault()).contains("ntfy at here cannot be reached");
+
+    minutes(30);
+    assertThat(outlet.needsSomebody()).as("nothing waits any more").isFalse();
+  }
+
+  @Test
+  void aPersonIsNeededImmediatelyIfTheAddressIsWrong() throws DeliveryException {
+    fault = Optional.of(new DeliveryException("wrong password", true, null));
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("wrong password");
+    minutes(600);
+    assertThat(outlet.needsSomebody()).isTrue();
+    assertThat(outlet.refuses()).isTrue();
+
+    fault = Optional.empty();
+    assertThat(outlet.send(NOTICE, 0)).isEqualTo("fine");
+    assertThat(outlet.needsSomebody()).isFalse();
+    assertThat(outlet.fault()).isEmpty();
+  }
+
+  @Test
+  void onlyAttemptsThatMayHaveArrivedCountAgainstTheHourlyLimit() {
+    for (boolean unknown : List.of(false, true)) {
+      fault =
+          Optional.of(
+              unknown ? DeliveryException.unknown("no", null) : new DeliveryException("no", null));
+      for (int i = 0; i < DestinationWorker.HOUR_MAX; i++) {
+        assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("no");
+      }
+      minutes(10);
+      assertThat(outlet.isReady()).isEqualTo(!unknown);
+    }
+    minutes(50);
+    assertThat(outlet.isReady()).isTrue();
+  }
+
+  @Test
+  void nothingIsSentForAsLongAsTheServiceAsks() throws DeliveryException {
+    fault = Optional.of(DeliveryException.busy("too many", Duration.ofHours(2)));
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("too many");
+    fault = Optional.empty();
+    minutes(119);
+    outlet.endBackoff();
+    assertThat(outlet.isReady()).isFalse();
+    assertThat(outlet.needsSomebody()).isTrue();
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("too many");
+    minutes(1);
+    assertThat(outlet.isReady()).isTrue();
+    assertThat(outlet.send(NOTICE, 0)).isEqualTo("fine");
+  }
+
+  /** Otherwise the dead man's switch would be called while alerts do not get out. */
+  @Test
+  void aServerThatCanBeReachedButFailsDoesNotCountAsWorking() {
+    fault = Optional.of(new DeliveryException("answered 500", null));
+    assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("answered 500");
+    fault = Optional.empty();
+    minutes(1);
+    outlet.look(0);
+    assertThat(outlet.openNanos()).isPresent();
+    assertThat(outlet.isWorking()).isFalse();
+    minutes(1);
+    assertThat(outlet.isWorking()).as("nothing waits any more").isTrue();
+  }
+
+  /** Otherwise {@code status} would wait for a server that does not answer. */
+  @Test
+  void itsStateCanBeReadDuringACall() throws Exception {
+    CountDownLatch begun = new CountDownLatch(1);
+    CountDownLatch end = new CountDownLatch(1);
+    NoticeSender slow =
+        new NoticeSender() {
+          @Override
+          public String name() {
+            return "slow";
+          }
+
+          @Override
+          public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+            begun.countDown();
+            try {
+              end.await();
+            } catch (InterruptedException e) {
+              throw new DeliveryException("interrupted", e);
+            }
+            return "fine";
+          }
+
+          @Override
+          public boolean isOpen(long deadlineNanos) {
+            return true;
+          }
+        };
+    DestinationWorker busy = new DestinationWorker(slow, System::nanoTime);
+    Thread sender =
+        new Thread(
+            () -> {
+              try {
+                busy.send(NOTICE, 0);
+              } catch (DeliveryException e) {
+                throw new AssertionError(e);
+              }
+            });
+    sender.start();
+    begun.await();
+    assertThat(busy.needsSomebody()).isFalse();
+    assertThat(busy.isReady()).isTrue();
+    assertThat(busy.openNanos()).isEmpty();
+    end.countDown();
+    sender.join();
+    assertThat(busy.openNanos()).isPresent();
+  }
+}

@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.feature.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
+import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CausesFileTest {
+  private static final Kept KEPT =
+      new Kept(
+          new TreeMap<>(Map.of("link ridge", new Spell("down", 1_800_000_000_000L, true))),
+          new TreeMap<>(Map.of(new Author(Bytes.ofHex("0011223344ff")), new LinkName("ridge"))));
+  private static final Kept NOTHING = new Kept(new TreeMap<>(), new TreeMap<>());
+
+  @TempDir Path folder;
+
+  @Test
+  void causesAreReadAsTheyWereWritten() {
+    Path file = folder.resolve("causes.json");
+    assertThat(new CausesFile(file).read()).isEqualTo(NOTHING);
+    new CausesFile(file).write(KEPT);
+    assertThat(new CausesFile(file).read()).isEqualTo(KEPT);
+  }
+
+  @Test
+  void aDamagedFileDoesNotPreventTheStart() throws IOException {
+    Path file = folder.resolve("causes.json");
+    new CausesFile(file).write(KEPT);
+    byte[] whole = Files.readAllBytes(file);
+    Random random = new Random(37);
+    for (int at = 0; at < whole.length; at++) {
+      Files.write(file, Arrays.copyOf(whole, at));
+      assertThat(new CausesFile(file).read()).isEqualTo(NOTHING);
+      byte[] changed = whole.clone();
+      changed[at] = (byte) random.nextInt(256);
+      Files.write(file, changed);
+      assertThat(new CausesFile(file).read().spells()).hasSizeLessThan(2);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.feature.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.lab.swarm.VirtualMachine;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RepairEventFinderTest {
+  @Test
+  void notesThatArriveTogetherAreOneEventEach() {
+    VirtualSwarm swarm = VirtualSwarm.closed(5);
+    VirtualNode van = swarm.node("van", swarm.cell("lan"));
+    van.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+    van.machine =
+        new VirtualMachine() {
+          private boolean up;
+
+          @Override
+          public Findings look() {
+            HealthState state = up ? HealthState.OK : HealthState.CRITICAL;
+            return Findings.of(List.of(new Reading("web_up", up ? 1_000 : 0, state)));
+          }
+
+          @Override
+          public boolean carriesOut(Job.RunRemedy job) {
+            up = true;
+            return true;
+          }
+        };
+    van.start();
+    RepairEventFinder repairs = new RepairEventFinder(null);
+    assertThat(repairs.next(van.core())).isEmpty();
+    swarm.run(1_200_000);
+    assertThat(repairs.next(van.core()))
+        .extracting(FleetEvent::text)
+        .containsExactly(
+            "van has a problem: web is down. It tries restart.",
+            "van repaired itself: web is up. It used restart.");
+  }
+
+  @Test
+  void aRecoveryBeforeAnyActionDoesNotCountAsARepair() {
+    VirtualSwarm swarm = VirtualSwarm.closed(5);
+    VirtualNode van = swarm.node("van", swarm.cell("lan"));
+    van.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+    van.asks = true;
+    van.start();
+    RepairEventFinder repairs = new RepairEventFinder(null);
+    assertThat(repairs.next(van.core())).isEmpty();
+    van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
+    swarm.run(300_000);
+    List<FleetEvent> begun = repairs.next(van.core());
+    assertThat(begun).extracting(FleetEvent::state).containsExactly("running", "degraded");
+    assertThat(begun.get(0).text()).startsWith("van has a problem: web is down.");
+    van.machine = VirtualMachine.WELL;
+    swarm.run(1_200_000);
+    assertThat(repairs.next(van.core()))
+        .extracting(FleetEvent::state, FleetEvent::over)
+        .containsExactly(tuple(RepairEventFinder.SPARED, true));
+  }
+}

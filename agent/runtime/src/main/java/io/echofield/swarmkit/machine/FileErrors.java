@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.machine;
+
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+
+/** Failures of the file system in words: Java's own messages are often just the path. */
+public final class FileErrors {
+  /** With less space than this, even a small file may not fit. */
+  private static final long LITTLE_BYTES = 64 << 10;
+
+  private FileErrors() {}
+
+  public static String of(IOException e) {
+    if (e instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (e instanceof NoSuchFileException) {
+      return "no such file or folder";
+    } else if (e instanceof FileAlreadyExistsException || e instanceof NotDirectoryException) {
+      return "a file is in the way";
+    } else if (e instanceof FileSystemException system && system.getReason() != null) {
+      return system.getReason();
+    }
+    return e.getMessage() == null ? e.toString() : e.getMessage();
+  }
+
+  /** Returns what to do about a file or folder that could not be written. */
+  public static String advice(Path target, IOException e) {
+    if (e instanceof AccessDeniedException) {
+      return "check its owner and permissions";
+    }
+    // The message would say it too, but in the language of the machine.
+    try {
+      FileStore disk = Files.getFileStore(NodeFolders.nearest(target.toAbsolutePath()));
+      if (disk.isReadOnly()) {
+        return "make the disk writable again; dmesg may say why it is read-only";
+      }
+      return disk.getUsableSpace() < LITTLE_BYTES
+          ? "free disk space there"
+          : "check the disk (dmesg), and the quota if it has one";
+    } catch (IOException failing) {
+      return "check the disk (dmesg)";
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Declares settings, and parses their values. */
+package io.echofield.swarmkit.setting;
