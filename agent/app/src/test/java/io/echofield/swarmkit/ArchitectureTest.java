@@ -27,12 +27,20 @@ import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.testing.Checkout;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -59,7 +67,8 @@ class ArchitectureTest {
           "remedy",
           "notice",
           "broker",
-          "machine",
+          "machine..",
+          "setting",
           "web");
 
   private static final List<String> ADAPTERS =
@@ -88,6 +97,7 @@ class ArchitectureTest {
                       MqttLink.class,
                       HostChecks.class,
                       AgentApi.class,
+                      Feature.class,
                       Agent.class)
                   .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                   .toList());
@@ -247,8 +257,8 @@ class ArchitectureTest {
                 in(
                     "app.settings..",
                     "app.links",
-                    "app.pause",
-                    "app.shared",
+                    "feature.pause",
+                    "feature.shared",
                     "notice..",
                     "link.tls"))
             // These read /proc and a binary key store.
@@ -275,7 +285,17 @@ class ArchitectureTest {
         noClasses()
             .that()
             .resideInAnyPackage(
-                in("api", "app.calls", "app.settings..", "app.pause", "check..", "remedy.."))
+                in(
+                    "api..",
+                    "app.calls",
+                    "app.settings..",
+                    "feature.pause",
+                    "feature.history",
+                    "feature.alerts",
+                    "feature.carry",
+                    "setting",
+                    "check..",
+                    "remedy.."))
             .and(not(belongToAnyOf(TimeSpan.class, PointInTime.class)))
             .should()
             .accessTargetWhere(target("java.time." + type, "parse")));
@@ -300,8 +320,8 @@ class ArchitectureTest {
     "store.mapdb, org.mapdb..",
     "notice.host, jakarta.mail..",
     "notice.host, org.eclipse.angus..",
-    "app, com.google.inject..",
-    "app, jakarta.inject..",
+    "app feature, com.google.inject..",
+    "app feature, jakarta.inject..",
     "app, org.snakeyaml.."
   })
   void eachLibraryIsUsedByItsPackagesOnly(String rooms, String library) {
@@ -363,27 +383,18 @@ class ArchitectureTest {
   /** Rooms below a port that are in no rule above would escape all of them. */
   @Test
   void everyPackageBelongsToAKnownLayer() {
-    List<String> known =
+    String[] known =
         Stream.of(
                 Stream.of(PORTS),
-                ADAPTERS.stream().map(name -> ROOT + "." + name),
-                Stream.of(in("wire", "driver", "app", "lab", "lab.swarm", "store.mapdb.disk")))
+                ADAPTERS.stream().map(name -> ROOT + "." + name + ".."),
+                Stream.of(in("core..", "wire", "driver", "feature..", "app..", "lab", "lab.swarm")))
             .flatMap(names -> names)
-            .toList();
-    List<String> homeless =
-        MAIN.stream()
-            .map(JavaClass::getPackageName)
-            .distinct()
-            .filter(name -> !name.startsWith(ROOT + ".core."))
-            .filter(name -> !known.contains(name))
-            .filter(name -> !name.startsWith(ROOT + ".app."))
-            .sorted()
-            .toList();
-    assertThat(homeless).isEmpty();
+            .toArray(String[]::new);
+    check(classes().should().resideInAnyPackage(known));
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"link", "store", "check", "remedy", "notice", "broker", "machine"})
+  @ValueSource(strings = {"link", "store", "check", "remedy", "notice", "broker", "machine.."})
   void portsDependOnTheCoreAlone(String port) {
     check(
         classes()
@@ -406,54 +417,75 @@ class ArchitectureTest {
                 WIRE, SCHEMA, CORE, "java..", "com.google.protobuf..", "com.fasterxml.jackson.."));
   }
 
-  /** These packages share the settings of {@code app} and build the agent with it: one slice. */
-  private static final Set<String> OF_APP =
-      Set.of(
-          in(
-              "app.settings",
-              "app.settings.checks",
-              "app.settings.explain",
-              "app.settings.links",
-              "app.settings.rules",
-              "app.settings.shared",
-              "app.settings.yaml",
-              "app.shared",
-              "app.membership",
-              "app.membership.keys",
-              "app.membership.roster",
-              "app.links",
-              "app.calls",
-              "app.agents",
-              "app.jobs",
-              "app.ledger",
-              "app.notices",
-              "app.events",
-              "app.pause",
-              "app.root",
-              "app.traffic"));
-
-  private static final SliceAssignment ROOMS =
+  /** Released classes in {@code app} both name what the packages below it use, and start them. */
+  private static final SliceAssignment PACKAGES_BUT_APP =
       new SliceAssignment() {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-          String room = type.getPackageName();
-          return SliceIdentifier.of(OF_APP.contains(room) ? ROOT + ".app" : room);
+          String name = type.getPackageName();
+          return name.equals(ROOT + ".app") ? SliceIdentifier.ignore() : SliceIdentifier.of(name);
         }
 
         @Override
         public String getDescription() {
-          return "packages, those of the agent as one";
+          return "all packages but app itself";
         }
       };
 
   @Test
   void thereAreNoCyclesOfPackages() {
-    check(slices().assignedFrom(ROOMS).should().beFreeOfCycles());
+    check(slices().assignedFrom(PACKAGES_BUT_APP).should().beFreeOfCycles());
   }
 
-  /**
-   * The packages of {@code app} use each other, but no class needs itself by way of another one.
-   */
+  /** Anything else in it could hide a cycle. */
+  @Test
+  void thePackageAppHasOnlySupportedClasses() throws IOException {
+    String supported =
+        Files.readString(
+            Checkout.ROOT.resolve("agent/app/src/test/resources/supported-classes.txt"));
+
+    assertThat(MAIN.that(resideInAPackage(ROOT + ".app")))
+        .extracting(type -> outermost(type).getSimpleName())
+        .filteredOn(name -> !name.equals("package-info"))
+        .contains("Agent")
+        .allMatch(name -> supported.contains("\napp." + name + ": "));
+  }
+
+  @Test
+  void featuresNeverSeeEachOther() {
+    check(slices().matching(ROOT + ".feature.(*)..").should().notDependOnEachOther());
+  }
+
+  @Test
+  void noTwoClassesShareAName() {
+    List<Path> files = new ArrayList<>();
+    for (String folder : List.of("agent", "broker-embed", "tools")) {
+      collect(Checkout.ROOT.resolve(folder).toFile(), files);
+    }
+    Map<String, Long> counts =
+        files.stream()
+            .filter(file -> file.toString().matches(".*/src/(main|test)/java/.*/[A-Z][^/]*[.]java"))
+            .collect(
+                Collectors.groupingBy(
+                    file -> file.getFileName().toString(), Collectors.counting()));
+
+    // Both classes named Rule are released.
+    assertThat(counts.entrySet())
+        .filteredOn(name -> name.getValue() > 1)
+        .containsExactly(Map.entry("Rule.java", 2L));
+  }
+
+  /** Leaves out the output of builds, which other tests change meanwhile. */
+  private static void collect(File file, List<Path> files) {
+    File[] children = file.getName().equals("target") ? new File[0] : file.listFiles();
+    if (children == null) {
+      files.add(file.toPath());
+    } else {
+      Stream.of(children).forEach(child -> collect(child, files));
+    }
+  }
+
+  /** Not even the cycles through the package {@code app} are cycles of classes. */
   @Test
   void noCycleOfClassesLeavesItsPackage() {
     MutableGraph<JavaClass> uses = GraphBuilder.directed().allowsSelfLoops(true).build();
@@ -487,6 +519,8 @@ class ArchitectureTest {
             .consideringOnlyDependenciesInAnyPackage(ROOT + "..")
             .layer("app")
             .definedBy(ROOT + ".app..")
+            .layer("features")
+            .definedBy(ROOT + ".feature..")
             .layer("api")
             .definedBy(ROOT + ".api..")
             .layer("driver")
@@ -505,19 +539,21 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("lab")
             .mayNotBeAccessedByAnyLayer()
+            .whereLayer("features")
+            .mayOnlyBeAccessedByLayers("app")
             .whereLayer("api")
-            .mayOnlyBeAccessedByLayers("app", "adapters")
+            .mayOnlyBeAccessedByLayers("app", "features", "adapters")
             .whereLayer("adapters")
-            .mayOnlyBeAccessedByLayers("app", "api", "lab")
+            .mayOnlyBeAccessedByLayers("app", "features", "api", "lab")
             .whereLayer("driver")
-            .mayOnlyBeAccessedByLayers("app", "api", "adapters")
+            .mayOnlyBeAccessedByLayers("app", "features", "api", "adapters")
             .whereLayer("ports")
-            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers("app", "features", "api", "driver", "adapters", "lab")
             .whereLayer("codecs")
-            .mayOnlyBeAccessedByLayers("app", "api", "driver", "adapters", "lab")
+            .mayOnlyBeAccessedByLayers("app", "features", "api", "driver", "adapters", "lab")
             .whereLayer("core")
             .mayOnlyBeAccessedByLayers(
-                "app", "api", "driver", "adapters", "ports", "codecs", "lab"));
+                "app", "features", "api", "driver", "adapters", "ports", "codecs", "lab"));
   }
 
   /** Signatures in a laboratory are those of the agent; everything else outside is made up. */

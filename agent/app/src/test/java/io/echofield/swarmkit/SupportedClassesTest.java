@@ -24,6 +24,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.testing.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -83,6 +84,7 @@ class SupportedClassesTest {
           NodeHost.Change.class,
           HttpServers.class,
           InaccessibleService.class,
+          SettingValues.class,
           Entry.class);
 
   @BeforeAll

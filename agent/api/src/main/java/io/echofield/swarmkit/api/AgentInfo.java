@@ -1,14 +1,10 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
-import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.link.DataUse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -21,9 +17,8 @@ import java.util.function.Supplier;
  * @param alarms when a missing machine needs a person
  * @param broker describes the embedded broker: {@code "127.0.0.1:1883 running"}; empty if there is
  *     none
- * @param problems returns what else is wrong with this node, each with a {@code ProblemCode}. Not
+ * @param problems returns what else is wrong with this node, each with a {@code ProblemKind}. Not
  *     called on the node's thread
- * @param dataUse returns what a link moved on the wire; empty if that is not counted. Never blocks
  */
 public record AgentInfo(
     NodeId node,
@@ -33,4 +28,4 @@ public record AgentInfo(
     AlarmSettings alarms,
     Supplier<String> broker,
     Supplier<List<Reason>> problems,
-    Function<LinkName, Optional<DataUse>> dataUse) {}
+    DataUseSource dataUse) {}

@@ -21,6 +21,11 @@ public final class Arguments {
     this.values = values;
   }
 
+  /** Returns all arguments as they were given. */
+  public Map<String, Object> values() {
+    return values;
+  }
+
   public String text(String name) {
     return optionalText(name)
         .orElseThrow(() -> new IllegalArgumentException("`" + name + "` is missing"));

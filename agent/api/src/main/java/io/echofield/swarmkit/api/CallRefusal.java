@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-/** Ends a call with an error. {@code AgentApi} turns it into the answer. */
+/** Ends a call with an error. The caller gets it as the answer. */
 public final class CallRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,9 +8,22 @@ public final class CallRefusal extends RuntimeException {
   private final String next;
 
   public CallRefusal(int exit, String error, String next) {
-    super(error);
+    this(exit, error, next, null);
+  }
+
+  public CallRefusal(int exit, String error, String next, Throwable cause) {
+    super(error, cause);
     this.exit = exit;
     this.next = next;
+  }
+
+  public int exit() {
+    return exit;
+  }
+
+  /** Returns what to do about it; may be empty. */
+  public String next() {
+    return next;
   }
 
   public ApiAnswer answer() {

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.time.Spans;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,7 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns reasons into sentences, by the files {@code *.properties} beside this class. Any thread.
+ * Turns reasons into sentences, by the files {@code *.properties} beside this class, or by {@code
+ * problems.properties} beside the class of the reason's code. Any thread.
  *
  * <p>A key is a code, or a code, a dot and a part such as {@code next}. In a text, <code>{name}
  * </code> is a field, <code>{name|one|many}</code> depends on its number or length, and {@code [ ]}
@@ -41,7 +42,16 @@ public final class MessageCatalog {
   private static final Pattern FIELD = Pattern.compile("\\{(\\w+)(?:\\|([^|}]*)\\|([^|}]*))?}");
   private static final Pattern PLACE = Pattern.compile("(?:" + FIELD + "|\\[([^]]*)])(\\.)?");
   private static final Pattern ENDED = Pattern.compile("[.!?]\\z");
-  private static final Properties TEXTS = load("problems", "reasons");
+  private static final Properties TEXTS = load(MessageCatalog.class, "problems", "reasons");
+
+  /** The texts by the class of a code. Those of a feature are loaded with its first problem. */
+  private static final ClassValue<Properties> CATALOGS =
+      new ClassValue<>() {
+        @Override
+        protected Properties computeValue(Class<?> codes) {
+          return load(codes, "problems");
+        }
+      };
 
   private MessageCatalog() {}
 
@@ -77,7 +87,9 @@ public final class MessageCatalog {
 
   /** Fills the text also if the code is shown, so that a missing field is noticed. */
   private static Optional<String> text(Reason reason, String key, boolean asCode) {
-    return Optional.ofNullable(TEXTS.getProperty(key))
+    Reason.Code code = reason.code();
+    Properties texts = TEXTS.containsKey(code.word()) ? TEXTS : CATALOGS.get(code.getClass());
+    return Optional.ofNullable(texts.getProperty(key))
         .map(form -> filled(form, reason).strip())
         .map(text -> asCode && !text.isEmpty() ? "<" + key + " " + fields(reason) + ">" : text);
   }
@@ -144,14 +156,13 @@ public final class MessageCatalog {
     return last == 0 ? end : String.join(", ", names.subList(0, last)) + " and " + end;
   }
 
-  private static Properties load(String... files) {
+  private static Properties load(Class<?> beside, String... files) {
     Properties texts = new Properties();
     for (String file : files) {
-      try (Reader in =
-          new InputStreamReader(
-              MessageCatalog.class.getResourceAsStream(file + ".properties"),
-              StandardCharsets.UTF_8)) {
-        texts.load(in);
+      try (InputStream in = beside.getResourceAsStream(file + ".properties")) {
+        if (in != null) {
+          texts.load(new InputStreamReader(in, StandardCharsets.UTF_8));
+        }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -6,8 +6,10 @@ import io.echofield.swarmkit.app.agents.AgentRegistration;
 import io.echofield.swarmkit.app.agents.MountWait;
 import io.echofield.swarmkit.app.calls.CallRouter;
 import io.echofield.swarmkit.app.calls.ChangeGate;
+import io.echofield.swarmkit.app.features.Features;
 import io.echofield.swarmkit.app.folder.FileDates;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.membership.calls.SwarmMove;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -22,6 +24,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.StoreRefusedException;
+import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.events.EventFeed;
 import io.echofield.swarmkit.feature.events.EventListeners;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -64,6 +67,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final Settings settings;
   private final Optional<BrokerFactory> brokers;
   private final boolean live;
+  private final List<FeatureModule> features = Features.modules();
   private final ChangeGate gate = new ChangeGate();
   private final AgentCalls api = new CallRouter(this, gate);
   private final EventListeners listeners = new EventListeners();
@@ -75,7 +79,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   private final List<AutoCloseable> beside = new ArrayList<>();
   private Optional<FolderLock> hold = Optional.empty();
-  private Optional<HttpServers> doors = Optional.empty();
+  private Optional<HttpServers> servers = Optional.empty();
   private Optional<AgentRegistration> registration = Optional.empty();
 
   /** Where the settings come from; empty if a program made them. */
@@ -179,7 +183,7 @@ public final class Agent implements NodeHost, AutoCloseable {
           Optional.of(
               live ? FolderLock.take(folder, holder) : FolderLock.takeToRead(folder, holder));
     } catch (StoreException e) {
-      throw AgentNode.refusal(e);
+      throw StoreErrors.refusal(e);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
@@ -196,8 +200,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     Optional<Path> unusedArchive = SwarmMove.finish(new NodeFolders(settings.dataDir()));
     AgentNode opened =
         live
-            ? AgentNode.start(settings, brokers, this::endSoon)
-            : AgentNode.offline(settings, this::endSoon);
+            ? AgentNode.start(settings, features, brokers, this::endSoon)
+            : AgentNode.offline(settings, features, this::endSoon);
     node = opened;
     CompletableFuture<Void> unused =
         opened
@@ -317,11 +321,7 @@ public final class Agent implements NodeHost, AutoCloseable {
    * @return ends the listening; closing the agent does so too
    */
   public AutoCloseable listen(Consumer<Map<String, Object>> listener) {
-    return listeners.add(feed(), listener);
-  }
-
-  private EventFeed feed() {
-    return new EventFeed(api, () -> node.driver());
+    return listeners.add(new EventFeed(api, () -> node.driver()), listener);
   }
 
   /** Returns notices for the operator about the store, oldest first. */
@@ -351,7 +351,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   /** The port of the API; 0 if this is no running agent. */
   public int httpPort() {
-    return doors.map(HttpServers::port).orElse(0);
+    return servers.map(HttpServers::port).orElse(0);
   }
 
   /**
@@ -439,9 +439,9 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   private void serve(RunningAgents where) throws AgentException {
-    HttpServers opened = HttpServers.open(settings, api, this::feed);
+    HttpServers opened = HttpServers.open(settings, features, api, () -> node.driver());
     beside.add(opened);
-    doors = Optional.of(opened);
+    servers = Optional.of(opened);
     AgentRegistration made =
         new AgentRegistration(
             where, settings.dataDir(), new HostPort(settings.http().host(), opened.port()));
@@ -455,8 +455,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     return registration.filter(AgentRegistration::isOneOfSeveral).isPresent();
   }
 
-  @Override
+  /** Returns the HTTP server for commands and browsers; empty if this is no running agent. */
   public Optional<HttpServers> doors() {
-    return doors;
+    return servers;
   }
 }

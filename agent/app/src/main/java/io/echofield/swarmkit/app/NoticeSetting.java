@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app;
 
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.notice.Destination;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public record NoticeSetting(
     boolean repairs) {
   /** Ten minutes of silence, and nobody who is told. */
   public static final NoticeSetting USUAL =
-      new NoticeSetting(List.of(), 600_000, Optional.empty(), false);
+      new NoticeSetting(List.of(), AlertsModule.SILENT_AFTER.byDefault(), Optional.empty(), false);
 
   public NoticeSetting {
     to = List.copyOf(to);
@@ -34,7 +35,14 @@ public record NoticeSetting(
   /** With the usual choice of what is an alert. */
   public NoticeSetting(
       List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
-    this(to, silentAfterMillis, alive, comesAndGoes, true, true, false);
+    this(
+        to,
+        silentAfterMillis,
+        alive,
+        comesAndGoes,
+        AlertsModule.SHUTDOWNS.byDefault(),
+        AlertsModule.RULES.byDefault(),
+        AlertsModule.REPAIRS.byDefault());
   }
 
   /** Without secrets. */

@@ -115,7 +115,7 @@ public final class RunningAgents {
   private static void registerIn(Path folder, boolean first, RunningAgent agent)
       throws IOException {
     // A process that root started for another user must not create folders in root's home.
-    if (!Files.isDirectory(folder) && !Files.isWritable(NodeFolders.nearest(folder))) {
+    if (!Files.isDirectory(folder) && !Files.isWritable(FileErrors.nearestFolder(folder))) {
       throw new AccessDeniedException(folder.toString());
     }
     PrivateText.folder(folder);

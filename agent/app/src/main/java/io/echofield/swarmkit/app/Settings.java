@@ -4,7 +4,9 @@ import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.check.host.CheckSettings;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.setting.SettingValues;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
  * @param tools what browsers and other programs get
  * @param notices which messages people get
  * @param proxy through which this node reaches others
+ * @param features the settings of features that have no component above; every new one goes here
  */
 public record Settings(
     NodeId nodeId,
@@ -55,10 +58,11 @@ public record Settings(
     ToolSetting tools,
     NoticeSetting notices,
     ProxySetting proxy,
-    LogLevel logLevel) {
+    LogLevel logLevel,
+    SettingValues features) {
 
   /** The label that contains each node's own name. */
-  public static final String NODE_LABEL = "node";
+  public static final String NODE_LABEL = NodeSettings.NODE_LABEL;
 
   public static final String TOPIC_ROOT_DEFAULT = "swarm";
   public static final String CELL_DEFAULT = "all";
@@ -76,6 +80,56 @@ public record Settings(
     requireRange("health interval", healthIntervalMillis, Bounds.INTERVAL_MILLIS_MIN);
     requireRange("sync interval", syncIntervalMillis, Bounds.INTERVAL_MILLIS_MIN);
     requireRange("max age", maxAgeMillis, Bounds.MAX_AGE_MILLIS_MIN);
+  }
+
+  /** Leaves the settings in {@link #features} at their defaults. */
+  public Settings(
+      NodeId nodeId,
+      Path dataDir,
+      boolean unprotectedData,
+      SortedMap<String, String> labels,
+      String topicRoot,
+      String cell,
+      BrokerSetting broker,
+      List<LinkSetting> links,
+      boolean mdns,
+      long healthIntervalMillis,
+      CheckSettings checks,
+      long syncIntervalMillis,
+      long maxAgeMillis,
+      long leaseMillis,
+      List<NodeId> peers,
+      RemediationSetting remediation,
+      HostPort http,
+      HubSetting hub,
+      ToolSetting tools,
+      NoticeSetting notices,
+      ProxySetting proxy,
+      LogLevel logLevel) {
+    this(
+        nodeId,
+        dataDir,
+        unprotectedData,
+        labels,
+        topicRoot,
+        cell,
+        broker,
+        links,
+        mdns,
+        healthIntervalMillis,
+        checks,
+        syncIntervalMillis,
+        maxAgeMillis,
+        leaseMillis,
+        peers,
+        remediation,
+        http,
+        hub,
+        tools,
+        notices,
+        proxy,
+        logLevel,
+        SettingValues.DEFAULTS);
   }
 
   /** For programs made for an earlier version: what that did not have is at its default. */
@@ -248,7 +302,8 @@ public record Settings(
         tools,
         notices,
         proxy,
-        logLevel);
+        logLevel,
+        features);
   }
 
   /** These settings with other checks and rules. */
@@ -275,7 +330,8 @@ public record Settings(
         tools,
         notices,
         proxy,
-        logLevel);
+        logLevel,
+        features);
   }
 
   /** Returns the settings of the machine itself, without those that operators have shared. */

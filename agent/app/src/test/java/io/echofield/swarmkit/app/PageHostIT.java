@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -176,7 +177,7 @@ class PageHostIT {
     Settings settings = ((SettingsResult.Loaded) new SettingsLoader(here).load(flags)).settings();
     try (Agent agent = Agent.start(settings, RunningAgents.of(here), Optional.empty())) {
       ApiAnswer links = TestAgents.ok(agent, "page.link", Map.of());
-      int port = agent.doors().orElseThrow().page().remotePort().orElseThrow();
+      int port = agent.node().part(DashboardModule.class).remotePort().orElseThrow();
       String key = Link.of(agent).key();
       String address = "https://127.0.0.1:" + port;
       assertThat(links.document().get("elsewhere").toString()).doesNotContain("http://");

@@ -29,6 +29,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -229,7 +230,7 @@ class SharedSettingsIT {
       deadly = share(stopped, says("deadly")).text("id");
     }
     // As two processes leave it that were killed during the trial.
-    Path file = new NodeFolders(own.dataDir()).shared();
+    Path file = SharedFile.in(own.dataDir());
     Files.writeString(
         file, Files.readString(file).replace("\"tries\":{}", "\"tries\":{\"" + deadly + "\":2}"));
     Agent again = start("base", "");
@@ -251,7 +252,7 @@ class SharedSettingsIT {
     makeSwarm(List.of("base"));
     Settings own = start("base", ACTS).configured();
     agents.remove("base").close();
-    Path file = new NodeFolders(own.dataDir()).shared();
+    Path file = SharedFile.in(own.dataDir());
     Path atDeath = folder.resolve("at-death.json");
     // The check keeps the file as a process leaves it that dies while the check runs.
     String deadly = "health: {checks: {plugin: {deadly: /bin/cp -n " + file + " " + atDeath + "}}}";

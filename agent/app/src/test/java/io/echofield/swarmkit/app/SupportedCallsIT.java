@@ -9,7 +9,9 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.HttpAgentCalls;
+import io.echofield.swarmkit.api.call.IdempotentCalls;
 import io.echofield.swarmkit.api.call.SupportedCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.feature.pause.Pauses;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -264,7 +267,7 @@ class SupportedCallsIT {
       values.putAll(Map.of("text", "health: {checks: {service: {web: running}}}", "dry_run", true));
       List<Object> before = traces(own, id, folder.resolve("hub"));
 
-      for (CallSignature form : CallSignature.all().filter(one -> !one.deed().isEmpty()).toList()) {
+      for (CallSignature form : signatures(own).filter(one -> !one.deed().isEmpty()).toList()) {
         Map<String, Object> arguments = new HashMap<>(values);
         arguments.keySet().removeIf(key -> !key.equals("dry_run") && !takes(form, key));
         if (!form.name().equals("swarm.create")) {
@@ -276,6 +279,36 @@ class SupportedCallsIT {
 
       assertThat(traces(own, id, folder.resolve("hub"))).isEqualTo(before);
     }
+  }
+
+  @Test
+  void everyCallOfAFeatureBoundsItsArgumentsAndNamesUnknownOnes() {
+    List<CallSignature> forms = agent.node().features().signatures().toList();
+
+    assertThat(forms).extracting(CallSignature::name).contains("agent.pause", "sync.take");
+    for (CallSignature form : forms) {
+      for (Argument argument : form.arguments()) {
+        ApiAnswer answer =
+            agent
+                .api()
+                .call(
+                    form.name(), Map.of(argument.name(), "x".repeat(argument.charactersMax() + 1)));
+        assertThat(answer.exit()).isEqualTo(Exit.USAGE);
+        assertThat(answer.text("error")).contains(argument.name()).hasSizeLessThan(100);
+      }
+      Map<String, Object> unknown = Map.of("colour", "red", "dry_run", true);
+      assertThat(
+              agent.api().call(form.name(), unknown).document().get("ignored_arguments").toString())
+          .as(form.name())
+          .contains("colour");
+      boolean reads =
+          IdempotentCalls.contains(form.name(), Map.of()) || form.name().equals("config.shared");
+      assertThat(reads || !form.deed().isEmpty()).as(form.name()).isTrue();
+    }
+  }
+
+  private static Stream<CallSignature> signatures(Agent of) {
+    return Stream.concat(CallSignature.all(), of.node().features().signatures());
   }
 
   private static boolean takes(CallSignature form, String key) {

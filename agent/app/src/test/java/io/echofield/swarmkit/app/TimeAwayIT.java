@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.app.history.PastDays;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.feature.history.HealthHistory;
+import io.echofield.swarmkit.feature.history.HistoryExchange;
 import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.fixtures.PastDays;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.testing.IdleTimeout;
@@ -23,6 +25,7 @@ import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryMessage;
 import io.echofield.swarmkit.wire.HistoryMessage.Kind;
 import io.echofield.swarmkit.wire.HistoryWire;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -88,7 +91,7 @@ class TimeAwayIT {
     long before = sentBytes(van);
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (Agent asker : askers) {
-      all.add(asker.node().histories().fetch(key(van), 14 * PastDays.DAY, false));
+      all.add(asker.node().part(HistoryExchange.class).fetch(key(van), 14 * PastDays.DAY, false));
     }
     until(() -> all.stream().allMatch(CompletableFuture::isDone));
     assertThat(sentBytes(van) - before).isBetween(LEAST_BYTES, 2 * MOST_BYTES);
@@ -137,7 +140,7 @@ class TimeAwayIT {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = "127.0.0.1:" + free.getLocalPort();
     }
-    PastDays.write(folder.resolve("hub"), DAYS);
+    writePast(folder.resolve("hub"));
     Agent hub =
         keep(TestAgents.start(folder, "hub", AgentFlags.none().with(Flag.HTTP_LINKS, address)));
     Agent base = start("base", "http://" + address + "/link");
@@ -179,13 +182,16 @@ class TimeAwayIT {
     assertThat(sentBytes(van)).isLessThan(1_050_000);
 
     // The van no longer answers, so the base waits while answers in its name arrive.
-    van.node().histories().close();
+    van.node().part(HistoryExchange.class).close();
     // The base may have asked more than once, and each late refusal ends a wait.
     var waiting =
         await(PATIENCE)
             .pollDelay(Duration.ZERO)
             .until(
-                () -> base.node().histories().fetch(key(van), 14 * PastDays.DAY, true),
+                () ->
+                    base.node()
+                        .part(HistoryExchange.class)
+                        .fetch(key(van), 14 * PastDays.DAY, true),
                 fetch -> fetch.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join() == null);
     Bytes nothing = Bytes.ofHex("63600000"); // no texts, no summaries
     HistoryMessage answer =
@@ -241,7 +247,7 @@ class TimeAwayIT {
   private static void deliver(Agent from, Bytes message, Agent to) {
     for (Bytes frame : wire(from).frames(message, key(to), 0, 49_152)) {
       to.node()
-          .histories()
+          .part(HistoryExchange.class)
           .coming(
               from.node().driver().links().get(0).name(),
               new Incoming(Channel.DELTA, Optional.empty(), false, frame));
@@ -260,7 +266,7 @@ class TimeAwayIT {
   }
 
   private Agent withPast(String name, String... links) throws Exception {
-    PastDays.write(folder.resolve(name), DAYS);
+    writePast(folder.resolve(name));
     return start(name, links);
   }
 
@@ -314,5 +320,12 @@ class TimeAwayIT {
 
   private static List<Object> codes(ApiAnswer answer) {
     return answer.rows("missing").stream().<Object>map(row -> row.get("code")).toList();
+  }
+
+  /** Writes a history up to now into the data folder of a node that does not run. */
+  private static void writePast(Path data) throws IOException {
+    try (HealthHistory history = new HealthHistory(data.resolve("health-history"))) {
+      PastDays.feed(history::add, () -> history.read(() -> 0), DAYS, System.currentTimeMillis());
+    }
   }
 }

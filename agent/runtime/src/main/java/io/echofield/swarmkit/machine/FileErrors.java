@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.machine;
 
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -38,7 +37,7 @@ public final class FileErrors {
     }
     // The message would say it too, but in the language of the machine.
     try {
-      FileStore disk = Files.getFileStore(NodeFolders.nearest(target.toAbsolutePath()));
+      FileStore disk = Files.getFileStore(nearestFolder(target.toAbsolutePath()));
       if (disk.isReadOnly()) {
         return "make the disk writable again; dmesg may say why it is read-only";
       }
@@ -48,5 +47,14 @@ public final class FileErrors {
     } catch (IOException failing) {
       return "check the disk (dmesg)";
     }
+  }
+
+  /** A folder itself, or the nearest above it that this user can see. */
+  public static Path nearestFolder(Path folder) {
+    Path there = folder;
+    while (!Files.isDirectory(there) && there.getParent() != null) {
+      there = there.getParent();
+    }
+    return there;
   }
 }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.setting;
 
-import io.echofield.swarmkit.api.DidYouMean;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -58,6 +58,31 @@ public record CallSignature(String name, List<Argument> arguments, String answer
    * @param needs the argument without which this one has no effect, or empty
    */
   public record Argument(String name, JsonType type, String help, int charactersMax, String needs) {
+    public static Argument text(String name) {
+      return of(name, JsonType.TEXT, "");
+    }
+
+    public static Argument number(String name) {
+      return of(name, JsonType.NUMBER, "");
+    }
+
+    public static Argument flag(String name) {
+      return of(name, JsonType.FLAG, "");
+    }
+
+    public static Argument list(String name) {
+      return of(name, JsonType.LIST, "");
+    }
+
+    public static Argument time(String name) {
+      return of(name, JsonType.TIME, "");
+    }
+
+    /** Returns a string that holds a whole file or record. */
+    public static Argument file(String name) {
+      return text(name).upTo(ApiServer.BODY_BYTES_MAX);
+    }
+
     static Argument of(String name, JsonType type, String help) {
       boolean several = type == JsonType.LIST || type == JsonType.TEXTS;
       return new Argument(
@@ -73,7 +98,12 @@ public record CallSignature(String name, List<Argument> arguments, String answer
     }
   }
 
-  /** Returns the signatures of all calls that an agent answers. */
+  /** Returns the signature of a call that changes nothing; see {@link #changing}. */
+  public static CallSignature of(String name, Argument... arguments) {
+    return new CallSignature(name, List.of(arguments), "", "");
+  }
+
+  /** Returns the signatures of the supported calls, and of all others that no feature brings. */
   public static Stream<CallSignature> all() {
     return Stream.concat(SupportedCalls.ALL.stream(), CommandCalls.ALL.stream());
   }
@@ -82,7 +112,8 @@ public record CallSignature(String name, List<Argument> arguments, String answer
     return all().filter(form -> form.name.equals(name)).findFirst();
   }
 
-  CallSignature changing(String what) {
+  /** Marks a call that changes something, such as {@code cancel the task}, for dry runs. */
+  public CallSignature changing(String what) {
     return new CallSignature(name, arguments, answer, what);
   }
 

@@ -2,13 +2,13 @@ package io.echofield.swarmkit.api.call;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.CallSignature.JsonType;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -69,13 +69,17 @@ public final class CheckedCall {
   /**
    * Refuses a call, or lets {@code answerer} answer it.
    *
+   * @param form empty if there is no call of this name
    * @param self the name of the node that is called
    */
   public static ApiAnswer answer(
-      String verb, Map<String, Object> arguments, NodeId self, Answerer answerer) {
-    Optional<CallSignature> form = CallSignature.named(verb);
+      String name,
+      Optional<CallSignature> form,
+      Map<String, Object> arguments,
+      NodeId self,
+      Answerer answerer) {
     if (form.isEmpty()) {
-      return unknown(verb);
+      return unknown(name);
     }
     CheckedCall call = new CheckedCall(form.get(), arguments);
     try {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The calls that a client may repeat freely: they change nothing, or nothing the second time. */
-final class IdempotentCalls {
+public final class IdempotentCalls {
   private static final Set<String> NAMES =
       Set.of(
           "broker.account.list",
@@ -46,7 +46,7 @@ final class IdempotentCalls {
 
   private IdempotentCalls() {}
 
-  static boolean contains(String call, Map<String, Object> arguments) {
+  public static boolean contains(String call, Map<String, Object> arguments) {
     return NAMES.contains(call) || Boolean.TRUE.equals(arguments.get("dry_run"));
   }
 }

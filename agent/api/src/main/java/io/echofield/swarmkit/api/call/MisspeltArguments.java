@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.api.call;
 
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.CallSignature.JsonType;
 import io.echofield.swarmkit.api.task.TaskRequests;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.api.problem.Problems;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -61,6 +62,7 @@ public final class AgentApi implements AgentCalls {
   private final Runnable stop;
   private final FleetHistory memory = new FleetHistory();
   private final SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
+  private volatile Map<Author, LinkName> recalledLinks = Map.of();
 
   /**
    * Creates the API of one node.
@@ -205,6 +207,12 @@ public final class AgentApi implements AgentCalls {
   /** Continues with what an earlier process knew about the causes of problems. */
   public void recall(FleetHistory.Kept kept) {
     client.run(node -> memory.recall(kept));
+    recalledLinks = kept.lastLinks();
+  }
+
+  /** Returns the last link of each machine, as an earlier process knew it. */
+  public Map<Author, LinkName> recalledLinks() {
+    return recalledLinks;
   }
 
   /**

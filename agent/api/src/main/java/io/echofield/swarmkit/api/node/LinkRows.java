@@ -109,7 +109,7 @@ final class LinkRows {
     row.put("owed", view.pending());
     row.put("pending", view.pending());
     row.put("resync", view.resync());
-    info.dataUse().apply(view.name()).ifPresent(use -> row.put("traffic", traffic(use)));
+    info.dataUse().use(view.name()).ifPresent(use -> row.put("traffic", traffic(use)));
     row.put("listeners", view.peers().stream().filter(this::isThere).map(node::nameOf).toList());
     return row;
   }

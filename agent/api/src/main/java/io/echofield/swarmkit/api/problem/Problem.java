@@ -57,15 +57,15 @@ public final class Problem {
   /**
    * Takes state and advice from the reason.
    *
-   * @param reason with a {@link ProblemCode}
+   * @param reason with a {@link ProblemKind}
    */
   Problem(Reason reason, List<Machine> machines) {
-    ProblemCode code = (ProblemCode) reason.code();
+    ProblemKind code = (ProblemKind) reason.code();
     this.reason = reason;
     this.machines = List.copyOf(machines);
     this.advice = reason;
-    this.who = code.who;
-    this.state = code.state;
+    this.who = code.who();
+    this.state = code.state();
     this.stuck = code.stuck();
   }
 
@@ -197,7 +197,7 @@ public final class Problem {
             .collect(Collectors.joining(" "));
     row.withSaid("why", why.strip());
     boolean heals =
-        who == Responsible.NOBODY && ((ProblemCode) reason.code()).who != Responsible.NOBODY;
+        who == Responsible.NOBODY && ((ProblemKind) reason.code()).who() != Responsible.NOBODY;
     if (!heals) {
       ReasonParts.put(row, "next", advice);
       ReasonParts.put(row, MessageCatalog.COMMAND, advice);

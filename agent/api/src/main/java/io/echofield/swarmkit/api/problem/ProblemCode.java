@@ -5,13 +5,8 @@ import static io.echofield.swarmkit.api.problem.Responsible.ON_SITE;
 import static io.echofield.swarmkit.api.problem.Responsible.OPERATOR;
 import static io.echofield.swarmkit.api.problem.Responsible.YOU;
 
-import io.echofield.swarmkit.core.text.Reason;
-
-/**
- * Every kind of problem, with its usual state and who must act. {@code problems.properties} has the
- * words. Programs and alerts use the codes, so a released one keeps its name.
- */
-public enum ProblemCode implements Reason.Code {
+/** The problems of nodes, links and tasks, with their usual state and who must act. */
+public enum ProblemCode implements ProblemKind {
   // readings; the state is the machine's own
   DISK_LOW(ON_SITE),
   OTHER_DISK_LOW(ON_SITE),
@@ -46,7 +41,6 @@ public enum ProblemCode implements Reason.Code {
   TASK_FAILED(YOU),
   PAUSED(ON_SITE, "running"),
   PAUSED_UNTIL(NOBODY),
-  PAUSES_UNREADABLE(YOU),
   SWARM_PAUSED(OPERATOR, "running"),
   SWARM_PAUSED_UNTIL(NOBODY),
   SWARM_PAUSE_OVERDUE(OPERATOR),
@@ -76,11 +70,6 @@ public enum ProblemCode implements Reason.Code {
   BROKER_PORT_HIDDEN(YOU, "critical"),
   BROKER_FOLDER(YOU, "critical"),
   BROKER_FAILED(YOU, "critical"),
-  NOTICES_WAIT(YOU),
-  NOTICES_REFUSED(YOU),
-  ALIVE_MISSED(YOU),
-  ALIVE_REFUSED(YOU),
-  SHARED_SETTINGS_REFUSED(OPERATOR),
   FOLDER_RESTORED(NOBODY, "degraded"),
   FOLDER_COPIED(YOU),
   STORE_PARTS_LOST(YOU),
@@ -98,8 +87,8 @@ public enum ProblemCode implements Reason.Code {
   FRAMES_OF_REMOVED(NOBODY, "degraded"),
   FRAMES_REFUSED(NOBODY, "degraded");
 
-  final Responsible who;
-  final String state;
+  private final Responsible who;
+  private final String state;
 
   ProblemCode(Responsible who) {
     this(who, who == NOBODY ? "running" : "degraded");
@@ -110,8 +99,18 @@ public enum ProblemCode implements Reason.Code {
     this.state = state;
   }
 
-  /** Returns what cannot go on because of it, for the JSON field {@code stuck}; or empty. */
-  String stuck() {
+  @Override
+  public Responsible who() {
+    return who;
+  }
+
+  @Override
+  public String state() {
+    return state;
+  }
+
+  @Override
+  public String stuck() {
     return switch (this) {
       case NEEDS_APPROVAL -> "approval";
       case TRIED_IN_VAIN -> "repair";

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.api.task;
 
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.task.TaskCheck.Found;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;

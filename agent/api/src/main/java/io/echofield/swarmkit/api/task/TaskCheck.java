@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.api.task;
 
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.KnownActions;

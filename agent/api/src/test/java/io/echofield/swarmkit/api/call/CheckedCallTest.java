@@ -51,9 +51,7 @@ class CheckedCallTest {
   @ParameterizedTest
   @MethodSource("calls")
   void aCallThatIsNotRepeatableKnowsThatItChangesSomething(String call) {
-    boolean reads =
-        IdempotentCalls.contains(call, Map.of())
-            || List.of("config.shared", "join.progress").contains(call);
+    boolean reads = IdempotentCalls.contains(call, Map.of()) || call.equals("join.progress");
 
     assertThat(reads || call(call, Map.of("dry_run", true)).document().containsKey("dry_run"))
         .isTrue();
@@ -72,6 +70,7 @@ class CheckedCallTest {
     ApiAnswer answer =
         CheckedCall.answer(
             "task.show",
+            CallSignature.named("task.show"),
             Map.of("task", "3f2a"),
             new NodeId("base"),
             (form, arguments, dryRun) -> ApiAnswer.error(Exit.USAGE, "`id` is missing", ""));
@@ -96,7 +95,7 @@ class CheckedCallTest {
   @ValueSource(
       strings = {"+1000000000-01-01T00:00:00Z", "-1000000000-01-01T00:00:00Z", "999999999w"})
   void aTimeBeyondTheCalendarIsRefused(String until) {
-    assertThat(call("agent.pause", Map.of("until", until)).exit()).isEqualTo(Exit.USAGE);
+    assertThat(call("node.away", Map.of("until", until)).exit()).isEqualTo(Exit.USAGE);
   }
 
   @Test
@@ -107,6 +106,7 @@ class CheckedCallTest {
   private ApiAnswer call(String call, Map<String, Object> given) {
     return CheckedCall.answer(
         call,
+        CallSignature.named(call),
         given,
         new NodeId("base"),
         (form, arguments, dryRun) -> {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.calls;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
@@ -23,13 +24,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
-import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.feature.alerts.NoticeCalls;
-import io.echofield.swarmkit.feature.carry.SyncCalls;
-import io.echofield.swarmkit.feature.dashboard.PageCalls;
-import io.echofield.swarmkit.feature.history.HistoryCalls;
-import io.echofield.swarmkit.feature.pause.PauseCalls;
-import io.echofield.swarmkit.feature.shared.ShareCalls;
+import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -41,84 +36,62 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Answers the calls of an agent: itself those about its swarm, and through the running node all
- * others. Any thread.
+ * Answers the calls of an agent: itself those about its swarm, and all others through the running
+ * node and its features. Any thread.
  */
 public final class CallRouter implements AgentCalls {
   /** A call that may change files, the node or both. */
-  interface Verb {
+  interface OwnCall {
     Map<String, Object> answer(Arguments arguments)
         throws AgentException, KeyException, IOException;
   }
 
-  private static final int EVENTS_MAX = 1_000;
-
-  /** Those of its own calls that only read, and end soon. */
-  private static final Set<String> BRIEF = Set.of("log.list", "config.show", "config.shared");
+  /** The calls whose answers have commands to type. */
+  private static final Set<String> NAME_THE_NODE = Set.of("status", "overview", "ack");
 
   private final NodeHost agent;
   private final ChangeGate gate;
   private final TaskRouting routing;
-  private final HistoryCalls history;
-  private final SortedMap<String, Verb> verbs = new TreeMap<>();
+  private final SortedMap<String, OwnCall> own = new TreeMap<>();
 
   public CallRouter(NodeHost agent, ChangeGate gate) {
     this.agent = agent;
     this.gate = gate;
     this.routing = new TaskRouting(agent);
-    this.history = new HistoryCalls(agent);
-    verbs.put("swarm.create", new SwarmCreation(agent)::create);
+    own.put("swarm.create", new SwarmCreation(agent)::create);
     SwarmJoin join = new SwarmJoin(agent);
-    verbs.put("join", join::join);
-    verbs.put("join.progress", join::progress);
+    own.put("join", join::join);
+    own.put("join.progress", join::progress);
     MembershipFile file = new MembershipFile(agent);
-    verbs.put("roster.read", file::readPage);
-    verbs.put("roster.take", file::takePage);
+    own.put("roster.read", file::readPage);
+    own.put("roster.take", file::takePage);
     SwarmInvite invite = new SwarmInvite(agent);
-    verbs.put("swarm.invite", invite::invite);
-    verbs.put("swarm.withdraw", invite::withdraw);
-    verbs.put("swarm.leave", new SwarmLeave(agent)::leave);
+    own.put("swarm.invite", invite::invite);
+    own.put("swarm.withdraw", invite::withdraw);
+    own.put("swarm.leave", new SwarmLeave(agent)::leave);
     SwarmMembership membership = new SwarmMembership(agent);
-    verbs.put("swarm.members", membership::members);
-    verbs.put("swarm.remove", membership::remove);
-    verbs.put("swarm.replace", membership::replace);
-    verbs.put("swarm.rotate", membership::rotate);
-    PauseCalls pause = new PauseCalls(agent);
-    verbs.put("swarm.pause", given -> pause.ofSwarm("swarm.pause", true, given));
-    verbs.put("swarm.resume", given -> pause.ofSwarm("swarm.resume", false, given));
-    verbs.put("agent.pause", given -> pause.ofNode("agent.pause", true, given));
-    verbs.put("agent.resume", given -> pause.ofNode("agent.resume", false, given));
+    own.put("swarm.members", membership::members);
+    own.put("swarm.remove", membership::remove);
+    own.put("swarm.replace", membership::replace);
+    own.put("swarm.rotate", membership::rotate);
     SwarmRecovery recovery = new SwarmRecovery(agent);
-    verbs.put("swarm.backup", recovery::backup);
-    verbs.put("swarm.recover", recovery::recover);
-    verbs.put("link.remove", this::removeLink);
-    SyncCalls sync = new SyncCalls(agent);
-    verbs.put("sync.inbox", sync::inbox);
-    verbs.put("sync.inboxes", sync::inboxes);
-    verbs.put("sync.now", sync::now);
-    verbs.put("health.history", given -> history.answer(given, false));
-    verbs.put("health.fetch", given -> history.answer(given, true));
-    verbs.put("log.list", this::log);
-    verbs.put("config.show", this::config);
-    ShareCalls sharing = new ShareCalls(agent);
-    verbs.put("config.share", sharing::share);
-    verbs.put("config.shared", sharing::shared);
-    verbs.put("page.link", new PageCalls(agent)::link);
-    NoticeCalls notices = new NoticeCalls(agent);
-    verbs.put("notices.list", notices::list);
-    verbs.put("notices.test", notices::test);
+    own.put("swarm.backup", recovery::backup);
+    own.put("swarm.recover", recovery::recover);
+    own.put("link.remove", this::removeLink);
+    own.put("config.show", this::config);
     BrokerCalls broker = new BrokerCalls(agent);
-    verbs.put("broker.account.add", broker::addAccount);
-    verbs.put("broker.account.list", broker::accounts);
-    verbs.put("broker.account.remove", broker::removeAccount);
-    verbs.put("broker.certificate", broker::certificate);
-    verbs.put("broker.test", broker::test);
+    own.put("broker.account.add", broker::addAccount);
+    own.put("broker.account.list", broker::accounts);
+    own.put("broker.account.remove", broker::removeAccount);
+    own.put("broker.certificate", broker::certificate);
+    own.put("broker.test", broker::test);
   }
 
   @Override
   public ApiAnswer call(String call, Map<String, Object> arguments) {
     return CheckedCall.answer(
         call,
+        feature(call).map(Call::signature).or(() -> CallSignature.named(call)),
         arguments,
         agent.name(),
         (form, checked, dryRun) -> dryRun ? dryRun(form, checked) : route(call, checked));
@@ -130,7 +103,6 @@ public final class CallRouter implements AgentCalls {
     Row would = Documents.of("dry-run").with("would", form.deed());
     return switch (call) {
       case "task.add" -> route("task.check", arguments);
-      case "config.share" -> route(call, with(arguments, "check"));
       case "swarm.create", "swarm.leave" -> route(call, with(arguments, "dry_run"));
       case "task.approve", "task.cancel", "task.reopen", "task.retry" -> {
         ApiAnswer shown = route("task.show", arguments);
@@ -141,7 +113,12 @@ public final class CallRouter implements AgentCalls {
                 .with("status", shown.text("task", "status"))
                 .ok();
       }
-      default -> would.ok();
+      default ->
+          feature(call)
+              .map(Call::dryRunFlag)
+              .filter(flag -> !flag.isEmpty())
+              .map(flag -> route(call, with(arguments, flag)))
+              .orElseGet(would::ok);
     };
   }
 
@@ -151,8 +128,16 @@ public final class CallRouter implements AgentCalls {
     return more;
   }
 
+  private Optional<Call> feature(String call) {
+    return agent.node().features().call(call);
+  }
+
   private ApiAnswer route(String call, Map<String, Object> arguments) {
-    if (BRIEF.contains(call) || !(verbs.containsKey(call) || call.startsWith("sync."))) {
+    boolean isBrief =
+        feature(call)
+            .map(Call::isBrief)
+            .orElse(call.equals("config.show") || !own.containsKey(call));
+    if (isBrief) {
       return gate.pass(() -> answer(call, arguments));
     }
     // The others may restart the node or take long, so they only wait for a restart to end.
@@ -161,29 +146,15 @@ public final class CallRouter implements AgentCalls {
   }
 
   private ApiAnswer answer(String call, Map<String, Object> arguments) {
-    Verb own = verbs.get(call);
-    if (own == null && call.startsWith("sync.")) {
-      return agent.node().carry().call(call, arguments);
-    } else if (own == null) {
-      Optional<ApiAnswer> refusal = routing.refusal(call);
-      ApiAnswer answer =
-          refusal.orElseGet(() -> agent.node().api().call(call, routing.resolved(call, arguments)));
-      if (answer.isError()) {
-        return answer;
-      } else if (call.equals("why.health")) {
-        return new ApiAnswer(answer.exit(), history.withSince(answer));
-      }
-      return switch (call) {
-        case "status" -> withSwarm(answer);
-        case "overview" -> withSettings(answer);
-        case "ack" -> forThisNode(answer);
-        case "health.show" -> withLimits(answer);
-        case "link.show" -> withSilence(answer);
-        default -> answer;
-      };
+    OwnCall handler =
+        feature(call).<OwnCall>map(found -> found.handler()::answer).orElse(own.get(call));
+    if (handler == null) {
+      return askCore(call, arguments);
     }
     try {
-      return new ApiAnswer(Exit.OK, own.answer(new Arguments(arguments)));
+      return new ApiAnswer(Exit.OK, handler.answer(new Arguments(arguments)));
+    } catch (CallRefusal e) {
+      return e.answer();
     } catch (AgentException e) {
       return ApiAnswer.error(e.exit(), e.getMessage(), e.next());
     } catch (KeyException | IOException e) {
@@ -193,14 +164,48 @@ public final class CallRouter implements AgentCalls {
     }
   }
 
-  /** Answers {@code log.list}: what happened to the machines that this node sees. */
-  private Map<String, Object> log(Arguments arguments) {
-    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
-    int limit = (int) arguments.number("limit", EVENTS_MAX, 1, EVENTS_MAX);
-    return Documents.of("log.list")
-        .with(
-            "events",
-            agent.node().events().map(logger -> logger.rows(after, limit)).orElse(List.of()));
+  /** Returns the core's answer, with what the composition and the features add to it. */
+  private ApiAnswer askCore(String call, Map<String, Object> arguments) {
+    AgentNode node = agent.node();
+    ApiAnswer answer =
+        routing
+            .refusal(call)
+            .orElseGet(() -> node.api().call(call, routing.resolved(call, arguments)));
+    if (answer.isError()) {
+      return answer;
+    }
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    switch (call) {
+      case "status" -> addSwarm(node, document);
+      case "overview" -> addIntervals(node, document);
+      case "health.show" -> addLimits(node, document);
+      default -> {}
+    }
+    node.features().describe(call, document);
+    ApiAnswer complete = new ApiAnswer(answer.exit(), document);
+    return NAME_THE_NODE.contains(call) ? forThisNode(complete) : complete;
+  }
+
+  /** Adds what the node knows as a member of its swarm to its status. */
+  private static void addSwarm(AgentNode node, Map<String, Object> status) {
+    status.put("closed", node.closed().isPresent());
+    node.closed().ifPresent(swarm -> status.put("title", swarm.title()));
+    status.put("next_steps", OwnerAdvice.of(node));
+  }
+
+  /** Adds the intervals from which a reader sees how old the data may be. */
+  private static void addIntervals(AgentNode node, Map<String, Object> overview) {
+    overview.put("interval_s", Math.max(1, node.settings().syncIntervalMillis() / 1_000));
+    overview.put("max_age_s", node.settings().maxAgeMillis() / 1_000);
+    node.closed().ifPresent(swarm -> overview.put("title", swarm.title()));
+  }
+
+  /** Adds the limits to this node's readings; those of other nodes are unknown. */
+  private static void addLimits(AgentNode node, Map<String, Object> health) {
+    if (node.settings().nodeId().text().equals(health.get("node"))
+        && health.containsKey("faults")) {
+      health.putAll(ReadingLimits.in(health, node.settings().checks().thresholds()));
+    }
   }
 
   /** Returns the settings of this process, even if its file has changed since. */
@@ -231,39 +236,6 @@ public final class CallRouter implements AgentCalls {
     return Documents.of("link.remove").with("name", name);
   }
 
-  /** Adds what the node knows as a member of its swarm to its status. */
-  private ApiAnswer withSwarm(ApiAnswer status) {
-    AgentNode node = agent.node();
-    Map<String, Object> document = new LinkedHashMap<>(status.document());
-    document.put("closed", node.closed().isPresent());
-    node.closed().ifPresent(swarm -> document.put("title", swarm.title()));
-    NoticeCalls.put(node, status, document);
-    document.put("next_steps", OwnerAdvice.of(node));
-    return forThisNode(new ApiAnswer(status.exit(), document));
-  }
-
-  /** Adds how long a machine on a link is silent until people are told. */
-  private ApiAnswer withSilence(ApiAnswer link) {
-    AgentNode node = agent.node();
-    long usual = node.settings().notices().silentAfterMillis();
-    Map<String, Object> document = new LinkedHashMap<>(link.document());
-    LinkName name = new LinkName(((Map<?, ?>) document.get("link")).get("name").toString());
-    document.put(
-        "silent_after_s", node.driver().query(n -> n.patienceMillis(name, usual)).join() / 1_000);
-    return new ApiAnswer(link.exit(), document);
-  }
-
-  /** Adds the limits to this node's readings; those of other nodes are unknown. */
-  private ApiAnswer withLimits(ApiAnswer health) {
-    AgentNode node = agent.node();
-    boolean own = node.settings().nodeId().text().equals(health.document().get("node"));
-    return own && health.document().containsKey("faults")
-        ? new ApiAnswer(
-            health.exit(),
-            ReadingLimits.in(health.document(), node.settings().checks().thresholds()))
-        : health;
-  }
-
   /** Adds this node's name to the commands of problems, if several nodes run on this machine. */
   private ApiAnswer forThisNode(ApiAnswer answer) {
     if (!agent.isOneOfSeveral()) {
@@ -283,18 +255,6 @@ public final class CallRouter implements AgentCalls {
     }
     answer.document().put("problems", problems);
     return answer;
-  }
-
-  /** Adds the intervals from which a reader sees how old the data may be. */
-  private ApiAnswer withSettings(ApiAnswer overview) {
-    AgentNode node = agent.node();
-    Map<String, Object> document = new LinkedHashMap<>(overview.document());
-    document.put("interval_s", Math.max(1, node.settings().syncIntervalMillis() / 1_000));
-    document.put("max_age_s", node.settings().maxAgeMillis() / 1_000);
-    node.closed().ifPresent(swarm -> document.put("title", swarm.title()));
-    node.events().ifPresent(logger -> document.put("repairs", logger.repairs()));
-    NoticeCalls.put(node, overview, document);
-    return forThisNode(new ApiAnswer(overview.exit(), document));
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** Where a node keeps what: everything of one node lies in one folder. */
+/** The layout of a data folder, which has everything of one node. Features name their own files. */
 public record NodeFolders(Path root) {
   public Path keys() {
     return root.resolve("keys");
@@ -38,36 +38,6 @@ public record NodeFolders(Path root) {
     return root.resolve("folded-tasks");
   }
 
-  /** What the node's health was; may be removed while it does not run. */
-  public Path healthHistory() {
-    return root.resolve("health-history");
-  }
-
-  /** The reader's key of the web page, and where the page was last. */
-  public Path page() {
-    return root.resolve("page");
-  }
-
-  /** What each link moved; may be removed while the node does not run. */
-  public Path traffic() {
-    return root.resolve("traffic.json");
-  }
-
-  /** Since when machines and links have their states; may be removed while it does not run. */
-  public Path causes() {
-    return root.resolve("causes.json");
-  }
-
-  /** What happened here and around; may be removed while the node does not run. */
-  public Path events() {
-    return root.resolve("events");
-  }
-
-  /** The messages to people that could not leave yet. */
-  public Path notices() {
-    return root.resolve("notices");
-  }
-
   public Path broker() {
     return root.resolve("broker");
   }
@@ -77,18 +47,8 @@ public record NodeFolders(Path root) {
     return root.resolve("fleet.yaml");
   }
 
-  /** The shared settings with which the node starts; may be removed while it does not run. */
-  public Path shared() {
-    return root.resolve("shared-settings.json");
-  }
-
   public Path temp() {
     return Settings.ownTemp(root);
-  }
-
-  /** While this file exists no remediation starts here. */
-  public Path stopFile() {
-    return root.resolve("STOP");
   }
 
   /** The record of the agent that runs on this folder, or did last. */
@@ -99,15 +59,6 @@ public record NodeFolders(Path root) {
   /** Shows whether an agent ran out of memory; the start script knows this name too. */
   public Path lastRun() {
     return root.resolve("last-run");
-  }
-
-  /** A folder itself, or the nearest above it that this user can see. */
-  public static Path nearest(Path folder) {
-    Path there = folder;
-    while (!Files.isDirectory(there) && there.getParent() != null) {
-      there = there.getParent();
-    }
-    return there;
   }
 
   private void makeRoot() throws IOException {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
@@ -42,7 +42,7 @@ final class LedgerFiles {
           return seen.get();
         }
       } catch (StoreException e) {
-        throw AgentNode.refusal(e);
+        throw StoreErrors.refusal(e);
       }
     }
     throw new AgentException(

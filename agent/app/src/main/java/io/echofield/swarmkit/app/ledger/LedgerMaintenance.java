@@ -5,8 +5,8 @@ import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.membership.Identity;
-import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
@@ -142,7 +142,7 @@ public final class LedgerMaintenance {
     try {
       done.addAll(JournalRepair.repair(folder, codec, holder));
     } catch (StoreException e) {
-      throw AgentNode.refusal(e);
+      throw StoreErrors.refusal(e);
     }
     boolean whole = true;
     try (Agent node = Agent.offline(settings)) {
@@ -193,7 +193,7 @@ public final class LedgerMaintenance {
       store.open();
       return store.compact(progress);
     } catch (StoreException e) {
-      throw AgentNode.refusal(e);
+      throw StoreErrors.refusal(e);
     }
   }
 }

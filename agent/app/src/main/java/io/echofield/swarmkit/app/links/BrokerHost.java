@@ -17,6 +17,7 @@ import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -24,7 +25,6 @@ import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.homeassistant.HomeAssistant;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.network.PortUser;
 import io.echofield.swarmkit.security.BrokerCertificate;
@@ -82,12 +82,12 @@ public final class BrokerHost implements AutoCloseable {
       Optional<BrokerCertificate> certificate,
       BrokerFactory factory,
       LinkModule links,
-      Optional<HomeAssistant> home) {
+      List<LocalClient> clients) {
     this.driver = driver;
     this.accountKey = accountKey;
     this.invitations = admissions.invitations();
     this.tools = admissions.tools();
-    this.ownTools = home.map(HomeAssistant::account).stream().toList();
+    this.ownTools = clients.stream().map(LocalClient::account).toList();
     this.certificate = certificate;
     this.admitted = access();
     BrokerSetting wanted = settings.broker();
@@ -118,7 +118,7 @@ public final class BrokerHost implements AutoCloseable {
             broker,
             (host, port) -> {
               driver.addLink(links.local(host, port));
-              home.ifPresent(devices -> devices.ownBroker(host, port));
+              clients.forEach(client -> client.connect().accept(LinkModule.near(host), port));
             });
     this.watch = Daemons.timer("broker-watch");
   }
@@ -126,7 +126,7 @@ public final class BrokerHost implements AutoCloseable {
   /**
    * Starts the broker in the background.
    *
-   * @param home publishes the swarm's nodes to Home Assistant over this broker
+   * @param clients parts of this agent that connect to it
    * @throws AgentException if this program has no broker, or its key cannot be used
    */
   public static BrokerHost start(
@@ -136,7 +136,7 @@ public final class BrokerHost implements AutoCloseable {
       Supplier<Bytes> accountKey,
       Admissions admissions,
       Optional<BrokerFactory> brokers,
-      Optional<HomeAssistant> home)
+      List<LocalClient> clients)
       throws AgentException {
     if (brokers.isEmpty()) {
       throw new AgentException(
@@ -149,7 +149,7 @@ public final class BrokerHost implements AutoCloseable {
     }
     BrokerHost host =
         new BrokerHost(
-            settings, driver, accountKey, admissions, certificate, brokers.get(), links, home);
+            settings, driver, accountKey, admissions, certificate, brokers.get(), links, clients);
     host.runner.start();
     ScheduledFuture<?> unused =
         host.watch.scheduleWithFixedDelay(host::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);

@@ -1,14 +1,13 @@
 package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Provider;
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.NamedCheck;
-import io.echofield.swarmkit.core.alarm.Maintenance;
-import io.echofield.swarmkit.feature.pause.PausableCheck;
-import io.echofield.swarmkit.feature.pause.Pauses;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,16 +23,23 @@ final class CheckModule extends AbstractModule {
   protected void configure() {
     MapBinder<String, HealthCheck> checks =
         MapBinder.newMapBinder(binder(), String.class, HealthCheck.class);
-    Pauses pauses = new Pauses(settings.dataDir());
+    Provider<Set<ExecutionHook>> hooks = getProvider(NodeComposition.HOOKS);
     Set<String> named =
         settings.checks().named().stream().map(NamedCheck::name).collect(Collectors.toSet());
     HostChecks.all(settings.dataDir(), settings.checks())
         .forEach(
-            (name, check) ->
-                checks
-                    .addBinding(name)
-                    .toInstance(
-                        named.contains(name) ? new PausableCheck(name, check, pauses) : check));
-    checks.addBinding(Maintenance.PAUSE).toInstance(PausableCheck.ofNode(pauses));
+            (name, check) -> {
+              Provider<HealthCheck> hooked =
+                  () -> named.contains(name) ? hooked(name, check, hooks.get()) : check;
+              checks.addBinding(name).toProvider(hooked);
+            });
+  }
+
+  private static HealthCheck hooked(String name, HealthCheck check, Set<ExecutionHook> hooks) {
+    HealthCheck hooked = check;
+    for (ExecutionHook hook : hooks) {
+      hooked = hook.check(name, hooked);
+    }
+    return hooked;
   }
 }

@@ -5,6 +5,7 @@ import com.google.inject.Provides;
 import io.echofield.swarmkit.app.ProcessMark;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.folder.ProgramVersion;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -27,7 +28,6 @@ import io.echofield.swarmkit.core.node.context.HealingSettings;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.sync.FrameCodec;
-import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.Clocks;
@@ -38,8 +38,6 @@ import io.echofield.swarmkit.driver.HeapGauge;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
-import io.echofield.swarmkit.feature.history.HealthHistory;
-import io.echofield.swarmkit.feature.history.HistoryExchange;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -50,7 +48,6 @@ import io.echofield.swarmkit.store.ContinuityStore;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
-import io.echofield.swarmkit.wire.HistoryWire;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.util.List;
@@ -93,20 +90,8 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  HistoryExchange historyExchange(
-      Settings settings, Identity identity, FrameWire frames, HealthHistory history) {
-    return new HistoryExchange(
-        new NodeFolders(settings.dataDir()).healthHistory().resolve("others"),
-        identity.signer().author(),
-        () -> new HistoryWire(identity.hash(), frames, identity.signer(), new Ed25519Verifier()),
-        history,
-        settings.maxAgeMillis());
-  }
-
-  @Provides
-  @Singleton
   HealthText healthText(Settings settings) {
-    return new HealthDocuments(settings.nodeId(), version());
+    return new HealthDocuments(settings.nodeId(), ProgramVersion.text());
   }
 
   @Provides
@@ -138,7 +123,7 @@ public final class CoreModule extends AbstractModule {
         settings.remediation().rules(),
         labels(settings),
         settings.leaseMillis(),
-        version(),
+        ProgramVersion.text(),
         new HealingSettings(
             settings.remediation().repairs().verifyMillis(),
             ProcessMark.bootMark(),
@@ -173,13 +158,6 @@ public final class CoreModule extends AbstractModule {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.putIfAbsent(Settings.NODE_LABEL, settings.nodeId().text());
     return labels;
-  }
-
-  /** From the jar's manifest; empty when run from a folder of classes. */
-  public static String version() {
-    return Optional.ofNullable(CoreModule.class.getPackage().getImplementationVersion())
-        .filter(Message.Beacon::isVersion)
-        .orElse("");
   }
 
   @Provides
@@ -261,12 +239,17 @@ public final class CoreModule extends AbstractModule {
       HealthText healthText,
       EnrolmentDispatcher enrolment,
       Optional<RosterWatch> watch,
-      HistoryExchange histories,
-      FrameInterceptor scout) {
-    AfterCommitHook companion =
+      Set<AfterCommitHook> hooks,
+      Set<FrameInterceptor> interceptors) {
+    FrameInterceptor interceptAll =
+        (link, frame) -> interceptors.forEach(each -> each.coming(link, frame));
+    AfterCommitHook attendAll =
         (driver, node, now) -> {
-          histories.attend(node, now);
-          return watch.isPresent() ? watch.get().attend(driver, node, now) : Long.MAX_VALUE;
+          long again = Long.MAX_VALUE;
+          for (AfterCommitHook hook : hooks) {
+            again = Math.min(again, hook.attend(driver, node, now));
+          }
+          return watch.isPresent() ? Math.min(again, watch.get().attend(driver, node, now)) : again;
         };
     NodeDriver nodeDriver =
         new NodeDriver(
@@ -279,16 +262,10 @@ public final class CoreModule extends AbstractModule {
             healthText,
             new Clocks(),
             enrolment,
-            scout,
-            Optional.of(companion));
+            interceptAll,
+            Optional.of(attendAll));
     nodeDriver.watch(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
     HeapGauge.ofThisProcess().ifPresent(nodeDriver::watch);
     return nodeDriver;
-  }
-
-  @Provides
-  @Singleton
-  FrameInterceptor scout(HistoryExchange histories) {
-    return histories::coming;
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.node;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.app.AgentException;
@@ -9,11 +10,11 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.feature.dashboard.PageHost;
-import io.echofield.swarmkit.feature.dashboard.ReaderKey;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.HttpContext;
 import io.echofield.swarmkit.feature.dashboard.SavedPageLink;
-import io.echofield.swarmkit.feature.events.EventFeed;
-import io.echofield.swarmkit.feature.events.EventStreams;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.BrokerCertificate;
@@ -22,43 +23,37 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** An agent's HTTP servers for commands, browsers and Prometheus. Any thread. */
+/** An agent's HTTP server, with the handlers that features add to it. Any thread. */
 public final class HttpServers implements AutoCloseable {
-  private final Path dataDir;
   private final ApiServer server;
-  private final PageHost page;
-  private final EventStreams events;
+  private final List<Runnable> closers = new ArrayList<>();
 
-  private HttpServers(Path dataDir, ApiServer server, PageHost page, EventStreams events) {
-    this.dataDir = dataDir;
+  private HttpServers(ApiServer server) {
     this.server = server;
-    this.page = page;
-    this.events = events;
-    server.stream("events", events);
   }
 
   /**
-   * Starts the servers.
+   * Starts the server.
    *
+   * @param driver of the node that runs now
    * @throws AgentException if an address is taken, or the secrets cannot be written; nothing
    *     listens then
    */
-  public static HttpServers open(Settings settings, AgentCalls api, Supplier<EventFeed> feeds)
+  public static HttpServers open(
+      Settings settings, List<FeatureModule> features, AgentCalls api, Supplier<NodeDriver> driver)
       throws AgentException {
     Path dataDir = settings.dataDir();
     HostPort http = settings.http();
     ApiToken token = token(dataDir);
-    SavedPageLink kept = SavedPageLink.read(dataDir);
-    PageHost page = new PageHost(api, kept.key(), settings.tools().metrics());
-    HttpServers doors;
+    HttpServers servers;
     try {
-      doors =
-          new HttpServers(
-              dataDir, listen(http, kept.port(), api, token), page, new EventStreams(feeds));
+      servers = new HttpServers(listen(http, SavedPageLink.read(dataDir).port(), api, token));
     } catch (IOException e) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -67,14 +62,23 @@ public final class HttpServers implements AutoCloseable {
           e);
     }
     try {
-      page.serve(doors.server);
-      if (settings.tools().page().isPresent()) {
-        serveElsewhere(settings, page, settings.tools().page().get());
-      }
-      doors.keep();
-      return doors;
+      String url = "http://" + new HostPort(http.host(), servers.port()).text();
+      HttpContext context =
+          new HttpContext(
+              servers.server,
+              url,
+              api,
+              driver,
+              dataDir,
+              NodeFeatureContext.values(settings),
+              remote(settings));
+      features.forEach(feature -> servers.closers.add(feature.serve(context)));
+      return servers;
+    } catch (CallRefusal e) {
+      servers.close();
+      throw new AgentException(e.exit(), e.getMessage(), e.next(), e);
     } catch (AgentException | RuntimeException e) {
-      doors.close();
+      servers.close();
       throw e;
     }
   }
@@ -83,37 +87,27 @@ public final class HttpServers implements AutoCloseable {
     return server.port();
   }
 
-  public PageHost page() {
-    return page;
-  }
-
-  /** Creates a new link to the dashboard; the earlier ones stop working. */
-  public void renewPage() {
-    page.keyIs(ReaderKey.random(new SecureRandom()));
-    keep();
-  }
-
-  private void keep() {
-    new SavedPageLink(page.key(), port()).write(dataDir);
-  }
-
   /** Browsers of other machines know this node by the key of its broker. */
-  private static void serveElsewhere(Settings settings, PageHost host, HostPort address)
-      throws AgentException {
-    Optional<SSLContext> tls = Optional.empty();
-    if (settings.tools().pageTls()) {
-      BrokerCertificate certificate = BrokerHost.certificate(new NodeFolders(settings.dataDir()));
-      tls = Optional.of(Tls.server(certificate.keyStore(), certificate.password()));
+  private static Optional<HttpContext.Remote> remote(Settings settings) throws AgentException {
+    if (settings.tools().page().isEmpty()) {
+      return Optional.empty();
     }
-    try {
-      host.serve(new InetSocketAddress(address.host(), address.port()), tls);
-    } catch (IOException e) {
-      throw new AgentException(
-          Exit.UNAVAILABLE,
-          "cannot show the page on " + address.text() + ": " + FileErrors.of(e),
-          "choose another address with --http-page or http.page",
-          e);
+    HostPort page = settings.tools().page().get();
+    InetSocketAddress address = new InetSocketAddress(page.host(), page.port());
+    if (!settings.tools().pageTls()) {
+      return Optional.of(
+          new HttpContext.Remote(address, page.text(), Optional.empty(), port -> List.of()));
     }
+    BrokerCertificate certificate = BrokerHost.certificate(new NodeFolders(settings.dataDir()));
+    SSLContext tls = Tls.server(certificate.keyStore(), certificate.password());
+    return Optional.of(
+        new HttpContext.Remote(address, page.text(), Optional.of(tls), HttpServers::urls));
+  }
+
+  private static List<String> urls(int port) {
+    return OwnAddresses.all().stream()
+        .map(host -> "https://" + new HostPort(host, port).text())
+        .toList();
   }
 
   /** Reuses the last port if possible, so that open dashboards keep working. */
@@ -141,11 +135,10 @@ public final class HttpServers implements AutoCloseable {
     }
   }
 
-  /** Open dashboards are closed first: their event streams never end. */
+  /** The handlers of features are closed first: their event streams never end. */
   @Override
   public void close() {
-    page.close();
-    events.close();
+    closers.forEach(Runnable::run);
     server.close();
   }
 }

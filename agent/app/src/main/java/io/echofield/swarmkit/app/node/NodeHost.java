@@ -48,8 +48,5 @@ public interface NodeHost {
   /** Whether this user runs other agents too, so that a command must name the one it means. */
   boolean isOneOfSeveral();
 
-  /** The HTTP servers for commands and browsers; empty if this is no running agent. */
-  Optional<HttpServers> doors();
-
   boolean isClosed();
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Provider;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.MapBinder;
 import com.google.inject.multibindings.Multibinder;
@@ -17,10 +18,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.Jobs;
-import io.echofield.swarmkit.feature.alerts.PowerNotices;
-import io.echofield.swarmkit.feature.history.HealthHistory;
-import io.echofield.swarmkit.feature.history.RecordedJobs;
-import io.echofield.swarmkit.feature.pause.Pauses;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.process.Program;
@@ -53,13 +51,10 @@ import java.util.Set;
 /** The allow-list, the gate in front of it, and the handlers by name. */
 final class RemedyModule extends AbstractModule {
   private final Settings settings;
-  private final NoticeSink desk;
-  private final PowerNotices power;
   private final Interfaces interfaces;
   private final Mounts mounts;
   private final RootActions rootActions;
   private final MachineBusy machine;
-  private final Pauses pauses;
 
   /** What a node has learnt about its machine. It outlasts a change of the settings. */
   record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy) {
@@ -71,11 +66,8 @@ final class RemedyModule extends AbstractModule {
     }
   }
 
-  RemedyModule(Settings settings, NoticeSink desk, PowerNotices power, Memory memory) {
+  RemedyModule(Settings settings, Memory memory) {
     this.settings = settings;
-    this.desk = desk;
-    this.power = power;
-    this.pauses = new Pauses(settings.dataDir());
     this.interfaces = memory.interfaces();
     this.mounts = memory.mounts();
     this.machine = memory.busy();
@@ -89,9 +81,12 @@ final class RemedyModule extends AbstractModule {
     InstantSource clock = InstantSource.system();
     Path data = settings.dataDir();
     Path home = Path.of(System.getProperty("user.home"));
+    Provider<NoticeSink> notices = getProvider(NoticeSink.class);
+    NoticeSink sink =
+        (to, notice, action, deadline) -> notices.get().send(to, notice, action, deadline);
     handlers
         .addBinding(NotifyHandler.NAME)
-        .toInstance(new NotifyHandler(data, clock, settings.nodeId().text(), desk));
+        .toInstance(new NotifyHandler(data, clock, settings.nodeId().text(), sink));
     RemediationHandler diagnostics = new CollectDiagnosticsHandler(data, clock, this::summary);
     handlers.addBinding(CollectDiagnosticsHandler.NAME).toInstance(diagnostics);
     handlers
@@ -144,12 +139,12 @@ final class RemedyModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ExecutionGate gate(ActionCatalog catalog) {
+  ExecutionGate gate(ActionCatalog catalog, Set<ExecutionHook> hooks) {
     return new SafetyGate(
         catalog,
         new PrecautionPolicy(settings.remediation().repairs().limits()),
         new DryRunSettings(settings),
-        this::situation);
+        () -> situation(hooks));
   }
 
   @Provides
@@ -158,19 +153,25 @@ final class RemedyModule extends AbstractModule {
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
       Map<String, RemediationHandler> handlers,
-      HealthHistory history) {
+      Set<ExecutionHook> hooks) {
     Program.endLeftovers();
-    return new RecordedJobs(
+    Jobs jobs =
         new HostJobs(
             checks,
             catalog,
-            (action, job) -> handler(action, job, handlers),
-            settings.healthIntervalMillis()),
-        history);
+            (action, job) -> handler(action, job, handlers, hooks),
+            settings.healthIntervalMillis());
+    for (ExecutionHook hook : hooks) {
+      jobs = hook.jobs(jobs);
+    }
+    return jobs;
   }
 
   private Optional<RemediationHandler> handler(
-      Action action, Job.RunRemedy job, Map<String, RemediationHandler> handlers) {
+      Action action,
+      Job.RunRemedy job,
+      Map<String, RemediationHandler> handlers,
+      Set<ExecutionHook> hooks) {
     RemediationHandler diagnostics = handlers.get(CollectDiagnosticsHandler.NAME);
     // Not among the handlers by name: a plugin may have one of its own with that name.
     boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
@@ -178,12 +179,21 @@ final class RemedyModule extends AbstractModule {
         .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
         .map(local -> rootActions.handler(action, job, local))
         .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
-        .map(handler -> power.with(action, handler))
+        .map(handler -> hooked(action, handler, hooks))
         .map(
             handler ->
                 action.handler().equals(RestartHandler.NAME)
                     ? new DiagnosedHandler(handler, diagnostics)
                     : handler);
+  }
+
+  private static RemediationHandler hooked(
+      Action action, RemediationHandler handler, Set<ExecutionHook> hooks) {
+    RemediationHandler hooked = handler;
+    for (ExecutionHook hook : hooks) {
+      hooked = hook.handler(action, hooked);
+    }
+    return hooked;
   }
 
   /** Returns a handler of reboots after which orders wait for the next start. */
@@ -197,9 +207,8 @@ final class RemedyModule extends AbstractModule {
     };
   }
 
-  private SafetyGate.Situation situation() {
-    Optional<String> paused =
-        pauses.ofNode().map(pause -> pause.said("actions are paused here", pauses.now()));
+  private SafetyGate.Situation situation(Set<ExecutionHook> hooks) {
+    Optional<String> paused = hooks.stream().flatMap(hook -> hook.pause().stream()).findFirst();
     boolean clockTrusted = WallTime.isPossible(System.currentTimeMillis());
     return new SafetyGate.Situation(
         settings.remediation().mode(),

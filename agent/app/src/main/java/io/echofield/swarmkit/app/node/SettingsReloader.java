@@ -18,7 +18,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
-import io.echofield.swarmkit.feature.history.HealthHistory;
+import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -90,13 +90,15 @@ final class SettingsReloader {
   private Injector injector(Settings settings, Module more) {
     return Guice.createInjector(
         new CheckModule(settings),
-        new RemedyModule(settings, parts.notices(), parts.power(), parts.memory()),
-        binder ->
-            binder.bind(HealthHistory.class).toInstance(first.getInstance(HealthHistory.class)),
+        new RemedyModule(settings, parts.memory()),
+        binder -> {
+          binder.bind(NoticeSink.class).toInstance(first.getInstance(NoticeSink.class));
+          binder.bind(NodeComposition.HOOKS).toInstance(first.getInstance(NodeComposition.HOOKS));
+        },
         more);
   }
 
-  /** Returns what the node has started with beyond what its settings gave. */
+  /** Returns what plugins and features have added to the checks and actions of the settings. */
   private Module ofPlugins() {
     Injector bare = injector(first.getInstance(Settings.class), Modules.EMPTY_MODULE);
     return binder -> {

@@ -7,13 +7,14 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
+import io.echofield.swarmkit.app.settings.value.AddressReader;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.setting.ValueReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,9 +57,9 @@ public final class FlagReader {
     switchOn(Flag.INSECURE, SettingKey.HTTP_INSECURE);
     if (!flags.last(Flag.BROKER).equals(Optional.of(""))) { // an empty one only switches it on
       address(
-          Flag.BROKER, ValueReader::ownHostPort, SettingKey.BROKER_BIND, SettingKey.BROKER_PORT);
+          Flag.BROKER, AddressReader::ownHostPort, SettingKey.BROKER_BIND, SettingKey.BROKER_PORT);
     }
-    address(Flag.HTTP, ValueReader::loopbackHostPort, SettingKey.HTTP_BIND, SettingKey.HTTP_PORT);
+    address(Flag.HTTP, AddressReader::loopbackHostPort, SettingKey.HTTP_BIND, SettingKey.HTTP_PORT);
     peers();
     links();
   }

@@ -45,6 +45,7 @@ import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
+import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,7 +144,20 @@ public final class SettingsResolver {
         tools,
         told,
         proxy,
-        level);
+        level,
+        features());
+  }
+
+  private SettingValues features() {
+    SettingValues values = SettingValues.DEFAULTS;
+    for (SettingKey.Declared<?> declared : SettingKey.OF_FEATURES) {
+      values = withChosen(values, declared);
+    }
+    return values;
+  }
+
+  private <T> SettingValues withChosen(SettingValues values, SettingKey.Declared<T> declared) {
+    return values.with(declared.setting(), choose(declared.key()));
   }
 
   private SortedMap<String, String> labels() {

@@ -16,17 +16,9 @@
  * <p>{@code SettingKey} is the table of all settings. {@code StoredSettings} adds what commands
  * such as {@code swarm join} store in the data folder.
  *
- * <p>To add a setting that is a single value, change these places:
- *
- * <ol>
- *   <li>{@code Settings}: a component for the value.
- *   <li>{@code SettingKey}: one line with the key, the default and the limits.
- *   <li>{@code SettingsResolver.settings}: pass the value on.
- *   <li>{@code echo_config.yaml}: the key with its default and a comment. The copies in {@code
- *       tools} and in the agent's resources must be equal.
- * </ol>
- *
- * <p>If it is an option too, add it to {@code AgentFlags.Flag}, {@code FlagReader} and the command
- * line's {@code AgentOptions}.
+ * <p>A feature declares its own settings, and needs no change here. For a setting of the node
+ * itself, add a line to {@code SettingKey}, pass its value on in {@code SettingsResolver}, and
+ * describe it in both copies of {@code echo_config.yaml}. If it is an option too, add it to {@code
+ * AgentFlags.Flag}, {@code FlagReader} and the command line's {@code AgentOptions}.
  */
 package io.echofield.swarmkit.app.settings;

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
@@ -202,7 +203,7 @@ final class AlarmTexts {
   }
 
   private static String checks(List<String> readings) {
-    return NoticeReport.joined(readings.stream().map(ReadingText::subject).distinct().toList());
+    return Texts.joined(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
   private String over(Alert statement, Instant now) {
@@ -325,7 +326,7 @@ final class AlarmTexts {
   private static String names(List<AlertedMachine> machines) {
     List<String> names = machines.stream().map(AlertedMachine::name).sorted().toList();
     if (names.size() <= NAMED_MAX) {
-      return NoticeReport.joined(names);
+      return Texts.joined(names);
     }
     List<String> first = names.subList(0, NAMED_MAX - 1);
     return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";

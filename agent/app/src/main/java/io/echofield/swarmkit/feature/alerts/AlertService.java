@@ -1,16 +1,12 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.app.NoticeSetting;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
 import io.echofield.swarmkit.core.alarm.Alert;
 import io.echofield.swarmkit.core.alarm.AlertPlan;
 import io.echofield.swarmkit.core.alarm.Declarations;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -18,11 +14,11 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeText;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -62,7 +58,7 @@ public final class AlertService implements AutoCloseable {
   private static final Duration LONG = Duration.ofDays(7);
 
   // fixed
-  private final NoticeSetting settings;
+  private final boolean comesAndGoes;
   private final String node;
   private final NodeDriver driver;
   private final Clocks clocks = new Clocks();
@@ -92,47 +88,25 @@ public final class AlertService implements AutoCloseable {
   /** A message, its alerts, and whether a destination accepted it. */
   private record Sending(List<Alert> alerts, Notice notice, Future<Boolean> accepted) {}
 
-  private AlertService(
-      Settings all,
-      Path folder,
-      NodeDriver driver,
-      NoticeDispatcher dispatcher,
-      BooleanSupplier waitsForBroker) {
-    this.waitsForBroker = waitsForBroker;
-    this.settings = all.notices();
-    this.node = all.nodeId().text();
-    this.driver = driver;
+  private AlertService(FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
+    this.waitsForBroker = options.waitsForBroker();
+    this.comesAndGoes = options.comesAndGoes();
+    this.node = context.name().text();
+    this.driver = context.driver();
     this.dispatcher = dispatcher;
-    this.file = new PendingIncidentsFile(folder);
-    this.watch = new AlarmWatch(settings(settings), file.read());
-    this.rules = new RuleAlertService(settings, node, driver, dispatcher, watch.alarmIndex());
+    this.file = new PendingIncidentsFile(AlertsModule.folder(context));
+    this.watch = new AlarmWatch(AlertsModule.alarmSettings(context), file.read());
+    this.rules = new RuleAlertService(context, dispatcher, watch.alarmIndex());
   }
 
-  /**
-   * Starts the service.
-   *
-   * @param folder for incidents not reported yet
-   * @param lastLinks of the machines, as an earlier process knew them
-   * @param waitsForBroker whether the node's own broker is starting
-   */
-  public static AlertService start(
-      Settings settings,
-      Path folder,
-      NodeDriver driver,
-      NoticeDispatcher dispatcher,
-      Map<Author, LinkName> lastLinks,
-      BooleanSupplier waitsForBroker) {
-    AlertService service = new AlertService(settings, folder, driver, dispatcher, waitsForBroker);
-    service.watch.recall(lastLinks);
+  static AlertService start(
+      FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
+    AlertService service = new AlertService(context, options, dispatcher);
+    service.watch.recall(context.api().recalledLinks());
     ScheduledFuture<?> unused =
         service.thread.scheduleWithFixedDelay(
             service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     return service;
-  }
-
-  /** Returns the part of the settings that decides what an incident is. */
-  public static AlarmSettings settings(NoticeSetting notices) {
-    return new AlarmSettings(notices.silentAfterMillis(), !notices.shutdowns());
   }
 
   private void work() {
@@ -188,9 +162,7 @@ public final class AlertService implements AutoCloseable {
       List<Command> missing =
           askUntilReady(
               swarmNode ->
-                  declarations
-                      .get()
-                      .missing(swarmNode, dispatcher.hasReceivers(), settings.comesAndGoes()));
+                  declarations.get().missing(swarmNode, dispatcher.hasReceivers(), comesAndGoes));
       boolean done = true;
       for (Command each : missing) {
         done &= write(each);

@@ -1,8 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.host.HeartbeatCall;
@@ -54,23 +52,19 @@ public final class HeartbeatService implements AutoCloseable {
   }
 
   /** Starts, if the settings have a dead man's switch. */
-  public static Optional<HeartbeatService> start(
-      Settings settings, NoticeDispatcher dispatcher, AlertService alarms) {
+  static Optional<HeartbeatService> start(
+      AlertOptions options, NoticeDispatcher dispatcher, AlertService alarms) {
     BooleanSupplier works =
         () -> alarms.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
-    Optional<HeartbeatService> duty =
-        settings
-            .notices()
+    Optional<HeartbeatService> started =
+        options
             .alive()
             .map(
                 url ->
                     new HeartbeatService(
-                        url,
-                        new HeartbeatCall(LinkModule.proxies(settings.proxy())),
-                        works,
-                        System::nanoTime));
-    duty.ifPresent(each -> each.schedule(FIRST));
-    return duty;
+                        url, new HeartbeatCall(options.proxies()), works, System::nanoTime));
+    started.ifPresent(each -> each.schedule(FIRST));
+    return started;
   }
 
   private synchronized void schedule(Duration delay) {

@@ -1,54 +1,54 @@
 package io.echofield.swarmkit.feature.alerts;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.NodeHost;
-import io.echofield.swarmkit.link.proxy.Proxies;
-import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.host.HostSenders;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Tells where notices go, and tests whether they arrive. */
-public final class NoticeCalls {
+final class NoticeCalls {
   private static final String TEST_TEXT =
       "This is a test. Messages about silent machines arrive here.";
 
-  private final NodeHost agent;
+  private final FeatureContext node;
+  private final NoticeDispatcher dispatcher;
+  private final Supplier<Optional<HeartbeatService>> heartbeat;
 
-  public NoticeCalls(NodeHost agent) {
-    this.agent = agent;
+  NoticeCalls(
+      FeatureContext node,
+      NoticeDispatcher dispatcher,
+      Supplier<Optional<HeartbeatService>> heartbeat) {
+    this.node = node;
+    this.dispatcher = dispatcher;
+    this.heartbeat = heartbeat;
   }
 
   /** Answers {@code notices.list}. */
-  public Map<String, Object> list(Arguments arguments) {
-    AgentNode node = agent.node();
-    List<Map<String, Object>> rows = dispatcher(node).rows();
+  Map<String, Object> list(Arguments arguments) {
+    List<Map<String, Object>> rows = dispatcher.rows();
     rows.forEach(row -> advise(row, "notices.to"));
-    Optional<Map<String, Object>> alive = node.alive().map(HeartbeatService::row);
+    Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::row);
     alive.ifPresent(row -> advise(row, "notices.alive"));
-    ApiAnswer overview = node.api().call("overview", Map.of());
+    Map<String, Object> overview = node.api().call("overview", Map.of()).document();
     return Documents.of("notices.list")
-        .with("node", node.settings().nodeId().text())
-        .with("running", node.notices().isPresent())
+        .with("node", node.name().text())
+        .with("running", node.isLive())
         .with("destinations", rows)
         .with("alive", alive)
         .with("waiting", NoticeReport.waiting(rows))
         .with("speakers", senders(overview))
         .with("speakers_unreachable", unreachable(overview))
-        .withSaid("command", node.notices().isPresent() ? "" : "echofield agent run")
-        .with("silent_after_s", node.settings().notices().silentAfterMillis() / 1_000);
+        .withSaid("command", node.isLive() ? "" : "echofield agent run")
+        .with("silent_after_s", node.setting(AlertsModule.SILENT_AFTER) / 1_000);
   }
 
   private static void advise(Map<String, Object> row, String setting) {
@@ -58,19 +58,18 @@ public final class NoticeCalls {
   }
 
   /** Answers {@code notices.test}: sends a message to each destination, and the alive call. */
-  public Map<String, Object> test(Arguments arguments) throws AgentException {
-    AgentNode node = agent.node();
-    String name = node.settings().nodeId().text();
-    if (node.notices().isEmpty()) {
-      throw new AgentException(
+  Map<String, Object> test(Arguments arguments) {
+    String name = node.name().text();
+    if (!node.isLive()) {
+      throw new CallRefusal(
           Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run");
-    } else if (!node.notices().get().hasReceivers() && node.alive().isEmpty()) {
-      throw new AgentException(
+    } else if (!dispatcher.hasReceivers() && heartbeat.get().isEmpty()) {
+      throw new CallRefusal(
           Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
     }
     List<Map<String, Object>> rows =
-        node.notices().get().test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
-    Optional<Map<String, Object>> alive = node.alive().map(HeartbeatService::test);
+        dispatcher.test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
+    Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::test);
     return Documents.of("notices.test")
         .with("node", name)
         .with(
@@ -82,10 +81,10 @@ public final class NoticeCalls {
   }
 
   /** Adds where notices go to a {@code status} or {@code overview}. */
-  public static void put(AgentNode node, ApiAnswer answer, Map<String, Object> document) {
-    List<Map<String, Object>> rows = dispatcher(node).rows();
+  void addTo(Map<String, Object> document) {
+    List<Map<String, Object>> rows = dispatcher.rows();
 
-    List<String> senders = senders(answer).isEmpty() ? unreachable(answer) : senders(answer);
+    List<String> senders = senders(document).isEmpty() ? unreachable(document) : senders(document);
     Row notices = new Row().with("text", NoticeReport.text(rows, senders));
     if (rows.isEmpty() && senders.isEmpty()) {
       notices.put("next", "echofield notices");
@@ -94,27 +93,11 @@ public final class NoticeCalls {
     document.put("notices", notices.with("waiting", NoticeReport.waiting(rows)));
   }
 
-  private static List<String> senders(ApiAnswer answer) {
-    return new Arguments(answer.document()).list("speakers");
+  private static List<String> senders(Map<String, Object> answer) {
+    return new Arguments(answer).list("speakers");
   }
 
-  private static List<String> unreachable(ApiAnswer answer) {
-    return new Arguments(answer.document()).list("speakers_unreachable");
-  }
-
-  /** Returns that of a running node, or one that only reads what waits. */
-  private static NoticeDispatcher dispatcher(AgentNode node) {
-    return node.notices()
-        .orElseGet(
-            () ->
-                new NoticeDispatcher(
-                    new HostSenders(
-                        (topic, json, deadline) -> {
-                          throw new DeliveryException("the node does not run", null);
-                        },
-                        Proxies.NONE),
-                    node.settings().notices().to(),
-                    new NodeFolders(node.settings().dataDir()).notices(),
-                    InstantSource.system()));
+  private static List<String> unreachable(Map<String, Object> answer) {
+    return new Arguments(answer).list("speakers_unreachable");
   }
 }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,23 +24,17 @@ public final class NoticeReport {
     if (!rows.isEmpty()) {
       long waiting = waiting(rows);
       return "notices go to "
-          + joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
+          + Texts.joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
           + (waiting == 0 ? "" : ", " + waiting + (waiting == 1 ? " waits" : " wait"));
     }
-    return senders.isEmpty() ? "notices go to nobody" : "notices are sent by " + joined(senders);
+    return senders.isEmpty()
+        ? "notices go to nobody"
+        : "notices are sent by " + Texts.joined(senders);
   }
 
   /** Returns the length of the longest queue of any destination. */
   public static long waiting(List<Map<String, Object>> rows) {
     return rows.stream().mapToLong(row -> (Long) row.get("waiting")).max().orElse(0);
-  }
-
-  /** Lists at least one name as in a sentence: a, b and c. */
-  public static String joined(List<String> names) {
-    int last = names.size() - 1;
-    return last == 0
-        ? names.get(0)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 
   /** Returns a problem for each destination that needs attention. */
@@ -54,7 +48,7 @@ public final class NoticeReport {
   private static Reason problem(Map<String, Object> row) {
     long waiting = (Long) row.get("waiting");
     Reason reason =
-        (row.get("refuses").equals(true) ? ProblemCode.NOTICES_REFUSED : ProblemCode.NOTICES_WAIT)
+        (row.get("refuses").equals(true) ? AlertProblem.NOTICES_REFUSED : AlertProblem.NOTICES_WAIT)
             .reason()
             .with("cause", String.valueOf(row.get("fault")));
     return waiting == 0 ? reason : reason.with("count", waiting);
@@ -62,8 +56,8 @@ public final class NoticeReport {
 
   /** Returns the problem of the dead man's switch, if it needs attention. */
   public static Optional<Reason> aliveProblem(Map<String, Object> row) {
-    ProblemCode code =
-        row.get("refuses").equals(true) ? ProblemCode.ALIVE_REFUSED : ProblemCode.ALIVE_MISSED;
+    AlertProblem code =
+        row.get("refuses").equals(true) ? AlertProblem.ALIVE_REFUSED : AlertProblem.ALIVE_MISSED;
     return Optional.of(code.reason().with("cause", String.valueOf(row.get("fault"))))
         .filter(reason -> row.get("needs_you").equals(true));
   }

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
@@ -21,22 +23,21 @@ import org.slf4j.LoggerFactory;
  * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
  * notice alone would mean that the shutdown was planned.
  */
-public final class PowerNotices {
+final class PowerNotices implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerNotices.class);
 
   /** The machine must not stay on because the ledger cannot be written. */
   private static final long ANSWER_SECONDS_MAX = 5;
 
-  /** Null until the node has started. */
-  private volatile NodeDriver driver;
+  private final FeatureContext context;
 
-  /** Call before any action can run. */
-  public void use(NodeDriver started) {
-    driver = started;
+  PowerNotices(FeatureContext context) {
+    this.context = context;
   }
 
   /** Returns the handler of an action, with the announcement if it is about power. */
-  public RemediationHandler with(Action action, RemediationHandler handler) {
+  @Override
+  public RemediationHandler handler(Action action, RemediationHandler handler) {
     boolean restarts = action.handler().equals(PowerHandler.REBOOT);
     if (!restarts && !action.handler().equals(PowerHandler.POWEROFF)) {
       return handler;
@@ -57,6 +58,7 @@ public final class PowerNotices {
   }
 
   private void announce(Announcement.State state, ActionName action, boolean restarts) {
+    NodeDriver driver = context.driver();
     try {
       Optional<Long> session =
           driver

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.RuleAlert;
 import io.echofield.swarmkit.core.alarm.RuleWatch;
@@ -10,6 +9,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -58,22 +58,17 @@ final class RuleAlertService {
   /** The message in flight; no other one starts before its result is known. */
   private Optional<Sending> sending = Optional.empty();
 
-  RuleAlertService(
-      NoticeSetting settings,
-      String node,
-      NodeDriver driver,
-      NoticeDispatcher dispatcher,
-      AlarmIndex alarmIndex) {
+  RuleAlertService(FeatureContext node, NoticeDispatcher dispatcher, AlarmIndex alarmIndex) {
     Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
-    if (settings.rules()) {
+    if (node.setting(AlertsModule.RULES)) {
       causes.add(RuleAlert.Cause.NOTIFY);
     }
-    if (settings.repairs()) {
+    if (node.setting(AlertsModule.REPAIRS)) {
       causes.add(RuleAlert.Cause.REPAIR);
     }
-    this.driver = driver;
+    this.driver = node.driver();
     this.dispatcher = dispatcher;
-    this.texts = new RuleTexts(node, new NoticeTimes());
+    this.texts = new RuleTexts(node.name().text(), new NoticeTimes());
     this.watch = new RuleWatch(causes, alarmIndex);
     this.sends = !causes.isEmpty();
   }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.dashboard;
 
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
@@ -17,13 +16,13 @@ import org.slf4j.LoggerFactory;
  */
 public record SavedPageLink(ReaderKey key, int port) {
   private static final Logger LOG = LoggerFactory.getLogger(SavedPageLink.class);
+  private static final String FILE = "page";
   private static final int FILE_BYTES_MAX = 256;
 
   /** A new key if there is none, or none that can be read. */
   public static SavedPageLink read(Path dataDir) {
     try {
-      List<String> lines =
-          PrivateText.read(new NodeFolders(dataDir).page(), FILE_BYTES_MAX).lines().toList();
+      List<String> lines = PrivateText.read(dataDir.resolve(FILE), FILE_BYTES_MAX).lines().toList();
       if (lines.size() == 2 && ReaderKey.isLegal(lines.get(0))) {
         return new SavedPageLink(ReaderKey.of(lines.get(0)), port(lines.get(1)));
       }
@@ -41,7 +40,7 @@ public record SavedPageLink(ReaderKey key, int port) {
   /** On a full disk the link is valid until the next restart. */
   public void write(Path dataDir) {
     try {
-      PrivateText.write(new NodeFolders(dataDir).page(), key.text() + "\n" + port + "\n");
+      PrivateText.write(dataDir.resolve(FILE), key.text() + "\n" + port + "\n");
     } catch (IOException e) {
       LOG.info("page=link-not-kept reason=\"{}\"", FileErrors.of(e));
     }

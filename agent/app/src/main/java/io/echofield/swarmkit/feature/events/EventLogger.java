@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.AgentApi;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -15,18 +14,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Detects events, and keeps them for a week. Any thread. */
-public final class EventLogger implements AutoCloseable {
+final class EventLogger {
   private static final Logger LOG = LoggerFactory.getLogger(EventLogger.class);
 
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(7);
-  private static final long LOOK_MILLIS = 2_000;
   private static final int KEPT_MAX = 2_000;
 
   // fixed
@@ -36,17 +32,16 @@ public final class EventLogger implements AutoCloseable {
   private final RepairEventFinder repairs;
   private final String node;
   private final OverviewDiff difference = new OverviewDiff();
-  private final ScheduledExecutorService thread = Daemons.timer("events");
 
   /** The events, oldest first; guarded by this object's monitor. */
   private final Deque<FleetEvent> kept = new ArrayDeque<>();
 
   private long last;
+  private boolean begun;
   private boolean failing;
   private boolean undescribed;
 
-  private EventLogger(
-      Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
+  EventLogger(Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
     this.api = api;
     this.causes = causes;
     this.node = node;
@@ -54,15 +49,13 @@ public final class EventLogger implements AutoCloseable {
     this.repairs = new RepairEventFinder(driver);
   }
 
-  /** Starts to watch. */
-  public static EventLogger start(
-      Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
-    EventLogger logger = new EventLogger(folder, node, api, driver, causes);
-    logger.thread.execute(logger::begin);
-    ScheduledFuture<?> unused =
-        logger.thread.scheduleWithFixedDelay(
-            logger::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    return logger;
+  /** Records what has changed; the first call also reads the earlier events. One thread. */
+  void poll() {
+    if (!begun) {
+      begun = true;
+      begin();
+    }
+    look();
   }
 
   private void begin() {
@@ -76,7 +69,6 @@ public final class EventLogger implements AutoCloseable {
     }
     long now = System.currentTimeMillis();
     add(List.of(FleetEvent.of(now, "ok", List.of(node), node + " started.", false)));
-    look(); // a machine that was known before is not new
   }
 
   private void look() {
@@ -147,7 +139,7 @@ public final class EventLogger implements AutoCloseable {
   }
 
   /** Returns the events after a number as rows of a document, newest first. */
-  public List<Map<String, Object>> rows(long after, int max) {
+  List<Map<String, Object>> rows(long after, int max) {
     long now = System.currentTimeMillis();
     List<Map<String, Object>> rows = new ArrayList<>();
     for (FleetEvent each : after(after, max)) {
@@ -159,7 +151,7 @@ public final class EventLogger implements AutoCloseable {
   }
 
   /** Returns how many repairs started on all machines in the last day, and their outcomes. */
-  public synchronized Map<String, Object> repairs() {
+  synchronized Map<String, Object> repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
     long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED);
@@ -178,10 +170,5 @@ public final class EventLogger implements AutoCloseable {
         .filter(each -> !each.rule().isEmpty() && each.state().equals(state))
         .filter(each -> each.wallMillis() >= fromMillis)
         .count();
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

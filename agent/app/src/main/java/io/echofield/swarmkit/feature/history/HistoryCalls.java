@@ -2,14 +2,12 @@ package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +15,7 @@ import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 
 /** Answers calls about the past health of this node and of others. */
-public final class HistoryCalls {
+final class HistoryCalls {
   private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
   private static final int POINTS_MAX = 1_000;
 
@@ -29,32 +27,33 @@ public final class HistoryCalls {
   /** Shorter gaps do not count as an absence: the node may have been busy. */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
 
-  private final NodeHost agent;
+  private final FeatureContext node;
+  private final HealthHistory history;
+  private final HistoryExchange exchange;
 
-  public HistoryCalls(NodeHost agent) {
-    this.agent = agent;
+  HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
+    this.node = node;
+    this.history = history;
+    this.exchange = exchange;
   }
 
   /** {@code paid}: whether the history of another node may come over metered links. */
-  public Map<String, Object> answer(Arguments arguments, boolean paid)
-      throws AgentException, IOException {
-    AgentNode node = agent.node();
+  Map<String, Object> answer(Arguments arguments, boolean paid) throws IOException {
     if (paid && arguments.optionalText("node").isEmpty()) {
-      throw new AgentException(
+      throw new CallRefusal(
           Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE");
     }
-    Optional<PeerHistoryView> other = PeerHistoryView.find(node, arguments.optionalText("node"));
+    Optional<PeerHistoryView> other =
+        PeerHistoryView.find(node, exchange, arguments.optionalText("node"));
     long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
     long seconds = arguments.number("since_s", usual / 1_000, 1, YEAR_SECONDS);
     Map<String, Object> document = Documents.of("health.history");
-    document.put("node", other.map(PeerHistoryView::name).orElse(node.settings().nodeId().text()));
+    document.put("node", other.map(PeerHistoryView::name).orElse(node.name().text()));
     document.put("since_s", seconds);
     long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
     HistoryReport report =
         report(
-            other.isPresent()
-                ? other.get().fetch(seconds, paid, waitSeconds, document)
-                : node.history());
+            other.isPresent() ? other.get().fetch(seconds, paid, waitSeconds, document) : history);
     Optional<String> reading = arguments.optionalText("reading");
     if (reading.isEmpty()) {
       report.periods(seconds * 1_000, document);
@@ -72,36 +71,31 @@ public final class HistoryCalls {
     return document;
   }
 
-  private HistoryReport report(SampleStore history) {
-    long interval = agent.node().settings().healthIntervalMillis();
+  private HistoryReport report(SampleStore samples) {
+    long interval = node.healthIntervalMillis();
     return new HistoryReport(
-        history,
-        agent.isLive(),
-        System.currentTimeMillis(),
-        Math.max(GAP_MILLIS_MIN, 4 * interval));
+        samples, node.isLive(), System.currentTimeMillis(), Math.max(GAP_MILLIS_MIN, 4 * interval));
   }
 
   /** Adds to an answer of {@code why.health} since when each reading has been unwell. */
-  public Map<String, Object> withSince(ApiAnswer answer) {
+  void addSince(Map<String, Object> answer) {
     Map<String, String> since;
     try {
-      since = report(agent.node().history()).lasting(TimeUnit.DAYS.toMillis(1));
+      since = report(history).lasting(TimeUnit.DAYS.toMillis(1));
     } catch (IOException e) {
-      return answer.document(); // the reasons are useful without a time
+      return; // the reasons are useful without a time
     }
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    List<Map<String, Object>> troubles = answer.rows("troubles");
+    List<Map<String, Object>> troubles = new ApiAnswer(Exit.OK, answer).rows("troubles");
     for (Map<String, Object> row : troubles) {
       Optional.ofNullable(since.get(String.valueOf(row.get("name"))))
           .ifPresent(from -> row.put("since", from));
     }
-    document.put("troubles", troubles);
-    return document;
+    answer.put("troubles", troubles);
   }
 
-  private static AgentException unknown(
+  private static CallRefusal unknown(
       String lacks, String name, String option, SortedSet<String> there) {
-    return new AgentException(
+    return new CallRefusal(
         Exit.FAILED,
         there.isEmpty()
             ? "there is no health history yet"

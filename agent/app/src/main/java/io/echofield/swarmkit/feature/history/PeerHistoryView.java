@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.api.Lookup;
-import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +25,11 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
    *
    * @throws IllegalArgumentException if there is no such node
    */
-  static Optional<PeerHistoryView> find(AgentNode own, Optional<String> typed) throws IOException {
+  static Optional<PeerHistoryView> find(
+      FeatureContext own, HistoryExchange exchange, Optional<String> typed) throws IOException {
     try {
-      return typed.flatMap(name -> own.driver().query(node -> find(own, node, name)).join());
+      return typed.flatMap(
+          name -> own.driver().query(node -> find(own, exchange, node, name)).join());
     } catch (CompletionException e) {
       if (e.getCause() instanceof IllegalArgumentException unknown) {
         throw unknown;
@@ -36,12 +38,13 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
     }
   }
 
-  private static Optional<PeerHistoryView> find(AgentNode own, SwarmNode node, String typed) {
-    Author author = new Lookup(node).node(typed, own.settings().nodeId());
+  private static Optional<PeerHistoryView> find(
+      FeatureContext own, HistoryExchange exchange, SwarmNode node, String typed) {
+    Author author = new Lookup(node).node(typed, own.name());
     // The name comes from another machine, and goes into a command that people copy.
     String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
     boolean heard = node.board().peer(author).isPresent();
-    return Optional.of(new PeerHistoryView(own.histories(), author, name, heard))
+    return Optional.of(new PeerHistoryView(exchange, author, name, heard))
         .filter(other -> !author.equals(node.self()));
   }
 

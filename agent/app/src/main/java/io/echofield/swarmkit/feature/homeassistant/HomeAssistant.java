@@ -1,14 +1,8 @@
 package io.echofield.swarmkit.feature.homeassistant;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.NodeAnswers;
-import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.MqttLinkSetting;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.LinkModule;
-import io.echofield.swarmkit.app.membership.Identity;
-import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
+import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
@@ -16,7 +10,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Member;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.link.mqtt.SideConnection;
@@ -39,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Shows the swarm's nodes as devices in Home Assistant, at this node's own broker and at configured
  * ones that are not the swarm's. The brokers of other nodes are their owners' business.
  */
-public final class HomeAssistant implements AutoCloseable {
+final class HomeAssistant implements AutoCloseable {
   private static final int EXPIRE_AGES = 9;
   private static final Logger LOG = LoggerFactory.getLogger(HomeAssistant.class);
 
@@ -55,10 +49,8 @@ public final class HomeAssistant implements AutoCloseable {
   private static final int SECRET_BYTES = 16;
 
   // fixed
-  private final Settings settings;
+  private final FeatureContext context;
   private final String prefix;
-  private final NodeDriver driver;
-  private final AgentCalls api;
   private final String clientId;
   private final SecureRandom random = new SecureRandom();
   private final String password;
@@ -70,44 +62,38 @@ public final class HomeAssistant implements AutoCloseable {
    *
    * @param prefix Home Assistant's discovery prefix
    */
-  public HomeAssistant(
-      Settings settings, String prefix, Identity identity, NodeDriver driver, AgentCalls api) {
-    this.api = api;
-    this.settings = settings;
+  HomeAssistant(FeatureContext context, String prefix, Brokers brokers) {
+    this.context = context;
     this.prefix = prefix;
-    this.driver = driver;
-    this.clientId = settings.nodeId() + PURPOSE + "-" + identity.signer().author();
-    this.password = Secrets.random(random, SECRET_BYTES).hex();
-    for (LinkSetting link : settings.links()) {
-      if (link instanceof MqttLinkSetting mqtt
-          && !mqtt.swarm()
-          && mqtt.radio().isEmpty()
-          && mqtt.tariff().isEmpty()) {
-        String id = mqtt.login().clientId().map(given -> given + PURPOSE).orElse(clientId);
-        String root = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";
-        connect(LinkModule.stranger(mqtt, settings), id, root + settings.topicRoot());
-      }
+    this.clientId = context.name() + PURPOSE + "-" + context.signer().author();
+    byte[] secret = new byte[SECRET_BYTES];
+    random.nextBytes(secret);
+    this.password = Bytes.copyOf(secret).hex();
+    for (Brokers.External broker : brokers.external()) {
+      String id = broker.clientId().map(given -> given + PURPOSE).orElse(clientId);
+      connect(broker.settings(), id, broker.topicRoot());
     }
+    brokers.admit(new LocalClient(account(), this::ownBroker));
   }
 
   /** Returns its account in the node's own broker, valid while this process runs. */
-  public ToolAccount account() {
+  private ToolAccount account() {
     byte[] hash = SwarmHash.sha256().digest(password.getBytes(StandardCharsets.US_ASCII));
-    HomeDevices devices = devices(settings.topicRoot());
+    HomeDevices devices = devices(context.topicRoot());
     List<String> read =
         Stream.concat(status().stream(), Stream.of(devices.healthFilter(), devices.deviceFilter()))
             .toList();
-    List<String> write = List.of(devices.deviceFilter(), problems(settings.topicRoot()).topic());
+    List<String> write = List.of(devices.deviceFilter(), problems(context.topicRoot()).topic());
     return new ToolAccount(ACCOUNT, Bytes.copyOf(hash), read, write);
   }
 
   /** Connects to the node's own broker, which listens now. */
-  public void ownBroker(String host, int port) {
+  private void ownBroker(String host, int port) {
     connect(
-        MqttLinkSettings.of(OwnLinks.LOCAL, LinkModule.near(host), port, settings.topicRoot())
+        MqttLinkSettings.of(OwnLinks.LOCAL, host, port, context.topicRoot())
             .withUser(ACCOUNT, password::toCharArray),
         clientId,
-        settings.topicRoot());
+        context.topicRoot());
   }
 
   private void connect(MqttLinkSettings broker, String id, String root) {
@@ -117,13 +103,13 @@ public final class HomeAssistant implements AutoCloseable {
 
   private HomeDevices devices(String root) {
     // Over a metered link a node renews its values after two maximum ages, with a budget later.
-    long expireMillis = EXPIRE_AGES * settings.maxAgeMillis();
+    long expireMillis = EXPIRE_AGES * context.maxAgeMillis();
     return new HomeDevices(prefix, root, TimeUnit.MILLISECONDS.toSeconds(expireMillis));
   }
 
   private ProblemSensor problems(String root) {
     return new ProblemSensor(
-        prefix, root, settings.nodeId().text(), () -> api.call("overview", Map.of()));
+        prefix, root, context.name().text(), () -> context.api().call("overview", Map.of()));
   }
 
   private List<String> status() {
@@ -178,7 +164,7 @@ public final class HomeAssistant implements AutoCloseable {
     public List<Retained> look() {
       List<HomeDevices.Announcement> news = new ArrayList<>();
       try {
-        Swarm swarm = NodeAnswers.await(driver.query(this::swarm));
+        Swarm swarm = NodeAnswers.await(context.driver().query(this::swarm));
         news.addAll(devices.look(swarm.known(), swarm.gone()::contains, monoMillis()));
         // Last, because a broker that refuses its topic may end the connection.
         if (devices.isSettled(monoMillis())) {
@@ -196,7 +182,7 @@ public final class HomeAssistant implements AutoCloseable {
       for (Peer peer : node.board().peers()) {
         known.putIfAbsent(node.nameOf(peer.author()), member(node, peer.author()));
       }
-      known.put(settings.nodeId().text(), member(node, node.self()));
+      known.put(context.name().text(), member(node, node.self()));
       Set<String> gone = new TreeSet<>(devices.keys());
       gone.removeIf(key -> !isGone(node, key));
       return new Swarm(known, gone);

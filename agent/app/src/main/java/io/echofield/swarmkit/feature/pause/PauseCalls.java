@@ -1,12 +1,10 @@
 package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
@@ -15,6 +13,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
@@ -25,54 +24,51 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Pauses and resumes the actions of this node, or of all members of its swarm. */
-public final class PauseCalls {
+final class PauseCalls {
 
-  private final NodeHost agent;
+  private final FeatureContext node;
+  private final PauseTargets targets;
+  private final Pauses pauses;
 
-  public PauseCalls(NodeHost agent) {
-    this.agent = agent;
+  PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
+    this.node = node;
+    this.targets = targets;
+    this.pauses = pauses;
   }
 
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.
    */
-  public Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments)
-      throws AgentException, KeyException, IOException {
-    AgentNode node = agent.node();
-    if (node.closed().isEmpty()) {
-      throw new AgentException(
+  Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments)
+      throws KeyException, IOException {
+    if (node.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
           Exit.FAILED,
-          "the swarm of %s is open, so nobody can pause it for all nodes"
-              .formatted(node.settings().nodeId()),
+          "the swarm of %s is open, so nobody can pause it for all nodes".formatted(node.name()),
           "type on each node: echofield " + (paused ? "agent pause" : "agent resume"));
     }
-    Pauses pauses = pauses(node);
-    Pause pause = pause(arguments, pauses);
-    boolean before = isPaused(node);
+    Pause pause = pause(arguments);
+    boolean before = isPaused();
     if (before != paused) {
-      long unused = node.authority().pause(paused);
+      targets.pauseSwarm(paused);
     }
     pauses.endOfSwarm();
     if (paused && pause.until().isPresent()) {
       pauses.beginOfSwarm(pause);
     }
     if (paused) {
-      announce(node, Announcement.State.PAUSED_SWARM, pause);
+      announce(Announcement.State.PAUSED_SWARM, pause);
     }
     Row document = Documents.of(call).with("paused", paused).with("changed", before != paused);
     put(document, pause);
     return document;
   }
 
-  private static Pauses pauses(AgentNode node) {
-    return new Pauses(node.settings().dataDir());
-  }
-
   private static void put(Row document, Pause pause) {
     document.with("until", pause.until().map(Instant::toString)).withSaid("reason", pause.reason());
   }
 
-  private static Pause pause(Arguments arguments, Pauses pauses) {
+  private Pause pause(Arguments arguments) {
     Optional<Instant> until = arguments.optionalText("until").map(given -> arguments.time("until"));
     if (until.filter(end -> !end.isAfter(pauses.now())).isPresent()) {
       throw new IllegalArgumentException(until.get() + " has passed; give a later time");
@@ -81,12 +77,12 @@ public final class PauseCalls {
     return new Pause(until, reason);
   }
 
-  private static boolean isPaused(AgentNode node) {
+  private boolean isPaused() {
     return node.driver().query(n -> n.roster().paused()).join();
   }
 
   /** Tells the other nodes why, as far as the ledger takes it: the pause itself does not wait. */
-  private static void announce(AgentNode node, Announcement.State state, Pause pause) {
+  private void announce(Announcement.State state, Pause pause) {
     Author self = node.driver().query(SwarmNode::self).join();
     long until = pause.until().map(Instant::toEpochMilli).orElse(0L);
     Reply.Result unused =
@@ -97,28 +93,24 @@ public final class PauseCalls {
    * Pauses or resumes this node, or one check of it with the rules that use its readings, by a file
    * that needs no agent.
    */
-  public Map<String, Object> ofNode(String call, boolean paused, Arguments arguments)
-      throws AgentException, IOException {
-    AgentNode node = agent.node();
-    Pauses pauses = pauses(node);
+  Map<String, Object> ofNode(String call, boolean paused, Arguments arguments) throws IOException {
     Optional<String> service = arguments.optionalText("service");
-    Row document =
-        Documents.of(call).with("node", node.settings().nodeId().text()).with("paused", paused);
+    Row document = Documents.of(call).with("node", node.name().text()).with("paused", paused);
     if (service.isPresent()) {
-      String check = check(node, service.get());
+      String check = check(service.get());
       document.put("service", check);
       document.put("changed", paused ? pauses.of(check).isEmpty() : pauses.end(check));
       if (paused) {
-        Pause pause = pause(arguments, pauses);
+        Pause pause = pause(arguments);
         pauses.begin(check, pause);
         put(document, pause);
       }
     } else if (paused) {
       document.put("changed", pauses.ofNode().isEmpty());
-      Pause pause = pause(arguments, pauses);
+      Pause pause = pause(arguments);
       pauses.begin(pause);
       put(document, pause);
-      announce(node, Announcement.State.PAUSED, pause);
+      announce(Announcement.State.PAUSED, pause);
     } else {
       boolean changed = pauses.end();
       for (String check : pauses.ofChecks().keySet()) {
@@ -128,13 +120,13 @@ public final class PauseCalls {
     }
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
     // Otherwise a resumed node would do nothing, and nobody would know why.
-    return document.with("swarm_paused", isPaused(node));
+    return document.with("swarm_paused", isPaused());
   }
 
   /** Returns the check with this name or of this service. */
-  private static String check(AgentNode node, String typed) throws AgentException {
+  private String check(String typed) {
     Collection<String> known = new TreeSet<>();
-    for (NamedCheck check : node.settings().checks().named()) {
+    for (NamedCheck check : targets.checks()) {
       boolean isMeant =
           check.subject() instanceof LocalService local && local.service().equals(typed);
       if (check.name().equals(typed) || isMeant) {
@@ -142,9 +134,9 @@ public final class PauseCalls {
       }
       known.add(check.name());
     }
-    throw new AgentException(
+    throw new CallRefusal(
         Exit.FAILED,
-        node.settings().nodeId() + " has no check of " + Wording.shown(typed),
+        node.name() + " has no check of " + Wording.shown(typed),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
             : "there are " + String.join(", ", known));

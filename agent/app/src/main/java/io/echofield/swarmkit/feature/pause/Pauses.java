@@ -4,8 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.echofield.swarmkit.api.problem.ProblemCode;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.store.FolderSync;
@@ -44,7 +42,7 @@ public final class Pauses {
   }
 
   Pauses(Path dataFolder, InstantSource clock) {
-    this.node = new NodeFolders(dataFolder).stopFile();
+    this.node = dataFolder.resolve("STOP");
     this.swarm = dataFolder.resolve("swarm-pause");
     this.clock = clock;
   }
@@ -91,7 +89,7 @@ public final class Pauses {
     try {
       ofChecks().forEach((check, pause) -> problems.add(pause.problem(check)));
     } catch (IOException e) {
-      problems.add(ProblemCode.PAUSES_UNREADABLE.reason().with("cause", e.toString()));
+      problems.add(PauseProblem.PAUSES_UNREADABLE.reason().with("cause", e.toString()));
     }
     return problems;
   }

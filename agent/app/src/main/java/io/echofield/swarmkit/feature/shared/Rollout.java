@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.feature.shared;
 
-import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -47,7 +47,7 @@ record Rollout(
   /** For all, then for labels with the newest last, then for single nodes. */
   static final Comparator<Rollout> LAYERS =
       Comparator.comparing((Rollout share) -> !share.label().isEmpty())
-          .thenComparing(share -> share.label().startsWith(Settings.NODE_LABEL + "="))
+          .thenComparing(share -> share.label().startsWith(NodeSettings.NODE_LABEL + "="))
           .thenComparing(NEWEST_FIRST.reversed());
 
   private static final Pattern PARTS =
@@ -97,7 +97,7 @@ record Rollout(
   /** Whether a label, or none, means a machine with this name and these labels. */
   static boolean isFor(String label, String name, Map<String, String> labels) {
     Map<String, String> all = new TreeMap<>(labels);
-    all.putIfAbsent(Settings.NODE_LABEL, name);
+    all.putIfAbsent(NodeSettings.NODE_LABEL, name);
     String[] wanted = label.split("=", 2);
     return label.isEmpty() || wanted[1].equals(all.get(wanted[0]));
   }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
-import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,7 @@ record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
   /** As {@link Rollout#LAYERS}. */
   private static final Comparator<SharedText> LAYERS =
       Comparator.comparing((SharedText text) -> !text.label().isEmpty())
-          .thenComparing(text -> text.label().startsWith(Settings.NODE_LABEL + "="))
+          .thenComparing(text -> text.label().startsWith(NodeSettings.NODE_LABEL + "="))
           .thenComparingLong(SharedText::number);
 
   /**

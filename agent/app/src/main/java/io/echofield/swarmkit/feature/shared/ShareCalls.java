@@ -1,17 +1,11 @@
 package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.node.AgentNode;
-import io.echofield.swarmkit.app.node.NodeHost;
-import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
-import io.echofield.swarmkit.app.settings.shared.SharedReader;
-import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -23,7 +17,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,22 +29,24 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Answers {@code config.share} and {@code config.shared}. Any thread but the node's own. */
-public final class ShareCalls {
+final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
 
-  private final NodeHost agent;
+  private final FeatureContext context;
+  private final NodeConfiguration configuration;
 
-  public ShareCalls(NodeHost agent) {
-    this.agent = agent;
+  ShareCalls(FeatureContext context, NodeConfiguration configuration) {
+    this.context = context;
+    this.configuration = configuration;
   }
 
   /** Answers {@code config.shared}. */
-  public Map<String, Object> shared(Arguments arguments) throws AgentException {
-    NodeDriver driver = closed().driver();
+  Map<String, Object> shared(Arguments arguments) {
+    NodeDriver driver = closedSwarm();
     SharedVersions versions = SharedVersions.read(driver);
     SharedReport report =
-        SharedVersions.ask(driver, node -> new SharedReport(node, agent.isLive(), versions));
-    return report.document();
+        SharedVersions.ask(driver, node -> new SharedReport(node, context.isLive(), versions));
+    return report.document(configuration);
   }
 
   /**
@@ -58,9 +54,8 @@ public final class ShareCalls {
    * or with {@code stop} none. With {@code check} it writes nothing. A text with mistakes gets an
    * answer with {@code faults}.
    */
-  public synchronized Map<String, Object> share(Arguments arguments) throws AgentException {
-    AgentNode node = closed();
-    NodeDriver driver = node.driver();
+  synchronized Map<String, Object> share(Arguments arguments) {
+    NodeDriver driver = closedSwarm();
     requireOperator(driver);
     String label = label(arguments);
     SharedVersions versions = SharedVersions.read(driver);
@@ -70,9 +65,9 @@ public final class ShareCalls {
     draft.again().ifPresent(share -> document.put("again", share.number()));
     List<SortedMap<String, String>> parts = List.of();
     if (draft.yaml().isPresent()) {
-      Faults faults = new Faults();
-      parts = checked(draft, node, faults, document);
-      document.put("faults", faults.inOrder().stream().map(ConfigDocument::of).toList());
+      parts = TextParts.cut(draft.yaml().get());
+      List<Map<String, Object>> faults = check(draft, parts.size(), document);
+      document.put("faults", faults);
       if (!faults.isEmpty()) {
         return document;
       }
@@ -100,8 +95,7 @@ public final class ShareCalls {
    */
   private record Draft(String file, Optional<String> yaml, Optional<Rollout> again) {}
 
-  private static Draft draft(Arguments arguments, List<Rollout> earlier, NodeDriver driver)
-      throws AgentException {
+  private static Draft draft(Arguments arguments, List<Rollout> earlier, NodeDriver driver) {
     // Before the first text, nothing was shared.
     if (arguments.flag("stop") || (arguments.flag("previous") && earlier.size() < 2)) {
       if (earlier.isEmpty() || earlier.get(0).isStop()) {
@@ -122,32 +116,22 @@ public final class ShareCalls {
     return new Draft(before.file(), yaml.filter(text -> !before.isStop()), Optional.of(before));
   }
 
-  /** Returns the parts of a text, and adds to the document what it has. */
-  private static List<SortedMap<String, String>> checked(
-      Draft draft, AgentNode node, Faults faults, Map<String, Object> document) {
+  /** Returns the faults of a text, and adds to the document what it has. */
+  private List<Map<String, Object>> check(Draft draft, int parts, Map<String, Object> document) {
     String yaml = draft.yaml().orElseThrow();
-    Origin whole = Origin.file(draft.file());
-    List<SortedMap<String, String>> parts = TextParts.cut(yaml);
     if (yaml.getBytes(StandardCharsets.UTF_8).length > SharedText.BYTES_MAX
-        || parts.size() > TextParts.PARTS_MAX) {
-      faults.add(whole, "too long: at most 32 kB, and 10 kB when compressed; remove comments");
-      return parts;
+        || parts > TextParts.PARTS_MAX) {
+      return List.of(
+          configuration.fileFault(
+              draft.file(), "too long: at most 32 kB, and 10 kB when compressed; remove comments"));
     }
-    Set<String> offered = SharedVersions.ask(node.driver(), ShareCalls::offered);
-    List<Action> known = node.settings().own().remediation().actions();
-    SharedReader.Read read =
-        SharedReader.read(
-            draft.file(),
-            yaml,
-            known.stream().filter(action -> !action.ownRulesOnly()).toList(),
-            name -> offered.contains(name) || draft.again().isPresent(),
-            faults);
-    if (faults.isEmpty() && read.layer().isEmpty()) {
-      faults.add(whole, "has no checks, limits or rules; to stop sharing, use --stop");
-    }
-    document.put("checks", read.checks().size());
-    document.put("rules", read.rules().size());
-    return parts;
+    Set<String> offered = SharedVersions.ask(context.driver(), ShareCalls::offered);
+    NodeConfiguration.Checked checked =
+        configuration.check(
+            draft.file(), yaml, name -> offered.contains(name) || draft.again().isPresent());
+    document.put("checks", checked.checks());
+    document.put("rules", checked.rules());
+    return checked.faults();
   }
 
   /** Returns the actions that members offer to tasks. */
@@ -168,25 +152,24 @@ public final class ShareCalls {
     return label;
   }
 
-  private AgentNode closed() throws AgentException {
-    AgentNode node = agent.node();
-    if (node.closed().isEmpty()) {
-      throw new AgentException(
+  private NodeDriver closedSwarm() {
+    if (context.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
           Exit.DENIED,
           "this swarm is open, so anyone could change your machines",
           "close it first: echofield swarm create TITLE");
     }
-    return node;
+    return context.driver();
   }
 
-  private static void requireOperator(NodeDriver driver) throws AgentException {
+  private static void requireOperator(NodeDriver driver) {
     List<Member> operators =
         SharedVersions.ask(driver, node -> node.roster().members()).stream()
             .filter(member -> member.may(Capability.OPERATOR))
             .toList();
     Author self = SharedVersions.ask(driver, SwarmNode::self);
     if (operators.stream().noneMatch(member -> member.author().equals(self))) {
-      throw new AgentException(
+      throw new CallRefusal(
           Exit.DENIED,
           "only operators share settings, and this machine is none",
           operators.stream()
@@ -197,17 +180,16 @@ public final class ShareCalls {
   }
 
   private static TaskKey write(
-      NodeDriver driver, ActionName action, SortedMap<String, String> parameters)
-      throws AgentException {
+      NodeDriver driver, ActionName action, SortedMap<String, String> parameters) {
     Reply.Result result =
         NodeAnswers.await(driver.command(new Command.RecordTask(action, parameters)));
     if (result instanceof Reply.Refused refused) {
-      throw new AgentException(Exit.CANNOT_CREATE, "nothing was shared: " + refused.reason(), "");
+      throw new CallRefusal(Exit.CANNOT_CREATE, "nothing was shared: " + refused.reason(), "");
     }
     return ((Reply.Accepted) result).task().orElseThrow().key();
   }
 
-  private static AgentException failure(String what, String next) {
-    return new AgentException(Exit.FAILED, what, next);
+  private static CallRefusal failure(String what, String next) {
+    return new CallRefusal(Exit.FAILED, what, next);
   }
 }

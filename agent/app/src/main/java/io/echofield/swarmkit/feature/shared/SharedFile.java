@@ -2,9 +2,6 @@ package io.echofield.swarmkit.feature.shared;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
@@ -35,9 +32,14 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
     tries = Collections.unmodifiableSortedMap(new TreeMap<>(tries));
   }
 
+  /** Returns the file in a data folder; it may be removed while the node does not run. */
+  public static Path in(Path dataDir) {
+    return dataDir.resolve("shared-settings.json");
+  }
+
   /** Reads the file. A missing or damaged one has no texts: the node finds them in its ledger. */
   public static SharedFile read(Path dataDir) {
-    Path file = new NodeFolders(dataDir).shared();
+    Path file = in(dataDir);
     try {
       if (Files.exists(file)) {
         Map<String, Object> content = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
@@ -53,17 +55,10 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
     return new SharedFile(List.of(), new TreeMap<>());
   }
 
-  /** Returns a machine's settings with the texts over them. */
-  public Settings over(Settings own) {
-    return texts.isEmpty() ? own : new SharedLayers(own, Map.of(), texts).settings();
-  }
-
   /** Returns when the file is durable. */
   void write(Path dataDir) throws IOException {
     List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
-    PrivateText.write(
-        new NodeFolders(dataDir).shared(),
-        JSON.std.asString(Map.of("texts", documents, "tries", tries)));
+    PrivateText.write(in(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", tries)));
     FolderSync.force(dataDir);
   }
 }

@@ -2,13 +2,10 @@ package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.settings.shared.SharedReader;
-import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -58,12 +55,9 @@ final class SharedReport {
   }
 
   /** Parses the texts, so it is not for the node's thread. */
-  Map<String, Object> document() {
+  Map<String, Object> document(NodeConfiguration configuration) {
     for (Map<String, Object> row : settings) {
-      String yaml = row.get("text").toString();
-      row.put(
-          "rules",
-          SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults()).rules().size());
+      row.put("rules", configuration.rules(row.get("text").toString()));
     }
     return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
   }

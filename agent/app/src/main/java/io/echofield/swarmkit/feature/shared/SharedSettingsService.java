@@ -1,10 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.NodeAnswers;
-import io.echofield.swarmkit.api.problem.ProblemCode;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.plugins.Plugins;
-import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -12,6 +8,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,20 +39,10 @@ public final class SharedSettingsService implements AutoCloseable {
 
   private static final long TRIAL_LOOK_MILLIS = 100;
 
-  /** Changes the settings of the running node. */
-  public interface Node {
-    /**
-     * Returns false, and changes nothing, if an action runs.
-     *
-     * @throws RuntimeException if the node cannot run with these settings; it keeps the old ones
-     */
-    boolean use(Settings settings);
-  }
-
   // fixed
-  private final Settings own;
+  private final FeatureContext context;
   private final NodeDriver driver;
-  private final Node node;
+  private final NodeConfiguration configuration;
   private final LedgerWatch watch;
 
   // the thread of the watch
@@ -70,29 +57,19 @@ public final class SharedSettingsService implements AutoCloseable {
   private volatile List<SharedText> inForce;
   private volatile List<Reason> problems = List.of();
 
-  /**
-   * Does nothing yet.
-   *
-   * @param own the settings of the machine itself
-   * @param stored what the node has started with
-   */
-  public SharedSettingsService(Settings own, SharedFile stored, NodeDriver driver, Node node) {
-    this.own = own;
-    this.stored = stored;
+  /** Does nothing yet. */
+  SharedSettingsService(FeatureContext context, NodeConfiguration configuration) {
+    this.context = context;
+    this.configuration = configuration;
+    this.stored = SharedFile.read(context.dataDir());
     this.inForce = stored.texts();
-    this.driver = driver;
-    this.node = node;
+    this.driver = context.driver();
     this.watch = new LedgerWatch(driver, this::follow);
   }
 
   /** Follows the ledger from now on. */
   public void start() {
     driver.accompany(watch);
-  }
-
-  /** Returns the texts with which the node runs, the last one on top. */
-  public List<SharedText> texts() {
-    return inForce;
   }
 
   /** Returns a problem for each text that this machine refuses. */
@@ -106,7 +83,7 @@ public final class SharedSettingsService implements AutoCloseable {
     SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
     Map<Rollout, RolloutAnswer> answers = new LinkedHashMap<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
-      if (Rollout.isFor(shares.get(0).label(), own.nodeId().text(), own.labels())) {
+      if (Rollout.isFor(shares.get(0).label(), context.name().text(), configuration.labels())) {
         choose(shares, wanted, answers);
       }
     }
@@ -132,10 +109,10 @@ public final class SharedSettingsService implements AutoCloseable {
       return false;
     }
     if (!wanted.isEmpty()) {
-      SharedLayers layers = new SharedLayers(own, Map.of(), texts);
+      Map<SharedText, List<String>> all = configuration.remarks(texts);
       wanted.forEach(
           (share, text) -> {
-            List<String> remarks = texts.contains(text) ? layers.remarks(text) : List.of();
+            List<String> remarks = all.getOrDefault(text, List.of());
             answers.put(
                 share, new RolloutAnswer(RolloutAnswer.State.APPLIED, String.join("; ", remarks)));
           });
@@ -175,7 +152,7 @@ public final class SharedSettingsService implements AutoCloseable {
     }
     return stored.tries().getOrDefault(text.id(), 0) >= TRIES_MAX
         ? Optional.of("the agent ended twice while it tried them")
-        : SharedLayers.fault(text);
+        : configuration.fault(text);
   }
 
   /**
@@ -188,7 +165,7 @@ public final class SharedSettingsService implements AutoCloseable {
     List<SharedText> texts = trial.texts();
     SortedMap<String, Integer> tries = new TreeMap<>(before.tries());
     trial.suspects().forEach(text -> tries.merge(text.id(), 1, Integer::sum));
-    new SharedFile(before.texts(), tries).write(own.dataDir());
+    new SharedFile(before.texts(), tries).write(context.dataDir());
     onTrial = true;
     boolean used = use(trial);
     inForce = used ? texts : inForce;
@@ -199,7 +176,7 @@ public final class SharedSettingsService implements AutoCloseable {
       LOG.info("shared-settings=applied texts={}", texts.stream().map(SharedText::source).toList());
     }
     SharedFile after = used ? new SharedFile(texts, tries) : before;
-    after.write(own.dataDir());
+    after.write(context.dataDir());
     stored = after;
     onTrial = false;
     return used && texts.equals(wanted);
@@ -211,11 +188,11 @@ public final class SharedSettingsService implements AutoCloseable {
 
   private boolean use(RolloutStep trial) {
     try {
-      return node.use(new SharedFile(trial.texts(), new TreeMap<>()).over(own));
-    } catch (RuntimeException e) {
-      LOG.warn("shared-settings=not-applied reason=\"{}\"", e.toString());
+      return configuration.use(trial.texts());
+    } catch (NodeConfiguration.Unusable e) {
+      LOG.warn("shared-settings=not-applied reason=\"{}\"", String.valueOf(e.getCause()));
       if (trial.suspects().size() == 1) {
-        failures.put(trial.suspects().get(0).id(), Plugins.reason(e));
+        failures.put(trial.suspects().get(0).id(), e.getMessage());
       } else {
         trial.suspects().forEach(text -> failedTogether.add(text.id()));
       }
@@ -253,7 +230,7 @@ public final class SharedSettingsService implements AutoCloseable {
   }
 
   private static Reason problem(Map.Entry<Rollout, RolloutAnswer> refused) {
-    return ProblemCode.SHARED_SETTINGS_REFUSED
+    return SharedProblem.SHARED_SETTINGS_REFUSED
         .reason()
         .with("number", refused.getKey().number())
         .with("cause", refused.getValue().detail());
@@ -270,7 +247,7 @@ public final class SharedSettingsService implements AutoCloseable {
     // A node that is stopped on purpose has not failed its trial.
     if (onTrial && !driver.ended().isDone()) {
       try {
-        stored.write(own.dataDir());
+        stored.write(context.dataDir());
       } catch (IOException e) {
         LOG.warn("shared-settings=not-kept reason=\"{}\"", e.toString());
       }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.traffic;
 
-import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Clocks;
@@ -12,7 +11,6 @@ import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.machine.Daemons;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,12 +46,10 @@ public final class TrafficCounter implements AutoCloseable {
   private long writtenMono;
   private final Map<LinkName, Integer> pauses = new TreeMap<>();
 
-  private TrafficCounter(Path file, Collection<LinkSetting> links, NodeDriver driver) {
+  private TrafficCounter(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
     this.driver = driver;
     this.file = new TrafficFile(file);
     this.written = this.file.read();
-    Map<LinkName, Tariff> tariffs = new TreeMap<>();
-    links.forEach(link -> link.tariff().ifPresent(tariff -> tariffs.put(link.name(), tariff)));
     Now now = clocks.get();
     this.accounts = new TrafficMeter(now, ZoneId.systemDefault(), tariffs, written);
     this.writtenMono = now.monoMillis();
@@ -63,10 +59,10 @@ public final class TrafficCounter implements AutoCloseable {
    * Starts to count.
    *
    * @param file keeps the counts; missing or damaged: they begin with 0
-   * @param links the configured ones, for their tariffs; all others are counted too
+   * @param tariffs of the metered links; all others are counted too
    */
-  public static TrafficCounter start(Path file, Collection<LinkSetting> links, NodeDriver driver) {
-    TrafficCounter counter = new TrafficCounter(file, links, driver);
+  public static TrafficCounter start(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
+    TrafficCounter counter = new TrafficCounter(file, tariffs, driver);
     Future<?> unused =
         counter.thread.scheduleWithFixedDelay(counter::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
     return counter;

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.fixtures.WebStandIn;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.host.HeartbeatCall;
@@ -47,7 +46,7 @@ class HeartbeatServiceTest {
     String cause = "webhook at 127.0.0.1 answered " + answer;
     assertThat(duty.work()).hasMinutes(5);
     assertThat(NoticeReport.aliveProblem(duty.row()))
-        .contains(ProblemCode.ALIVE_REFUSED.reason().with("cause", cause));
+        .contains(AlertProblem.ALIVE_REFUSED.reason().with("cause", cause));
     assertThat(duty.test()).containsEntry("accepted", false).containsEntry("answer", cause);
 
     service.answer(200, "OK");
@@ -68,7 +67,7 @@ class HeartbeatServiceTest {
     assertThat(delays).containsExactly(10L, 20L, 40L, 60L, 60L, 60L, 60L);
     assertThat(NoticeReport.aliveProblem(duty.row()))
         .contains(
-            ProblemCode.ALIVE_MISSED.reason().with("cause", "webhook at 127.0.0.1 answered 503"));
+            AlertProblem.ALIVE_MISSED.reason().with("cause", "webhook at 127.0.0.1 answered 503"));
 
     service.busy(429, "600");
     assertThat(duty.work()).hasMinutes(10);

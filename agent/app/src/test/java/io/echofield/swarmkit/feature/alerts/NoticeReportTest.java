@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,8 +39,8 @@ class NoticeReportTest {
                     row("c", 0, "c answered 403", true, true),
                     row("d", 7, "d is busy", false, false))))
         .containsExactly(
-            ProblemCode.NOTICES_WAIT.reason().with("cause", fault).with("count", 2),
-            ProblemCode.NOTICES_REFUSED.reason().with("cause", "b answered 403").with("count", 1),
-            ProblemCode.NOTICES_REFUSED.reason().with("cause", "c answered 403"));
+            AlertProblem.NOTICES_WAIT.reason().with("cause", fault).with("count", 2),
+            AlertProblem.NOTICES_REFUSED.reason().with("cause", "b answered 403").with("count", 1),
+            AlertProblem.NOTICES_REFUSED.reason().with("cause", "c answered 403"));
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.text;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import java.util.List;
 import java.util.Locale;
 
 /** Texts that are the same on every machine, whatever language it is set to. */
@@ -16,5 +17,13 @@ public final class Texts {
   @FormatMethod
   public static String format(@FormatString String form, Object... values) {
     return String.format(Locale.ROOT, form, values);
+  }
+
+  /** Lists at least one name as in a sentence: a, b and c. */
+  public static String joined(List<String> names) {
+    int last = names.size() - 1;
+    return last == 0
+        ? names.get(0)
+        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 }

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.feature.history;
 
-import static io.echofield.swarmkit.app.history.PastDays.DAY;
-import static io.echofield.swarmkit.app.history.PastDays.HOUR;
+import static io.echofield.swarmkit.fixtures.PastDays.DAY;
+import static io.echofield.swarmkit.fixtures.PastDays.HOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.history.PastDays;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.fixtures.PastDays;
 import io.echofield.swarmkit.lab.Fuzzer;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Shows;
@@ -55,7 +55,7 @@ class ExcerptTest {
   @ValueSource(ints = {300, 16_384})
   void excerptsOfAnySizeAddUpToTheHistory(int bytesMax) throws IOException {
     int days = bytesMax == 300 ? 1 : 3;
-    PastDays.feed(history, days, NOW);
+    feed(history, days, NOW);
     long bytes = fetch(NOW, bytesMax);
     List<Sample> own = new ArrayList<>();
     history.read(
@@ -73,7 +73,7 @@ class ExcerptTest {
   @ValueSource(longs = {0, -30, 5, -490_000})
   void aFaultHasItsTrueTimeHoweverWrongTheClockIs(long hoursAhead) throws IOException {
     long clock = NOW + hoursAhead * HOUR;
-    PastDays.feed(history, 2, clock);
+    feed(history, 2, clock);
     fetch(clock, 16_384);
     assertThat(periods())
         .singleElement()
@@ -87,7 +87,7 @@ class ExcerptTest {
 
   @Test
   void aDamagedFileCountsAsMissingDataAndNotAsAnAbsence() throws IOException {
-    PastDays.feed(history, 3, NOW);
+    feed(history, 3, NOW);
     fetch(NOW, 2_000);
     Path middle = files(1).get(3);
     Files.write(middle, new byte[] {1, 2, 3});
@@ -100,7 +100,7 @@ class ExcerptTest {
 
   @Test
   void aGrownSummaryReplacesItsEarlierVersion() throws IOException {
-    PastDays.feed(history, 1, NOW);
+    feed(history, 1, NOW);
     Sample last = Excerpt.of(history, WEEK, NOW, NOW, 1).samples().get(0);
     Sample begun = sample(last.fromMillis(), "load1");
     copy.add(excerpt(new Window(NOW - 2 * HOUR, last.fromMillis() + 1_000), List.of(begun)));
@@ -110,7 +110,7 @@ class ExcerptTest {
 
   @Test
   void aShortenedExcerptBeginsWithItsFirstSummary() throws IOException {
-    PastDays.feed(history, 1, NOW);
+    feed(history, 1, NOW);
     assertThat(Excerpt.of(history, WEEK, NOW, NOW, 1).window())
         .isEqualTo(new Window(NOW - 600_000, NOW));
   }
@@ -162,7 +162,7 @@ class ExcerptTest {
   @Test
   @Campaign
   void damagedSummariesAreRefusedOrCanBeShown() throws IOException {
-    PastDays.feed(history, 1, NOW - DAY + 2 * HOUR);
+    feed(history, 1, NOW - DAY + 2 * HOUR);
     Window first = new Window(WEEK.from(), NOW - 2 * DAY + 4 * HOUR);
     byte[] valid = Excerpt.of(history, first, NOW, NOW, 16_384).summaries().toArray();
     Fuzzer.test(
@@ -236,5 +236,9 @@ class ExcerptTest {
 
   private static Excerpt excerpt(Window window, List<Sample> samples) throws IOException {
     return new Excerpt(window, Bytes.copyOf(SampleCodec.encoded(samples)));
+  }
+
+  private static void feed(HealthHistory history, int days, long endMillis) throws IOException {
+    PastDays.feed(history::add, () -> history.read(() -> 0), days, endMillis);
   }
 }

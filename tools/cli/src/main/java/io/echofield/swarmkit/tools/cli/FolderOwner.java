@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ record FolderOwner(int uid, int gid, String name, boolean hasNode) {
     for (Path part : Stream.of(folders.store(), folders.keys()).filter(Files::exists).toList()) {
       return of(part, true);
     }
-    return of(NodeFolders.nearest(dataDir.toAbsolutePath()), false);
+    return of(FileErrors.nearestFolder(dataDir.toAbsolutePath()), false);
   }
 
   private static FolderOwner of(Path path, boolean hasNode) throws IOException {

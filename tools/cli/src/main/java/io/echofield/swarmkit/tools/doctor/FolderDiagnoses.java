@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.doctor;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class FolderDiagnoses {
       return List.of(Diagnosis.fix(FOLDER, disk.get().reason(), disk.get().next(), ""));
     }
     if (Files.notExists(folder)) {
-      Path above = NodeFolders.nearest(folder);
+      Path above = FileErrors.nearestFolder(folder);
       return List.of(
           Files.isWritable(above)
               ? Diagnosis.ok(FOLDER, folder + " is created by the first start")

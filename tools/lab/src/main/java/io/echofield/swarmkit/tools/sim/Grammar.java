@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.sim;
 
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.settings.checks;
 
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.check.host.LocalService;
@@ -9,6 +8,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.feature.alerts.NoticeReport;
 import io.echofield.swarmkit.notice.Destination;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class NoticeSentences {
             : "When a machine is silent for "
                 + silent
                 + ", a message goes to "
-                + NoticeReport.joined(notices.to().stream().map(Destination::name).toList())
+                + Texts.joined(notices.to().stream().map(Destination::name).toList())
                 + ".");
   }
 }

@@ -8,10 +8,10 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.TemperatureCheck;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.service.Services;
@@ -110,7 +110,7 @@ public final class Preflight {
   private List<String> dataFolder(Settings settings) {
     List<String> lines = new ArrayList<>();
     Path folder = settings.dataDir();
-    Path nearest = NodeFolders.nearest(folder);
+    Path nearest = FileErrors.nearestFolder(folder);
     if (!settings.unprotectedData() && isUnprotected.test(nearest)) {
       lines.add(
           "agent run refuses "

@@ -3,11 +3,11 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.MqttLinkSetting.Profile;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.settings.value.PathText;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.setting.ValueReader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +57,7 @@ record LinkOptions(
         parts.read(MqttUri.CLIENT_KEY, text -> PathText.read(text, base, home)),
         parts.read(MqttUri.ALPN, LinkTexts::alpn),
         parts.read(MqttUri.CLIENT_ID, LinkTexts::clientId),
-        parts.read(MqttUri.TOPIC_PREFIX, LinkTexts::topicPrefix),
+        parts.read(MqttUri.TOPIC_PREFIX, ValueReader::topicPrefix),
         parts.read(MqttUri.PROFILE, LinkTexts::profile),
         parts.read(MqttUri.FRAME_BYTES, LinkTexts::frameBytes),
         parts.read(MqttUri.RATE, LinkTexts::rate),

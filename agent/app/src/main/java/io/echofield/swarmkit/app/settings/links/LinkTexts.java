@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.MqttLinkSetting.Profile;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.PathText;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.tls.PemFile;
 import io.echofield.swarmkit.remedy.YesNo;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -29,7 +29,6 @@ public final class LinkTexts {
 
   private static final Pattern CLIENT_ID = Pattern.compile("[^\\p{C}]{1,128}");
   private static final Pattern ALPN = Pattern.compile("[!-+\\--~]{1,255}");
-  private static final Pattern TOPIC_PREFIX = Pattern.compile("[^\\p{C}+#$][^\\p{C}+#]{0,199}");
   private static final Pattern RATE =
       Pattern.compile("([0-9]{1,8}(?:\\.[0-9]{1,3})?)\\s*(?:(k)?(?:bps|bit/s))?");
 
@@ -122,17 +121,6 @@ public final class LinkTexts {
         ? new Decoded.Accepted<>(text)
         : new Decoded.Rejected<>(
             "must be 1 to 128 characters, not " + Wording.shown(text) + "; write the id in full");
-  }
-
-  /** Levels before the swarm's topics; a slash at the end may be there. */
-  public static Decoded<String> topicPrefix(String text) {
-    String prefix = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
-    return TOPIC_PREFIX.matcher(prefix).matches()
-        ? new Decoded.Accepted<>(prefix)
-        : new Decoded.Rejected<>(
-            "must be topic levels without + and #, at most 200 characters, not "
-                + Wording.shown(text)
-                + "; write them like fleet/alpha");
   }
 
   /** A PEM file that has certificates now. */

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.settings.rules;
 
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import io.echofield.swarmkit.wire.CardWire;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.settings.rules;
 
-import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
@@ -47,7 +46,7 @@ record HandlerForm(
   private static final Form PROGRAM =
       new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
 
-  /** An MQTT topic outside the swarm's own; {@link SettingsResolver} knows those. */
+  /** An MQTT topic outside the swarm's own; {@code SettingsResolver} knows those. */
   private static final Form TOPIC = new Listed(value -> NoticeTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =

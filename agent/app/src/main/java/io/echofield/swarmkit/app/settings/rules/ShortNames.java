@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app.settings.rules;
 
 import io.echofield.swarmkit.app.plugins.Plugins;
-import io.echofield.swarmkit.app.settings.value.ValueReader;
 import io.echofield.swarmkit.core.heal.Term;
 import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.RuleText;
+import io.echofield.swarmkit.setting.ValueReader;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -104,6 +104,11 @@ public final class SharedLayers {
     texts.forEach(this::add);
   }
 
+  /** Returns the settings of a machine with these texts over them. */
+  public static Settings over(Settings own, List<SharedText> texts) {
+    return texts.isEmpty() ? own : new SharedLayers(own, Map.of(), texts).settings();
+  }
+
   /** Returns a configuration with these texts over it; the same one if there are none. */
   public static SettingsResult.Loaded over(SettingsResult.Loaded own, List<SharedText> texts) {
     if (texts.isEmpty()) {

@@ -17,8 +17,6 @@ public final class Bounds {
   static final long LEASE_MILLIS_MIN = 1_000;
 
   static final long LEASE_MILLIS_MAX = NodeSettings.LEASE_MILLIS_MAX;
-  static final long SILENT_MILLIS_MIN = 10_000;
-  static final long SILENT_MILLIS_MAX = 604_800_000;
 
   /** Each notice goes to all destinations. */
   public static final int DESTINATIONS_MAX = 16;

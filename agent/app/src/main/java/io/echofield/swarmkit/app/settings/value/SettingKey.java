@@ -3,12 +3,11 @@ package io.echofield.swarmkit.app.settings.value;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.LogLevel;
-import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SharingSetting;
-import io.echofield.swarmkit.app.settings.links.LinkTexts;
+import io.echofield.swarmkit.app.features.Features;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -17,11 +16,16 @@ import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
+import io.echofield.swarmkit.feature.dashboard.DashboardModule;
+import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.ValueReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +61,7 @@ public class SettingKey<T> {
       text("cell", Settings.CELL_DEFAULT, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
   public static final Value<Boolean> BROKER_ENABLED = truth("broker.enabled", false);
   public static final Value<String> BROKER_BIND =
-      text("broker.bind", "127.0.0.1", ValueReader::ownAddress);
+      text("broker.bind", "127.0.0.1", AddressReader::ownAddress);
   public static final Value<Integer> BROKER_PORT = port("broker.port");
   public static final Value<Anonymous> BROKER_ANONYMOUS =
       word("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
@@ -87,30 +91,21 @@ public class SettingKey<T> {
   public static final Value<Long> VERIFY =
       span("remediation.verify", RepairSetting.USUAL.verifyMillis(), 1_000, 86_400_000);
   public static final Value<String> HTTP_BIND =
-      text("http.bind", "127.0.0.1", ValueReader::loopback);
+      text("http.bind", "127.0.0.1", AddressReader::loopback);
   public static final Value<Integer> HTTP_PORT = port("http.port");
   public static final Value<HostPort> HTTP_LINKS =
-      value("http.links", ValueReader::ownHostPort, HostPort::text);
+      value("http.links", AddressReader::ownHostPort, HostPort::text);
   public static final Value<Boolean> HTTP_INSECURE = truth("http.insecure", false);
   public static final Value<HostPort> HTTP_PAGE =
-      value("http.page", ValueReader::ownHostPort, HostPort::text);
-  public static final Value<Boolean> HTTP_METRICS = truth("http.metrics", true);
-  public static final Value<Boolean> HA_DISCOVERY = truth("homeassistant.discovery", false);
-  public static final Value<String> HA_PREFIX =
-      text("homeassistant.prefix", "homeassistant", LinkTexts::topicPrefix);
+      value("http.page", AddressReader::ownHostPort, HostPort::text);
+  public static final Value<Boolean> HTTP_METRICS = of(DashboardModule.METRICS);
+  public static final Value<Boolean> HA_DISCOVERY = of(HomeAssistantModule.DISCOVERY);
+  public static final Value<String> HA_PREFIX = of(HomeAssistantModule.PREFIX);
   public static final Value<Boolean> TASK_EVENTS = truth("tasks.events", false);
-  public static final Value<Long> SILENT_AFTER =
-      span(
-          "notices.silent_after",
-          NoticeSetting.USUAL.silentAfterMillis(),
-          Bounds.SILENT_MILLIS_MIN,
-          Bounds.SILENT_MILLIS_MAX);
-  public static final Value<Boolean> NOTICES_SHUTDOWNS =
-      truth("notices.shutdowns", NoticeSetting.USUAL.shutdowns());
-  public static final Value<Boolean> NOTICES_RULES =
-      truth("notices.rules", NoticeSetting.USUAL.rules());
-  public static final Value<Boolean> NOTICES_REPAIRS =
-      truth("notices.repairs", NoticeSetting.USUAL.repairs());
+  public static final Value<Long> SILENT_AFTER = of(AlertsModule.SILENT_AFTER);
+  public static final Value<Boolean> NOTICES_SHUTDOWNS = of(AlertsModule.SHUTDOWNS);
+  public static final Value<Boolean> NOTICES_RULES = of(AlertsModule.RULES);
+  public static final Value<Boolean> NOTICES_REPAIRS = of(AlertsModule.REPAIRS);
   public static final Value<String> ALIVE =
       add("notices.alive", UrlReader::alive, Optional.empty(), UrlReader::name);
   public static final Value<Presence> PRESENCE =
@@ -118,11 +113,15 @@ public class SettingKey<T> {
   public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   public static final Value<LogLevel> LOG_LEVEL =
-      add(
-          "log_level",
-          (text, paths) -> ValueReader.logLevel(text),
-          Optional.of(LogLevel.INFO),
-          LogLevel::word);
+      add("log_level", (text, paths) -> logLevel(text), Optional.of(LogLevel.INFO), LogLevel::word);
+
+  /** The settings of features that are not above. Their values are in {@link Settings#features}. */
+  public static final List<Declared<?>> OF_FEATURES =
+      Features.settings()
+          .filter(
+              setting -> VALUES.stream().noneMatch(known -> known.name().equals(setting.name())))
+          .<Declared<?>>map(SettingKey::declared)
+          .toList();
 
   // read by FileReader; peers and links may be options too
   public static final SettingKey<SortedMap<String, SourcedValue<String>>> LABELS =
@@ -166,6 +165,9 @@ public class SettingKey<T> {
   public static final SettingKey<SortedMap<String, List<Allowance>>> LIMITS =
       new SettingKey<>("remediation.limits");
   public static final SettingKey<List<Path>> HOLD = new SettingKey<>("remediation.hold");
+
+  /** A setting of a feature, and its entry in this table. */
+  public record Declared<T>(Setting<T> setting, Value<T> key) {}
 
   /** When the health document is published. */
   public enum Publishing {
@@ -242,6 +244,18 @@ public class SettingKey<T> {
     return value;
   }
 
+  private static <T> Declared<T> declared(Setting<T> setting) {
+    return new Declared<>(setting, of(setting));
+  }
+
+  private static <T> Value<T> of(Setting<T> setting) {
+    return add(
+        setting.name(),
+        (text, paths) -> setting.parser().apply(text),
+        Optional.of(setting.byDefault()),
+        setting.formatter());
+  }
+
   private static <T> Value<T> value(
       String name, Function<String, Decoded<T>> read, Function<T, String> text) {
     return add(name, (written, paths) -> read.apply(written), Optional.empty(), text);
@@ -288,5 +302,12 @@ public class SettingKey<T> {
     Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
     return add(
         name, (text, paths) -> ValueReader.word(text, words), Optional.of(byDefault), wordOf);
+  }
+
+  /** In any case; {@code warning}, as other programs have it, is {@code warn}. */
+  private static Decoded<LogLevel> logLevel(String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    return ValueReader.word(
+        word.equals("warning") ? "warn" : word, ValueReader.words(LogLevel.class, LogLevel::word));
   }
 }

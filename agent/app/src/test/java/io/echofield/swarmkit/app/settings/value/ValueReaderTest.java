@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.LinkedHashMap;
 import java.util.List;

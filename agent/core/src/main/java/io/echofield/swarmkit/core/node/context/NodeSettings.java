@@ -40,6 +40,9 @@ public record NodeSettings(
     String version,
     HealingSettings healing,
     Optional<Card> card) {
+  /** The label that contains each node's own name. */
+  public static final String NODE_LABEL = "node";
+
   /** Shortest lease, in beacon intervals of the slowest link. */
   public static final int BEACONS_A_LEASE = 4;
 

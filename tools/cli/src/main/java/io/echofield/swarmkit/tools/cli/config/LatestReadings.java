@@ -8,7 +8,6 @@ import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.node.LocalChecks;
 import io.echofield.swarmkit.app.settings.explain.RuleEvaluation;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -16,6 +15,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.status.ChecksOnce;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.TimeText;
@@ -58,7 +58,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
 
   /** Runs the checks of the configuration once. */
   static LatestReadings taken(SettingsResult.Loaded loaded, int timeoutMillis) {
-    Path folder = NodeFolders.nearest(loaded.settings().dataDir());
+    Path folder = FileErrors.nearestFolder(loaded.settings().dataDir());
     ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, loaded.settings()), timeoutMillis);
     Map<String, String> silent = new TreeMap<>();
     once.faults().forEach((check, why) -> silent.put(check, "failed: " + why));

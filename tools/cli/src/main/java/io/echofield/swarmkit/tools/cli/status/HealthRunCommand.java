@@ -6,11 +6,12 @@ import io.echofield.swarmkit.api.node.ReadingDocuments;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.node.LocalChecks;
+import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.feature.shared.SharedFile;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
@@ -43,9 +44,9 @@ public final class HealthRunCommand extends Subcommand {
     loaded.file().ifPresent(OwnerProcess::judge);
     RunningAgent agent = AgentChoice.running(globals).orElse(null);
     Path data = agent == null ? loaded.settings().dataDir() : agent.dataDir();
-    Settings settings = SharedFile.read(data).over(loaded.settings());
+    Settings settings = SharedLayers.over(loaded.settings(), SharedFile.read(data).texts());
     // The future data folder will be on the disk of its nearest existing parent.
-    Path folder = agent == null ? NodeFolders.nearest(settings.dataDir()) : agent.dataDir();
+    Path folder = agent == null ? FileErrors.nearestFolder(settings.dataDir()) : agent.dataDir();
     String node = agent == null ? settings.nodeId().text() : agent.node().text();
     ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, settings), globals.timeoutMillis());
     List<String> faults = new ArrayList<>();

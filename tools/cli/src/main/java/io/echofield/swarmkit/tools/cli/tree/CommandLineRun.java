@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli.tree;
 
 import io.echofield.swarmkit.api.AgentCalls;
-import io.echofield.swarmkit.api.DidYouMean;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;

@@ -1,18 +1,14 @@
-package io.echofield.swarmkit.app.settings.value;
+package io.echofield.swarmkit.setting;
 
-import io.echofield.swarmkit.app.HostPort;
-import io.echofield.swarmkit.app.LogLevel;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import io.echofield.swarmkit.remedy.YesNo;
-import io.echofield.swarmkit.setting.Wording;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,9 +31,8 @@ public final class ValueReader {
 
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
   private static final Pattern WHOLE = Pattern.compile("[0-9]{1,9}");
+  private static final Pattern TOPIC_PREFIX = Pattern.compile("[^\\p{C}+#$][^\\p{C}+#]{0,199}");
   private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
-  private static final Pattern LITERAL =
-      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
   /** Words for nothing at all. */
   private static final List<String> NO = List.of("off", "none");
@@ -139,46 +134,6 @@ public final class ValueReader {
     return new Decoded.Accepted<>(text);
   }
 
-  /** An address of this machine that no other machine can reach. */
-  static Decoded<String> loopback(String text) {
-    if (!HostPort.isLoopback(text)) {
-      return refused(
-          "a loopback address in this version, not " + Wording.shown(text), "write 127.0.0.1");
-    }
-    return new Decoded.Accepted<>(text);
-  }
-
-  /** An address of this machine: a literal, so that no name service decides who can reach us. */
-  static Decoded<String> ownAddress(String text) {
-    if (!HostPort.isLoopback(text) && !LITERAL.matcher(text).matches()) {
-      return refused(
-          "an address of this machine, not " + Wording.shown(text),
-          "write 127.0.0.1, or 0.0.0.0 to let other machines in");
-    }
-    return new Decoded.Accepted<>(text);
-  }
-
-  /** {@code HOST:PORT} with a host that {@link #loopback} accepts. */
-  public static Decoded<HostPort> loopbackHostPort(String text) {
-    return hostPort(text, ValueReader::loopback);
-  }
-
-  /** {@code HOST:PORT} with a host that {@link #ownAddress} accepts. */
-  public static Decoded<HostPort> ownHostPort(String text) {
-    return hostPort(text, ValueReader::ownAddress);
-  }
-
-  private static Decoded<HostPort> hostPort(
-      String text, Function<String, Decoded<String>> readHost) {
-    return HostPort.parse(text)
-        .fold(
-            good ->
-                readHost
-                    .apply(good.host())
-                    .fold(host -> new Decoded.Accepted<>(good), Decoded.Rejected::new),
-            Decoded.Rejected::new);
-  }
-
   /**
    * One of these words. Tools that write YAML turn {@code off} into {@code false}: a written no
    * stands for the word that says so, if there is one.
@@ -207,17 +162,23 @@ public final class ValueReader {
     return words;
   }
 
-  /** In any case; {@code warning}, as other programs have it, is {@code warn}. */
-  static Decoded<LogLevel> logLevel(String text) {
-    String word = text.toLowerCase(Locale.ROOT);
-    return word(word.equals("warning") ? "warn" : word, words(LogLevel.class, LogLevel::word));
-  }
-
   private static long milli(String decimal) {
     return new BigDecimal(decimal).movePointRight(3).longValueExact();
   }
 
-  private static <T> Decoded<T> refused(String what, String next) {
+  /** Returns an error that says what a value must be, and what to do. */
+  public static <T> Decoded<T> refused(String what, String next) {
     return new Decoded.Rejected<>("must be " + what + "; " + next);
+  }
+
+  /** Levels before the swarm's topics; a slash at the end may be there. */
+  public static Decoded<String> topicPrefix(String text) {
+    String prefix = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+    return TOPIC_PREFIX.matcher(prefix).matches()
+        ? new Decoded.Accepted<>(prefix)
+        : new Decoded.Rejected<>(
+            "must be topic levels without + and #, at most 200 characters, not "
+                + Wording.shown(text)
+                + "; write them like fleet/alpha");
   }
 }

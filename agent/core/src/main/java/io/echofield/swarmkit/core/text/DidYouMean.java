@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.api;
+package io.echofield.swarmkit.core.text;
 
 import java.util.Collection;
 import java.util.Comparator;

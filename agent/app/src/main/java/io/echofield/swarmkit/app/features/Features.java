@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.app.features;
+
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
+import io.echofield.swarmkit.feature.carry.CarryModule;
+import io.echofield.swarmkit.feature.dashboard.DashboardModule;
+import io.echofield.swarmkit.feature.events.EventsModule;
+import io.echofield.swarmkit.feature.history.HistoryModule;
+import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
+import io.echofield.swarmkit.feature.pause.PauseModule;
+import io.echofield.swarmkit.feature.shared.SharedSettingsModule;
+import io.echofield.swarmkit.feature.traffic.TrafficModule;
+import io.echofield.swarmkit.setting.Setting;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The features of an agent. Each has one line here. */
+public final class Features {
+  private Features() {}
+
+  /** Returns new modules for one agent. Features start in this order, and stop in the reverse. */
+  public static List<FeatureModule> modules() {
+    return List.of(
+        new HistoryModule(),
+        new TrafficModule(),
+        new CarryModule(),
+        new PauseModule(),
+        new EventsModule(), // before alerts, which use the links that it recalls
+        new DashboardModule(),
+        new HomeAssistantModule(),
+        new AlertsModule(),
+        new SharedSettingsModule());
+  }
+
+  /** Returns the settings that they declare. */
+  public static Stream<Setting<?>> settings() {
+    return modules().stream().flatMap(module -> module.settings().stream());
+  }
+}

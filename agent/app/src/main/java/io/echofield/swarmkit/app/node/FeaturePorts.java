@@ -1,0 +1,138 @@
+package io.echofield.swarmkit.app.node;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
+import io.echofield.swarmkit.broker.LocalClient;
+import io.echofield.swarmkit.check.host.NamedCheck;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Timers;
+import io.echofield.swarmkit.feature.alerts.AlertOptions;
+import io.echofield.swarmkit.feature.carry.InboxStore;
+import io.echofield.swarmkit.feature.homeassistant.Brokers;
+import io.echofield.swarmkit.feature.pause.PauseTargets;
+import io.echofield.swarmkit.feature.shared.NodeConfiguration;
+import io.echofield.swarmkit.feature.traffic.Tariffs;
+import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.security.KeyException;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Binds the context of features, and the ports through which some reach what only the composition
+ * knows: released settings records, membership, links and the broker.
+ */
+final class FeaturePorts extends AbstractModule {
+  private final AgentNode node;
+  private final Timers timers;
+
+  FeaturePorts(AgentNode node, Timers timers) {
+    this.node = node;
+    this.timers = timers;
+  }
+
+  @Provides
+  @Singleton
+  FeatureContext context() {
+    return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
+  }
+
+  @Provides
+  Tariffs tariffs() {
+    Map<LinkName, Tariff> tariffs = new TreeMap<>();
+    for (LinkSetting link : node.settings().links()) {
+      link.tariff().ifPresent(tariff -> tariffs.put(link.name(), tariff));
+    }
+    return new Tariffs(tariffs);
+  }
+
+  @Provides
+  AlertOptions alertOptions() {
+    NoticeSetting notices = node.settings().notices();
+    return new AlertOptions(
+        notices.to(),
+        notices.alive(),
+        notices.comesAndGoes(),
+        node.isLive() ? LinkModule.proxies(node.settings().proxy()) : Proxies.NONE,
+        (topic, json, deadline) ->
+            node.links()
+                .orElseThrow(() -> new DeliveryException("the node does not run", null))
+                .notices()
+                .publishText(topic, json, deadline),
+        () -> node.broker().filter(BrokerHost::isStarting).isPresent());
+  }
+
+  @Provides
+  NodeConfiguration configuration() {
+    return new SharedConfiguration(node);
+  }
+
+  @Provides
+  InboxStore inboxes() {
+    return new StoredInboxes(node::settings);
+  }
+
+  @Provides
+  PauseTargets pauseTargets() {
+    return new PauseTargets() {
+      @Override
+      public List<NamedCheck> checks() {
+        return node.settings().checks().named();
+      }
+
+      @Override
+      public void pauseSwarm(boolean paused) throws IOException, KeyException {
+        try {
+          long unused = node.authority().pause(paused);
+        } catch (AgentException e) {
+          throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+        }
+      }
+    };
+  }
+
+  @Provides
+  Brokers brokers() {
+    return new Brokers() {
+      @Override
+      public List<External> external() {
+        Settings settings = node.settings();
+        List<External> brokers = new ArrayList<>();
+        for (LinkSetting link : settings.links()) {
+          if (link instanceof MqttLinkSetting mqtt
+              && !mqtt.swarm()
+              && mqtt.radio().isEmpty()
+              && mqtt.tariff().isEmpty()) {
+            String prefix = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";
+            brokers.add(
+                new External(
+                    LinkModule.stranger(mqtt, settings),
+                    mqtt.login().clientId(),
+                    prefix + settings.topicRoot()));
+          }
+        }
+        return brokers;
+      }
+
+      @Override
+      public void admit(LocalClient client) {
+        node.admit(client);
+      }
+    };
+  }
+}

@@ -1,0 +1,109 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.api.node.AgentApi;
+import io.echofield.swarmkit.app.NoticeSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Timers;
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
+import io.echofield.swarmkit.feature.dashboard.DashboardModule;
+import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
+import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.SettingValues;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Shows a node to its features. */
+record NodeFeatureContext(AgentNode node, SettingValues values, Timers timers)
+    implements FeatureContext {
+  /**
+   * Returns the values of all settings of features. Some are components of released records, which
+   * programs may have created themselves.
+   */
+  static SettingValues values(Settings settings) {
+    NoticeSetting notices = settings.notices();
+    Optional<String> prefix = settings.tools().homeAssistant();
+    return settings
+        .features()
+        .with(AlertsModule.SILENT_AFTER, notices.silentAfterMillis())
+        .with(AlertsModule.SHUTDOWNS, notices.shutdowns())
+        .with(AlertsModule.RULES, notices.rules())
+        .with(AlertsModule.REPAIRS, notices.repairs())
+        .with(DashboardModule.METRICS, settings.tools().metrics())
+        .with(HomeAssistantModule.DISCOVERY, prefix.isPresent())
+        .with(HomeAssistantModule.PREFIX, prefix.orElse(HomeAssistantModule.PREFIX.byDefault()));
+  }
+
+  @Override
+  public NodeId name() {
+    return node.settings().nodeId();
+  }
+
+  @Override
+  public String topicRoot() {
+    return node.settings().topicRoot();
+  }
+
+  @Override
+  public Optional<String> swarmTitle() {
+    return node.closed().map(ClosedSwarm::title);
+  }
+
+  @Override
+  public SwarmId swarmId() {
+    return node.identity().swarm().swarmId();
+  }
+
+  @Override
+  public Signer signer() {
+    return node.identity().signer();
+  }
+
+  @Override
+  public Path dataDir() {
+    return node.settings().dataDir();
+  }
+
+  @Override
+  public boolean isLive() {
+    return node.isLive();
+  }
+
+  @Override
+  public <T> T setting(Setting<T> setting) {
+    return values.get(setting);
+  }
+
+  @Override
+  public long healthIntervalMillis() {
+    return node.settings().healthIntervalMillis();
+  }
+
+  @Override
+  public long maxAgeMillis() {
+    return node.settings().maxAgeMillis();
+  }
+
+  @Override
+  public NodeDriver driver() {
+    return node.driver();
+  }
+
+  @Override
+  public AgentApi api() {
+    return node.api();
+  }
+
+  @Override
+  public void every(String name, Duration firstDelay, Duration pause, Work work) {
+    if (node.isLive()) {
+      timers.every(name, firstDelay, pause, work);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.app.settings.value;
+
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.setting.Wording;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Parses the addresses on which a node listens. */
+public final class AddressReader {
+  private static final Pattern LITERAL =
+      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
+
+  private AddressReader() {}
+
+  /** An address of this machine that no other machine can reach. */
+  static Decoded<String> loopback(String text) {
+    if (!HostPort.isLoopback(text)) {
+      return ValueReader.refused(
+          "a loopback address in this version, not " + Wording.shown(text), "write 127.0.0.1");
+    }
+    return new Decoded.Accepted<>(text);
+  }
+
+  /** An address of this machine: a literal, so that no name service decides who can reach us. */
+  static Decoded<String> ownAddress(String text) {
+    if (!HostPort.isLoopback(text) && !LITERAL.matcher(text).matches()) {
+      return ValueReader.refused(
+          "an address of this machine, not " + Wording.shown(text),
+          "write 127.0.0.1, or 0.0.0.0 to let other machines in");
+    }
+    return new Decoded.Accepted<>(text);
+  }
+
+  /** {@code HOST:PORT} with a host that {@link #loopback} accepts. */
+  public static Decoded<HostPort> loopbackHostPort(String text) {
+    return hostPort(text, AddressReader::loopback);
+  }
+
+  /** {@code HOST:PORT} with a host that {@link #ownAddress} accepts. */
+  public static Decoded<HostPort> ownHostPort(String text) {
+    return hostPort(text, AddressReader::ownAddress);
+  }
+
+  private static Decoded<HostPort> hostPort(
+      String text, Function<String, Decoded<String>> readHost) {
+    return HostPort.parse(text)
+        .fold(
+            good ->
+                readHost
+                    .apply(good.host())
+                    .fold(host -> new Decoded.Accepted<>(good), Decoded.Rejected::new),
+            Decoded.Rejected::new);
+  }
+}

@@ -1,0 +1,31 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.TopicPublisher;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What alerts need of a node, besides the settings of {@link AlertsModule}.
+ *
+ * @param to {@code notices.to}
+ * @param alive {@code notices.alive}
+ * @param comesAndGoes whether this machine may be away without notice
+ * @param topics publishes on the node's brokers
+ * @param waitsForBroker whether the node's own broker is starting
+ */
+public record AlertOptions(
+    List<Destination> to,
+    Optional<String> alive,
+    boolean comesAndGoes,
+    Proxies proxies,
+    TopicPublisher topics,
+    BooleanSupplier waitsForBroker) {
+  /** Leaves out the addresses, which may contain secrets. */
+  @Override
+  public String toString() {
+    return "AlertOptions";
+  }
+}

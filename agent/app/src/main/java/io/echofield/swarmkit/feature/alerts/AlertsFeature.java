@@ -1,0 +1,75 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends alerts and heartbeats while the node runs, and reports on them. */
+final class AlertsFeature implements Feature {
+  private final FeatureContext node;
+  private final AlertOptions options;
+  private final NoticeDispatcher dispatcher;
+  private final NoticeCalls calls;
+  private Optional<AlertService> alerts = Optional.empty();
+  private volatile Optional<HeartbeatService> heartbeat = Optional.empty();
+
+  AlertsFeature(FeatureContext node, AlertOptions options, NoticeDispatcher dispatcher) {
+    this.node = node;
+    this.options = options;
+    this.dispatcher = dispatcher;
+    this.calls = new NoticeCalls(node, dispatcher, () -> heartbeat);
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive()) {
+      alerts = Optional.of(AlertService.start(node, options, dispatcher));
+      heartbeat = HeartbeatService.start(options, dispatcher, alerts.get());
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    return List.of(
+        Call.of(CallSignature.of("notices.list"), calls::list),
+        Call.of(CallSignature.of("notices.test").changing("send a test alert"), calls::test));
+  }
+
+  @Override
+  public List<Reason> problems() {
+    if (!node.isLive()) {
+      return List.of();
+    }
+    List<Reason> problems = new ArrayList<>(NoticeReport.problems(dispatcher.rows()));
+    heartbeat
+        .map(HeartbeatService::row)
+        .flatMap(NoticeReport::aliveProblem)
+        .ifPresent(problems::add);
+    return problems;
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("status") || call.equals("overview")) {
+      calls.addTo(answer);
+    } else if (call.equals("link.show")) {
+      LinkName link = new LinkName(((Map<?, ?>) answer.get("link")).get("name").toString());
+      long usual = node.setting(AlertsModule.SILENT_AFTER);
+      long millis = node.driver().query(core -> core.patienceMillis(link, usual)).join();
+      answer.put("silent_after_s", millis / 1_000);
+    }
+  }
+
+  @Override
+  public void stop() {
+    heartbeat.ifPresent(HeartbeatService::close);
+    alerts.ifPresent(AlertService::close);
+  }
+}

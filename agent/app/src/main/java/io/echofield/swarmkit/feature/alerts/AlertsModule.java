@@ -1,0 +1,66 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.notice.NoticeSink;
+import io.echofield.swarmkit.notice.host.HostSenders;
+import io.echofield.swarmkit.setting.Setting;
+import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Alerts about the swarm, the notices of actions, and the dead man's switch. */
+public final class AlertsModule extends FeatureModule {
+  public static final Setting<Long> SILENT_AFTER =
+      Setting.duration("notices.silent_after", 600_000, 10_000, 604_800_000);
+  public static final Setting<Boolean> SHUTDOWNS = Setting.flag("notices.shutdowns", true);
+  public static final Setting<Boolean> RULES = Setting.flag("notices.rules", true);
+  public static final Setting<Boolean> REPAIRS = Setting.flag("notices.repairs", false);
+
+  @Override
+  public List<Setting<?>> settings() {
+    return List.of(SILENT_AFTER, SHUTDOWNS, RULES, REPAIRS);
+  }
+
+  /** Returns the folder of what could not be sent yet. */
+  static Path folder(FeatureContext node) {
+    return node.dataDir().resolve("notices");
+  }
+
+  /** Provides the settings that decide what an incident is. */
+  @Provides
+  static AlarmSettings alarmSettings(FeatureContext node) {
+    return new AlarmSettings(node.setting(SILENT_AFTER), !node.setting(SHUTDOWNS));
+  }
+
+  @Provides
+  @Singleton
+  NoticeDispatcher dispatcher(FeatureContext node, AlertOptions options) {
+    return new NoticeDispatcher(
+        new HostSenders(options.topics(), options.proxies()),
+        options.to(),
+        folder(node),
+        InstantSource.system());
+  }
+
+  @Provides
+  NoticeSink sink(NoticeDispatcher dispatcher) {
+    return dispatcher;
+  }
+
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node, AlertOptions options, NoticeDispatcher dispatcher) {
+    return new AlertsFeature(node, options, dispatcher);
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook announcePower(FeatureContext node) {
+    return new PowerNotices(node);
+  }
+}

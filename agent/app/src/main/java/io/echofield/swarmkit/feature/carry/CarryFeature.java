@@ -1,0 +1,82 @@
+package io.echofield.swarmkit.feature.carry;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.List;
+
+/** Watches the inboxes while the node runs, and answers the calls of the {@code sync} commands. */
+final class CarryFeature implements Feature {
+  private static final long STOP_GRACE_MILLIS = 3_000;
+
+  private final FeatureContext node;
+  private final InboxStore store;
+  private final CarryCalls files;
+  private final Inboxes inboxes;
+
+  CarryFeature(FeatureContext node, InboxStore store) {
+    this.node = node;
+    this.store = store;
+    this.files = new CarryCalls(node.driver(), node.name(), node.swarmId(), node.swarmTitle());
+    this.inboxes =
+        new Inboxes(
+            node.name(),
+            () -> new BundleAuthor(node.signer(), node.swarmId()),
+            node.driver(),
+            files);
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive()) {
+      store.all().forEach(inboxes::add);
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    SyncCalls sync = new SyncCalls(node, store, inboxes);
+    Argument maker = Argument.text("maker");
+    return List.of(
+        Call.of(CallSignature.of("sync.now").changing("sync on every link"), sync::now),
+        Call.of(
+            CallSignature.of("sync.inbox", Argument.text("folder")).changing("watch the folder"),
+            sync::inbox),
+        Call.of(CallSignature.of("sync.inboxes"), sync::inboxes),
+        aboutFile(
+            CallSignature.of("sync.maker", Argument.text("swarm"), maker, Argument.text("file"))),
+        aboutFile(
+            CallSignature.of("sync.lacking", Argument.text("node"), Argument.number("after"))),
+        aboutFile(
+            CallSignature.of(
+                    "sync.take",
+                    Argument.file("record"),
+                    maker,
+                    Argument.text("maker_name"),
+                    Argument.text("link"),
+                    Argument.flag("roster_only"))
+                .changing("import the entries")));
+  }
+
+  private Call aboutFile(CallSignature signature) {
+    return Call.of(
+        signature,
+        arguments -> {
+          ApiAnswer answer = files.call(signature.name(), arguments.values());
+          if (answer.isError()) {
+            throw new CallRefusal(answer.exit(), answer.text("error"), answer.text("next"));
+          }
+          return answer.document();
+        });
+  }
+
+  /** Needs the running node, which computes the entries that a USB drive lacks. */
+  @Override
+  public void stop() {
+    inboxes.finish(STOP_GRACE_MILLIS);
+  }
+}

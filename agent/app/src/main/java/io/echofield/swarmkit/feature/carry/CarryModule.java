@@ -1,0 +1,14 @@
+package io.echofield.swarmkit.feature.carry;
+
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+
+/** Files of entries that people carry between nodes. */
+public final class CarryModule extends FeatureModule {
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node, InboxStore store) {
+    return new CarryFeature(node, store);
+  }
+}

@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.HttpContext;
+import io.echofield.swarmkit.setting.Setting;
+import java.util.List;
+import java.util.Optional;
+
+/** The dashboard, and the metrics for Prometheus. */
+public final class DashboardModule extends FeatureModule {
+  public static final Setting<Boolean> METRICS = Setting.flag("http.metrics", true);
+
+  /** Empty if the agent does not run. */
+  private volatile Optional<Dashboard> dashboard = Optional.empty();
+
+  @Override
+  protected void configure() {
+    bind(DashboardModule.class).toInstance(this);
+  }
+
+  @Override
+  public List<Setting<?>> settings() {
+    return List.of(METRICS);
+  }
+
+  @Override
+  public Runnable serve(HttpContext http) {
+    Dashboard opened = Dashboard.open(http);
+    dashboard = Optional.of(opened);
+    return opened::close;
+  }
+
+  /** Returns the port for other machines; empty if they are not served. */
+  public Optional<Integer> remotePort() {
+    return dashboard.flatMap(Dashboard::remotePort);
+  }
+
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node) {
+    CallSignature link =
+        CallSignature.of("page.link", Argument.flag("renew"))
+            .changing("show or renew the link to the dashboard");
+    return new Feature() {
+      @Override
+      public List<Call> calls() {
+        return List.of(Call.of(link, given -> running().link(node.name(), given.flag("renew"))));
+      }
+    };
+  }
+
+  private Dashboard running() {
+    return dashboard.orElseThrow(
+        () -> new CallRefusal(Exit.UNAVAILABLE, "no agent runs here", "echofield agent run"));
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.feature.events;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps the event log, and since when machines and links have their states. */
+final class EventsFeature implements Feature {
+  /** This and the next may be removed while the node does not run. */
+  private static final String FOLDER = "events";
+
+  private static final String CAUSES = "causes.json";
+  private static final Duration POLL = Duration.ofSeconds(2);
+  private static final int EVENTS_MAX = 1_000;
+
+  private final FeatureContext node;
+  private volatile Optional<EventLogger> logger = Optional.empty();
+
+  EventsFeature(FeatureContext node) {
+    this.node = node;
+  }
+
+  @Override
+  public void start() {
+    CausesFile causes = new CausesFile(node.dataDir().resolve(CAUSES));
+    node.api().recall(causes.read());
+    if (node.isLive()) {
+      EventLogger started =
+          new EventLogger(
+              node.dataDir().resolve(FOLDER),
+              node.name().text(),
+              node.api(),
+              node.driver(),
+              causes);
+      logger = Optional.of(started);
+      node.every("events", Duration.ZERO, POLL, started::poll);
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    return List.of(
+        Call.of(
+                CallSignature.of("log.list", Argument.number("after"), Argument.number("limit")),
+                this::list)
+            .brief());
+  }
+
+  private Map<String, Object> list(Arguments arguments) {
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    int limit = (int) arguments.number("limit", EVENTS_MAX, 1, EVENTS_MAX);
+    return Documents.of("log.list")
+        .with("events", logger.map(log -> log.rows(after, limit)).orElse(List.of()));
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("overview")) {
+      logger.ifPresent(log -> answer.put("repairs", log.repairs()));
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.echofield.swarmkit.feature.history;
+
+import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.FrameInterceptor;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.wire.FrameWire;
+import io.echofield.swarmkit.wire.HistoryWire;
+import jakarta.inject.Singleton;
+
+/** The health history of this node, and copies of those of its peers. */
+public final class HistoryModule extends FeatureModule {
+  /** May be removed while the node does not run. */
+  private static final String FOLDER = "health-history";
+
+  @Provides
+  @Singleton
+  HealthHistory history(FeatureContext node) {
+    return new HealthHistory(node.dataDir().resolve(FOLDER));
+  }
+
+  @Provides
+  @Singleton
+  HistoryExchange exchange(FeatureContext node, FrameWire frames, HealthHistory history) {
+    return new HistoryExchange(
+        node.dataDir().resolve(FOLDER).resolve("others"),
+        node.signer().author(),
+        () ->
+            new HistoryWire(
+                new SwarmHash(node.swarmId()), frames, node.signer(), new Ed25519Verifier()),
+        history,
+        node.maxAgeMillis());
+  }
+
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
+    return new HistoryFeature(node, history, exchange);
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook recordCycles(HealthHistory history) {
+    return new ExecutionHook() {
+      @Override
+      public Jobs jobs(Jobs jobs) {
+        return new RecordedJobs(jobs, history);
+      }
+    };
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook noticeReturns(HistoryExchange exchange) {
+    return (driver, node, now) -> {
+      exchange.attend(node, now);
+      return Long.MAX_VALUE;
+    };
+  }
+
+  @ProvidesIntoSet
+  FrameInterceptor takeFrames(HistoryExchange exchange) {
+    return exchange::coming;
+  }
+}

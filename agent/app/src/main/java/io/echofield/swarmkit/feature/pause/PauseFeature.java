@@ -1,0 +1,82 @@
+package io.echofield.swarmkit.feature.pause;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.security.KeyException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the calls that pause and resume, and ends a pause of the swarm when its time is over. */
+final class PauseFeature implements Feature {
+  private static final Logger LOG = LoggerFactory.getLogger(PauseFeature.class);
+  private static final Duration POLL = Duration.ofSeconds(5);
+
+  private final FeatureContext node;
+  private final PauseTargets targets;
+  private final Pauses pauses;
+
+  PauseFeature(FeatureContext node, PauseTargets targets, Pauses pauses) {
+    this.node = node;
+    this.targets = targets;
+    this.pauses = pauses;
+  }
+
+  @Override
+  public void start() {
+    if (node.swarmTitle().isPresent()) {
+      node.every("swarm-pause", POLL, POLL, this::endSwarmPause);
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    PauseCalls calls = new PauseCalls(node, targets, pauses);
+    Argument service = Argument.text("service");
+    Argument until = Argument.time("until");
+    Argument reason = Argument.text("reason");
+    return List.of(
+        Call.of(
+            CallSignature.of("agent.pause", service, until, reason)
+                .changing("pause the node or check"),
+            given -> calls.ofNode("agent.pause", true, given)),
+        Call.of(
+            CallSignature.of("agent.resume", service).changing("resume the node or check"),
+            given -> calls.ofNode("agent.resume", false, given)),
+        Call.of(
+            CallSignature.of("swarm.pause", until, reason).changing("pause the swarm"),
+            given -> calls.ofSwarm("swarm.pause", true, given)),
+        Call.of(
+            CallSignature.of("swarm.resume").changing("resume the swarm"),
+            given -> calls.ofSwarm("swarm.resume", false, given)));
+  }
+
+  @Override
+  public List<Reason> problems() {
+    return pauses.problems();
+  }
+
+  /** Only the node with the authority key can end it: if that is away, the pause lasts. */
+  private void endSwarmPause() {
+    if (pauses.ofSwarm().filter(pause -> pause.isOver(pauses.now())).isEmpty()) {
+      return;
+    }
+    try {
+      if (node.driver().query(core -> core.roster().paused()).join()) {
+        targets.pauseSwarm(false);
+      }
+      pauses.endOfSwarm();
+      LOG.info("swarm=resumed reason=\"the time of its pause is over\"");
+    } catch (CallRefusal | KeyException | IOException | CompletionException e) {
+      LOG.warn("swarm=paused reason=\"cannot end the pause: {}\"", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package io.echofield.swarmkit.feature.pause;
+
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import java.util.Optional;
+
+/** Keeps paused checks from running, and actions from starting while the node is paused. */
+public record PauseHook(Pauses pauses) implements ExecutionHook {
+  @Override
+  public HealthCheck check(String name, HealthCheck check) {
+    return new PausableCheck(name, check, pauses);
+  }
+
+  @Override
+  public Optional<String> pause() {
+    return pauses.ofNode().map(pause -> pause.said("actions are paused here", pauses.now()));
+  }
+}

@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.feature.shared;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/** Port: reads shared texts as settings of this machine, and reloads the node with them. */
+public interface NodeConfiguration {
+  /**
+   * What a text has.
+   *
+   * @param faults as documents, in the order of the text; the counts are useless if there is one
+   */
+  record Checked(List<Map<String, Object>> faults, int checks, int rules) {}
+
+  /** The node cannot run with some texts, and keeps its settings. */
+  final class Unusable extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    /** {@code reason}: one short line for the operator. */
+    public Unusable(String reason, Throwable cause) {
+      super(reason, cause);
+    }
+  }
+
+  /** Returns the labels in the machine's own file. */
+  SortedMap<String, String> labels();
+
+  /**
+   * Checks a text before it is shared.
+   *
+   * @param elsewhere whether rules may name an action that this machine does not have
+   */
+  Checked check(String file, String yaml, Predicate<String> elsewhere);
+
+  /** Returns a fault about a whole file, in the form of {@link Checked#faults}. */
+  Map<String, Object> fileFault(String file, String message);
+
+  /** Returns how many rules a text has, whatever machine reads it. */
+  int rules(String yaml);
+
+  /** Returns the first fault of a text, whatever machine reads it. */
+  Optional<String> fault(SharedText text);
+
+  /** Returns what the operator should know about each of these texts on this machine. */
+  Map<SharedText, List<String>> remarks(List<SharedText> texts);
+
+  /**
+   * Runs the node with these texts over its own settings, the last one on top.
+   *
+   * @return false if nothing was changed, because an action runs
+   */
+  boolean use(List<SharedText> texts) throws Unusable;
+}

@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.List;
+import java.util.Optional;
+
+/** Shares settings, and applies those of operators while a member of a closed swarm runs. */
+final class SharedSettingsFeature implements Feature {
+  private final FeatureContext node;
+  private final NodeConfiguration configuration;
+  private volatile Optional<SharedSettingsService> service = Optional.empty();
+
+  SharedSettingsFeature(FeatureContext node, NodeConfiguration configuration) {
+    this.node = node;
+    this.configuration = configuration;
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive() && node.swarmTitle().isPresent()) {
+      service = Optional.of(new SharedSettingsService(node, configuration));
+      service.get().start();
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    ShareCalls calls = new ShareCalls(node, configuration);
+    CallSignature share =
+        CallSignature.of(
+                "config.share",
+                Argument.file("text"),
+                Argument.text("file"),
+                Argument.text("label"),
+                Argument.flag("previous"),
+                Argument.flag("stop"),
+                Argument.flag("check"))
+            .changing("change the shared settings");
+    return List.of(
+        Call.of(share, calls::share).withDryRun("check"),
+        Call.of(CallSignature.of("config.shared"), calls::shared).brief());
+  }
+
+  @Override
+  public List<Reason> problems() {
+    return service.map(SharedSettingsService::problems).orElse(List.of());
+  }
+
+  @Override
+  public void stop() {
+    service.ifPresent(SharedSettingsService::close);
+  }
+}

@@ -1,0 +1,75 @@
+package io.echofield.swarmkit.app.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.echofield.swarmkit.api.problem.ProblemCode;
+import io.echofield.swarmkit.api.problem.ProblemKind;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.setting.Setting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What each feature must bring; a new one is checked without a change here. */
+class FeaturesTest {
+  private static final JavaClasses FEATURES =
+      new ClassFileImporter()
+          .importUrl(Feature.class.getProtectionDomain().getCodeSource().getLocation());
+
+  private static Stream<Class<?>> implementing(Class<?> type) {
+    return FEATURES.stream()
+        .filter(one -> one.isAssignableTo(type) && !one.isEquivalentTo(type))
+        .map(JavaClass::reflect);
+  }
+
+  @Test
+  void everyModuleIsListedOnce() {
+    assertThat(Features.modules().stream().<Class<?>>map(Object::getClass))
+        .containsExactlyInAnyOrderElementsOf(implementing(FeatureModule.class).toList());
+  }
+
+  @Test
+  void everySettingIsDeclaredOnceAndReadsItsOwnDefault() {
+    assertThat(Features.settings().map(Setting::name)).isNotEmpty().doesNotHaveDuplicates();
+    Features.settings().forEach(FeaturesTest::assertReadsItsDefault);
+  }
+
+  private static <T> void assertReadsItsDefault(Setting<T> setting) {
+    assertThat(setting.parser().apply(setting.formatter().apply(setting.byDefault())))
+        .as(setting.name())
+        .isEqualTo(new Decoded.Accepted<>(setting.byDefault()));
+  }
+
+  @Test
+  void everyProblemHasAUniqueCodeAndItsMessageBesideIt() throws IOException {
+    List<String> all = new ArrayList<>(codes(ProblemCode.class));
+    List<Class<?>> enums = implementing(ProblemKind.class).toList();
+
+    assertThat(enums).isNotEmpty();
+    for (Class<?> kinds : enums) {
+      Properties texts = new Properties();
+      try (InputStream in = kinds.getResourceAsStream("problems.properties")) {
+        assertThat(in).as("problems.properties beside %s", kinds).isNotNull();
+        texts.load(in);
+      }
+      assertThat(texts.stringPropertyNames())
+          .containsAll(codes(kinds))
+          .allMatch(key -> codes(kinds).contains(key.replaceFirst("[.].*", "")));
+      all.addAll(codes(kinds));
+    }
+    assertThat(all).doesNotHaveDuplicates();
+  }
+
+  private static List<String> codes(Class<?> kinds) {
+    return Stream.of(kinds.getEnumConstants()).map(kind -> ((ProblemKind) kind).word()).toList();
+  }
+}

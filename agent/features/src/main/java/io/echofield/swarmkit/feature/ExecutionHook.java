@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import java.util.Optional;
+
+/** Lets a feature take part in health checks and actions. Asked again when the settings change. */
+public interface ExecutionHook {
+  /** Returns the check to run in place of one that the configuration names. */
+  default HealthCheck check(String name, HealthCheck check) {
+    return check;
+  }
+
+  /** Returns the handler to run in place of an action's own. */
+  default RemediationHandler handler(Action action, RemediationHandler handler) {
+    return handler;
+  }
+
+  /** Returns what runs checks and actions in place of {@code jobs}. */
+  default Jobs jobs(Jobs jobs) {
+    return jobs;
+  }
+
+  /** Returns why no action may start now; empty if they may. The node's thread. */
+  default Optional<String> pause() {
+    return Optional.empty();
+  }
+}

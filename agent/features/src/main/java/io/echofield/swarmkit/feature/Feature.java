@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A part of a node beside its core. A {@link FeatureModule} binds it. It lives as long as the node:
+ * an agent that changes its swarm creates another one.
+ *
+ * <p>Commands that open the store of a stopped node create the features too, for their calls. So
+ * the constructor must be quick and start nothing.
+ */
+public interface Feature extends AutoCloseable {
+  /**
+   * Starts its work, once the store is open. Threads and connections are only for a node that
+   * {@linkplain FeatureContext#isLive runs}.
+   *
+   * @throws CallRefusal if the node must not start
+   */
+  default void start() {}
+
+  /** Returns the calls that it answers. Called once. */
+  default List<Call> calls() {
+    return List.of();
+  }
+
+  /**
+   * Returns what is wrong now, each with a {@code ProblemKind}. Any thread but the node's; quick.
+   */
+  default List<Reason> problems() {
+    return List.of();
+  }
+
+  /** Adds fields to the successful answer of one of the core's calls, such as {@code status}. */
+  default void describe(String call, Map<String, Object> answer) {}
+
+  /** Ends its work while the node and its links still run. Also called if it never started. */
+  default void stop() {}
+
+  /** Releases what it needed until the node and its links had stopped. */
+  @Override
+  default void close() {}
+}

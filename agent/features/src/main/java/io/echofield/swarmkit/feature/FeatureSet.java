@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The features of one node, in the order in which they start. Any thread. */
+public final class FeatureSet {
+  private static final Logger LOG = LoggerFactory.getLogger(FeatureSet.class);
+
+  private final List<Feature> features;
+  private final SortedMap<String, Call> calls = new TreeMap<>();
+
+  /** Throws {@link IllegalStateException} if two calls have the same name. */
+  public FeatureSet(Collection<Feature> features) {
+    this.features = List.copyOf(features);
+    for (Feature feature : features) {
+      for (Call call : feature.calls()) {
+        if (calls.put(call.signature().name(), call) != null) {
+          throw new IllegalStateException("two features answer " + call.signature().name());
+        }
+      }
+    }
+  }
+
+  /** Starts all. If one throws, the caller stops and closes all. */
+  public void start() {
+    features.forEach(Feature::start);
+  }
+
+  public Optional<Call> call(String name) {
+    return Optional.ofNullable(calls.get(name));
+  }
+
+  public Stream<CallSignature> signatures() {
+    return calls.values().stream().map(Call::signature);
+  }
+
+  public List<Reason> problems() {
+    return features.stream().flatMap(feature -> feature.problems().stream()).toList();
+  }
+
+  /** See {@link Feature#describe}. */
+  public void describe(String call, Map<String, Object> answer) {
+    features.forEach(feature -> feature.describe(call, answer));
+  }
+
+  /** Stops all, the last one first. */
+  public void stop() {
+    end(Feature::stop);
+  }
+
+  /** Closes all, the last one first. */
+  public void close() {
+    end(Feature::close);
+  }
+
+  /**
+   * A failure of one must not keep the node from sending its shutdown notice and closing its store.
+   */
+  private void end(Consumer<Feature> step) {
+    for (int i = features.size() - 1; i >= 0; i--) {
+      try {
+        step.accept(features.get(i));
+      } catch (RuntimeException e) {
+        LOG.warn(
+            "stop feature={} reason=\"{}\"",
+            features.get(i).getClass().getSimpleName(),
+            e.toString(),
+            e);
+      }
+    }
+  }
+}

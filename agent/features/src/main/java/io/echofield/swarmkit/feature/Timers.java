@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.machine.Daemons;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Implements {@link FeatureContext#every}. Any thread. */
+public final class Timers implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
+
+  /** One for each timer, so that one that waits for a slow disk delays no other. */
+  private final List<ScheduledExecutorService> threads = new ArrayList<>();
+
+  private boolean closed;
+
+  /** Starts a timer, unless this is closed. */
+  public synchronized void every(
+      String name, Duration firstDelay, Duration pause, FeatureContext.Work work) {
+    if (!closed) {
+      ScheduledExecutorService thread = Daemons.timer(name);
+      threads.add(thread);
+      Future<?> unused =
+          thread.scheduleWithFixedDelay(
+              new Repeated(name, work),
+              firstDelay.toMillis(),
+              pause.toMillis(),
+              TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Interrupts work in progress, and does not wait for it. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    threads.forEach(ScheduledExecutorService::shutdownNow);
+  }
+
+  private synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /** Catches what an executor would answer by silently cancelling all further runs. */
+  private final class Repeated implements Runnable {
+    private final String name;
+    private final FeatureContext.Work work;
+    private String lastFailure = "";
+
+    Repeated(String name, FeatureContext.Work work) {
+      this.name = name;
+      this.work = work;
+    }
+
+    @Override
+    public void run() {
+      try {
+        work.run();
+        lastFailure = "";
+      } catch (Exception | LinkageError e) {
+        // The same failure every few seconds would fill the log.
+        if (!isClosed() && !e.toString().equals(lastFailure)) {
+          LOG.warn("timer={} state=failed reason=\"{}\"", name, e.toString(), e);
+        }
+        lastFailure = e.toString();
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.feature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.call.CallSignature;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FeatureSetTest {
+  private final List<String> steps = new ArrayList<>();
+
+  private Feature feature(String name, String call) {
+    return new Feature() {
+      @Override
+      public void start() {
+        steps.add("start " + name);
+      }
+
+      @Override
+      public List<Call> calls() {
+        return List.of(Call.of(CallSignature.of(call), given -> Documents.of(call)));
+      }
+
+      @Override
+      public void stop() {
+        steps.add("stop " + name);
+        throw new IllegalStateException("a bug");
+      }
+
+      @Override
+      public void close() {
+        steps.add("close " + name);
+      }
+    };
+  }
+
+  @Test
+  void featuresEndInReverseOrderEvenIfOneFails() {
+    FeatureSet set = new FeatureSet(List.of(feature("a", "a.show"), feature("b", "b.show")));
+
+    set.start();
+    set.stop();
+    set.close();
+
+    assertThat(steps)
+        .containsExactly("start a", "start b", "stop b", "stop a", "close b", "close a");
+  }
+
+  @Test
+  void twoFeaturesCannotAnswerTheSameCall() {
+    List<Feature> both = List.of(feature("a", "same"), feature("b", "same"));
+
+    assertThatThrownBy(() -> new FeatureSet(both)).hasMessage("two features answer same");
+  }
+}
