@@ -47,6 +47,11 @@ class CompiledProgramsIT {
             read-meter: north: 1207 m3""");
   }
 
+  @Test
+  void aProgramThatSetsItsAlertsAndListensRuns() throws Exception {
+    assertThat(outputOf("05d015c2")).isEqualTo("silent after 90\nevent about collect-diagnostics");
+  }
+
   /** Runs the program that was compiled against this commit, with its own class path. */
   private String outputOf(String commit) throws Exception {
     Thread thread = Thread.currentThread();
