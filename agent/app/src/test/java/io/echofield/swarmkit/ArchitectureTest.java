@@ -291,7 +291,6 @@ class ArchitectureTest {
                     "app.settings..",
                     "feature.pause",
                     "feature.history",
-                    "feature.alerts",
                     "feature.carry",
                     "setting",
                     "check..",

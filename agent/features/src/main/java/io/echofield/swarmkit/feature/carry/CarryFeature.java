@@ -68,7 +68,10 @@ final class CarryFeature implements Feature {
         arguments -> {
           ApiAnswer answer = files.call(signature.name(), arguments.values());
           if (answer.isError()) {
-            throw new CallRefusal(answer.exit(), answer.text("error"), answer.text("next"));
+            throw new CallRefusal(
+                answer.exit(),
+                answer.text("error"),
+                answer.document().getOrDefault("next", "").toString());
           }
           return answer.document();
         });
