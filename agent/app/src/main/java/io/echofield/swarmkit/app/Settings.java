@@ -34,7 +34,8 @@ import java.util.TreeMap;
  * @param tools what browsers and other programs get
  * @param notices which messages people get
  * @param proxy through which this node reaches others
- * @param features the settings of features that have no component above; every new one goes here
+ * @param features the settings that features declare. Where a component above has one too, that
+ *     applies
  */
 public record Settings(
     NodeId nodeId,

@@ -150,7 +150,7 @@ public final class SettingsResolver {
 
   private SettingValues features() {
     SettingValues values = SettingValues.DEFAULTS;
-    for (SettingKey.Declared<?> declared : SettingKey.OF_FEATURES) {
+    for (SettingKey.Declared<?> declared : SettingKey.ofFeatures()) {
       values = withChosen(values, declared);
     }
     return values;

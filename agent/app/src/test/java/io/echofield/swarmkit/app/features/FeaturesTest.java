@@ -7,17 +7,24 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.api.problem.ProblemKind;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsFixture;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.SettingValues;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What each feature must bring; a new one is checked without a change here. */
 class FeaturesTest {
@@ -71,5 +78,17 @@ class FeaturesTest {
 
   private static List<String> codes(Class<?> kinds) {
     return Stream.of(kinds.getEnumConstants()).map(kind -> ((ProblemKind) kind).word()).toList();
+  }
+
+  @Test
+  void theSettingsOfFeaturesComeFromTheFile(@TempDir Path folder) throws Exception {
+    Settings settings = new SettingsFixture(folder).settings("notices: {silent_after: 2m}");
+
+    assertThat(settings.features())
+        .isEqualTo(SettingValues.DEFAULTS.with(AlertsModule.SILENT_AFTER, 120_000L));
+    assertThat(SettingKey.values())
+        .extracting(SettingKey::name)
+        .containsAll(Features.settings().map(Setting::name).toList())
+        .doesNotHaveDuplicates();
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.value;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.LogLevel;
@@ -45,6 +46,8 @@ import java.util.function.Function;
 public class SettingKey<T> {
   /** Filled while this class is initialised, and never changed afterwards. */
   private static final List<Value<?>> VALUES = new ArrayList<>();
+
+  private static final List<Declared<?>> DECLARED = new ArrayList<>();
 
   // single values
   public static final Value<NodeId> NODE_ID = value("node_id", ValueReader::nodeId, NodeId::text);
@@ -115,13 +118,12 @@ public class SettingKey<T> {
   public static final Value<LogLevel> LOG_LEVEL =
       add("log_level", (text, paths) -> logLevel(text), Optional.of(LogLevel.INFO), LogLevel::word);
 
-  /** The settings of features that are not above. Their values are in {@link Settings#features}. */
-  public static final List<Declared<?>> OF_FEATURES =
-      Features.settings()
-          .filter(
-              setting -> VALUES.stream().noneMatch(known -> known.name().equals(setting.name())))
-          .<Declared<?>>map(SettingKey::declared)
-          .toList();
+  // the settings of features that no released record has, and that are not named above
+  static {
+    Features.settings()
+        .filter(setting -> DECLARED.stream().noneMatch(known -> known.setting().equals(setting)))
+        .forEach(SettingKey::of);
+  }
 
   // read by FileReader; peers and links may be options too
   public static final SettingKey<SortedMap<String, SourcedValue<String>>> LABELS =
@@ -197,6 +199,11 @@ public class SettingKey<T> {
     return Collections.unmodifiableList(VALUES);
   }
 
+  /** Returns the settings of all features. */
+  public static List<Declared<?>> ofFeatures() {
+    return Collections.unmodifiableList(DECLARED);
+  }
+
   /** Safe for what {@link Layer} stored under this key: only values of its type. */
   @SuppressWarnings("unchecked")
   SourcedValue<T> cast(SourcedValue<?> stored) {
@@ -244,16 +251,16 @@ public class SettingKey<T> {
     return value;
   }
 
-  private static <T> Declared<T> declared(Setting<T> setting) {
-    return new Declared<>(setting, of(setting));
-  }
-
+  @CanIgnoreReturnValue
   private static <T> Value<T> of(Setting<T> setting) {
-    return add(
-        setting.name(),
-        (text, paths) -> setting.parser().apply(text),
-        Optional.of(setting.byDefault()),
-        setting.formatter());
+    Value<T> key =
+        add(
+            setting.name(),
+            (text, paths) -> setting.parser().apply(text),
+            Optional.of(setting.byDefault()),
+            setting.formatter());
+    DECLARED.add(new Declared<>(setting, key));
+    return key;
   }
 
   private static <T> Value<T> value(
