@@ -59,7 +59,7 @@ final class CommitLoop implements NodeLoop {
   private final ContinuityStore keeper;
   private final NodeLinks links;
   private final Supplier<Now> clocks;
-  private final ToLongBiFunction<SwarmNode, Now> companion;
+  private final ToLongBiFunction<SwarmNode, Now> hook;
   private final Inbox inbox;
 
   private final Batch batch = new Batch();
@@ -86,7 +86,7 @@ final class CommitLoop implements NodeLoop {
       NodeLinks links,
       Jobs jobs,
       Supplier<Now> clocks,
-      ToLongBiFunction<SwarmNode, Now> companion,
+      ToLongBiFunction<SwarmNode, Now> hook,
       Inbox inbox) {
     this.store = store;
     this.keeper = keeper;
@@ -94,7 +94,7 @@ final class CommitLoop implements NodeLoop {
     this.links = links;
     this.jobs = jobs;
     this.clocks = clocks;
-    this.companion = companion;
+    this.hook = hook;
     this.inbox = inbox;
   }
 
@@ -174,7 +174,7 @@ final class CommitLoop implements NodeLoop {
     }
     if (!store.isDown()) {
       try {
-        companionMono = companion.applyAsLong(node, clocks.get());
+        companionMono = hook.applyAsLong(node, clocks.get());
       } catch (UncheckedIOException e) {
         batch.breakOff(e);
       }

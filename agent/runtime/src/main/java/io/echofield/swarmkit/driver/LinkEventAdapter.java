@@ -26,7 +26,7 @@ final class LinkEventAdapter implements LinkEvents {
   private final SortedMap<LinkName, LinkLimits> up;
 
   private final HealthText healthText;
-  private final FrameInterceptor scout;
+  private final FrameInterceptor interceptor;
 
   LinkEventAdapter(
       Link link,
@@ -34,13 +34,13 @@ final class LinkEventAdapter implements LinkEvents {
       Enrolment enrolment,
       SortedMap<LinkName, LinkLimits> up,
       HealthText healthText,
-      FrameInterceptor scout) {
+      FrameInterceptor interceptor) {
     this.link = link;
     this.inbox = inbox;
     this.enrolment = enrolment;
     this.up = up;
     this.healthText = healthText;
-    this.scout = scout;
+    this.interceptor = interceptor;
   }
 
   @Override
@@ -79,7 +79,7 @@ final class LinkEventAdapter implements LinkEvents {
       // Wakes the loop, so that the companion notices what the message changed.
       return inbox.offerFrame(loop -> {}, 0);
     }
-    scout.coming(link.name(), incoming);
+    interceptor.coming(link.name(), incoming);
     return offer(
         now ->
             new Event.FrameReceived(

@@ -55,7 +55,7 @@ public final class NodeDriver {
    * Creates a node that does not run yet.
    *
    * @param enrolment takes messages of machines that do not know the swarm's key
-   * @param companion is called after each batch; empty: none
+   * @param hook is called after each batch; empty: none
    */
   public NodeDriver(
       NodeId name,
@@ -67,27 +67,27 @@ public final class NodeDriver {
       HealthText healthText,
       Supplier<Now> clocks,
       Enrolment enrolment,
-      FrameInterceptor scout,
-      Optional<AfterCommitHook> companion) {
+      FrameInterceptor interceptor,
+      Optional<AfterCommitHook> hook) {
     this.name = name;
     this.store = new StoreGuard(store);
-    companion.ifPresent(companions::add);
-    this.links = new NodeLinks(name, links, inbox, healthText, enrolment, scout);
+    hook.ifPresent(companions::add);
+    this.links = new NodeLinks(name, links, inbox, healthText, enrolment, interceptor);
     this.loop =
         new CommitLoop(this.store, keeper, factory, this.links, jobs, clocks, this::attend, inbox);
   }
 
   private long attend(SwarmNode node, Now now) {
     long wakeMono = Long.MAX_VALUE;
-    for (AfterCommitHook companion : companions) {
-      wakeMono = Math.min(wakeMono, companion.attend(this, node, now));
+    for (AfterCommitHook hook : companions) {
+      wakeMono = Math.min(wakeMono, hook.attend(this, node, now));
     }
     return wakeMono;
   }
 
   /** Adds something that is called after each batch. Any thread; returns immediately. */
-  public void accompany(AfterCommitHook companion) {
-    inbox.put(l -> companions.add(companion));
+  public void addHook(AfterCommitHook hook) {
+    inbox.put(l -> companions.add(hook));
   }
 
   /**

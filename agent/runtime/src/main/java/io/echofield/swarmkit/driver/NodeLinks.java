@@ -32,7 +32,7 @@ final class NodeLinks {
   private final Inbox inbox;
   private final HealthText healthText;
   private final Enrolment enrolment;
-  private final FrameInterceptor scout;
+  private final FrameInterceptor interceptor;
 
   private final List<Link> links;
   private final SortedMap<LinkName, LinkLimits> up = new TreeMap<>();
@@ -43,13 +43,13 @@ final class NodeLinks {
       Inbox inbox,
       HealthText healthText,
       Enrolment enrolment,
-      FrameInterceptor scout) {
+      FrameInterceptor interceptor) {
     this.node = node;
     this.links = new CopyOnWriteArrayList<>(links);
     this.inbox = inbox;
     this.healthText = healthText;
     this.enrolment = enrolment;
-    this.scout = scout;
+    this.interceptor = interceptor;
   }
 
   /** Returns a live view. Any thread. */
@@ -69,7 +69,7 @@ final class NodeLinks {
   void start(Link link, long session) {
     LinkHello hello =
         new LinkHello(node, session, () -> healthText.render(session, Optional.empty()));
-    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, scout));
+    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, interceptor));
   }
 
   /** Takes a link out of the list, still running; empty if there is none of this name. */

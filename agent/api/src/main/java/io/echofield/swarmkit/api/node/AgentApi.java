@@ -61,7 +61,7 @@ public final class AgentApi implements AgentCalls {
   private final AgentInfo info;
   private final Runnable stop;
   private final FleetHistory memory = new FleetHistory();
-  private final SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
+  private final SortedMap<String, Function<Arguments, ApiAnswer>> handlers = new TreeMap<>();
   private volatile Map<Author, LinkName> recalledLinks = Map.of();
 
   /**
@@ -76,32 +76,32 @@ public final class AgentApi implements AgentCalls {
     this.known = new AckCalls(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
-    verbs.put("status", a -> status(a.flag("removed_links")));
-    verbs.put("node.list", a -> folded(this::nodeList));
-    verbs.put("node.forget", this::nodeForget);
-    verbs.put("overview", this::overview);
-    verbs.put("link.list", a -> nodes(docs -> docs.links().list()));
-    verbs.put("link.show", a -> links(docs -> docs.show(a.optionalText("link"))));
-    verbs.put("outbox.list", a -> nodes(docs -> docs.links().outboxes()));
-    verbs.put("outbox.show", a -> links(docs -> docs.outbox(a.optionalText("link"))));
-    verbs.put("metrics", a -> metrics());
-    verbs.put("health.show", this::healthShow);
-    verbs.put("health.run", a -> client.command(new Command.CheckNow(), "health.run"));
-    verbs.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
-    verbs.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
-    verbs.put("ledger.compact", a -> ledgerCompact());
-    verbs.putAll(new TaskCalls(client, info, actions, memory.alarmIndex()).verbs());
+    handlers.put("status", a -> status(a.flag("removed_links")));
+    handlers.put("node.list", a -> folded(this::nodeList));
+    handlers.put("node.forget", this::nodeForget);
+    handlers.put("overview", this::overview);
+    handlers.put("link.list", a -> nodes(docs -> docs.links().list()));
+    handlers.put("link.show", a -> links(docs -> docs.show(a.optionalText("link"))));
+    handlers.put("outbox.list", a -> nodes(docs -> docs.links().outboxes()));
+    handlers.put("outbox.show", a -> links(docs -> docs.outbox(a.optionalText("link"))));
+    handlers.put("metrics", a -> metrics());
+    handlers.put("health.show", this::healthShow);
+    handlers.put("health.run", a -> client.command(new Command.CheckNow(), "health.run"));
+    handlers.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
+    handlers.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
+    handlers.put("ledger.compact", a -> ledgerCompact());
+    handlers.putAll(new TaskCalls(client, info, actions, memory.alarmIndex()).handlers());
     AbsenceCalls absences = new AbsenceCalls(client, info, memory.alarmIndex());
-    verbs.put("node.away", absences::away);
-    verbs.put("node.back", absences::back);
-    verbs.put("ack", known::ack);
-    verbs.put("why.health", a -> whyHealth());
-    verbs.put("stop", a -> stopping());
+    handlers.put("node.away", absences::away);
+    handlers.put("node.back", absences::back);
+    handlers.put("ack", known::ack);
+    handlers.put("why.health", a -> whyHealth());
+    handlers.put("stop", a -> stopping());
   }
 
   @Override
   public ApiAnswer call(String call, Map<String, Object> arguments) {
-    Function<Arguments, ApiAnswer> answer = verbs.get(call);
+    Function<Arguments, ApiAnswer> answer = handlers.get(call);
     if (answer == null) {
       return CheckedCall.unknown(call);
     }

@@ -57,24 +57,24 @@ public final class TaskCalls {
   }
 
   /** Returns the calls by name. */
-  public SortedMap<String, Function<Arguments, ApiAnswer>> verbs() {
-    SortedMap<String, Function<Arguments, ApiAnswer>> verbs = new TreeMap<>();
-    verbs.put(
+  public SortedMap<String, Function<Arguments, ApiAnswer>> handlers() {
+    SortedMap<String, Function<Arguments, ApiAnswer>> handlers = new TreeMap<>();
+    handlers.put(
         "task.add",
         a -> requests.answer(a, () -> addOrCheck(a, add -> client.command(add, "task.add"))));
-    verbs.put(
+    handlers.put(
         "task.check",
         a -> addOrCheck(a, add -> client.command(new Command.CheckTask(add), "task.check")));
-    verbs.put("task.actions", this::taskActions);
-    verbs.put("task.list", this::taskList);
-    verbs.put("task.show", a -> task(a, TaskDocuments::show));
-    verbs.put("task.history", this::taskHistory);
-    verbs.put("task.cancel", this::taskCancel);
-    verbs.put("task.retry", a -> ofTask(a, "task.retry", Command.RetryTask::new));
-    verbs.put("task.reopen", a -> ofTask(a, "task.reopen", Command.ReopenTask::new));
-    verbs.put("task.approve", a -> ofTask(a, "task.approve", Command.ApproveTask::new));
-    verbs.put("why.task", a -> task(a, TaskDocuments::why));
-    return verbs;
+    handlers.put("task.actions", this::taskActions);
+    handlers.put("task.list", this::taskList);
+    handlers.put("task.show", a -> task(a, TaskDocuments::show));
+    handlers.put("task.history", this::taskHistory);
+    handlers.put("task.cancel", this::taskCancel);
+    handlers.put("task.retry", a -> ofTask(a, "task.retry", Command.RetryTask::new));
+    handlers.put("task.reopen", a -> ofTask(a, "task.reopen", Command.ReopenTask::new));
+    handlers.put("task.approve", a -> ofTask(a, "task.approve", Command.ApproveTask::new));
+    handlers.put("why.task", a -> task(a, TaskDocuments::why));
+    return handlers;
   }
 
   /**

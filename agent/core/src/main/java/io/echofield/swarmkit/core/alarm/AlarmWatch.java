@@ -104,9 +104,9 @@ public final class AlarmWatch {
     return new AlertPlan(alerts, records, patience.asked());
   }
 
-  private boolean isOwnMatter(Alert statement, SwarmNode node) {
+  private boolean isOwnMatter(Alert alert, SwarmNode node) {
     return alarmIndex.senders().size() <= 1
-        && statement.machines().stream().allMatch(each -> each.id().equals(node.self()));
+        && alert.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
 
   /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
@@ -174,39 +174,34 @@ public final class AlarmWatch {
    * @return its record, to write immediately: others resend the message if they do not see it.
    *     Until {@link #recorded} is called, it is also part of {@link AlertPlan#records}
    */
-  public Command sent(Alert statement, String text) {
-    List<Author> machines = statement.machines().stream().map(AlertedMachine::id).toList();
+  public Command sent(Alert alert, String text) {
+    List<Author> machines = alert.machines().stream().map(AlertedMachine::id).toList();
     Command record =
-        switch (statement.stage()) {
+        switch (alert.stage()) {
           case BEGUN -> {
-            unreported.sent(statement.number());
+            unreported.sent(alert.number());
             yield AlarmTasks.alarm(
-                statement.number(),
-                statement.kind(),
-                statement.subject(),
-                statement.machines().stream()
-                    .limit(statement.kind() == Kind.CRITICAL ? 1 : 0)
-                    .flatMap(machine -> machine.stalled().stream())
-                    .map(StalledTask::subject)
-                    .findFirst()
-                    .orElse(""),
-                statement.sinceMillis(),
+                alert.number(),
+                alert.kind(),
+                alert.subject(),
+                offeredRepair(alert),
+                alert.sinceMillis(),
                 machines.subList(0, Math.min(AlarmTasks.MACHINES_MAX, machines.size())),
-                statement.untilMillis() > 0,
+                alert.untilMillis() > 0,
                 text);
           }
-          case LASTS -> AlarmTasks.lasts(statement.alarm().orElseThrow(), text);
+          case LASTS -> AlarmTasks.lasts(alert.alarm().orElseThrow(), text);
           case BACK ->
               AlarmTasks.back(
-                  statement.alarm().orElseThrow(),
+                  alert.alarm().orElseThrow(),
                   machines,
-                  statement.machines().stream()
+                  alert.machines().stream()
                       .filter(AlertedMachine::hasLeft)
                       .map(AlertedMachine::id)
                       .toList(),
                   text);
         };
-    records.put(statement.key(), record);
+    records.put(alert.key(), record);
     return record;
   }
 
@@ -228,5 +223,16 @@ public final class AlarmWatch {
   /** Returns the index of the ledger's alert records. */
   public AlarmIndex alarmIndex() {
     return alarmIndex;
+  }
+
+  /** Returns the stalled repair that an alert about a critical reading offers; or empty. */
+  private static String offeredRepair(Alert alert) {
+    if (alert.kind() != Kind.CRITICAL || alert.machines().isEmpty()) {
+      return "";
+    }
+    return alert.machines().get(0).stalled().stream()
+        .map(StalledTask::subject)
+        .findFirst()
+        .orElse("");
   }
 }

@@ -97,7 +97,7 @@ final class OpenIncidents {
       records.put("done " + each.task(), AlarmTasks.back(each.task(), back, List.of(), ""));
       return;
     }
-    Alert statement =
+    Alert alert =
         new Alert(
             due.get(),
             Optional.of(each.task()),
@@ -113,13 +113,13 @@ final class OpenIncidents {
     Optional<Incident> own = own(each, fleet.node().self());
     AlertedMachine first = fleet.machine(alarmIndex.first(each.left()));
     if ((own.isPresent() && (!isBack || !own.get().isOver()))
-        || !patience.may(fleet, statement.key(), first, Optional.of(each.reporter()))) {
+        || !patience.may(fleet, alert.key(), first, Optional.of(each.reporter()))) {
       return;
     } else if (own.isPresent()) {
       // This node has reported it already.
       records.put("told " + each.task(), AlarmTasks.back(each.task(), back, List.of(), ""));
     } else {
-      alerts.add(statement);
+      alerts.add(alert);
     }
   }
 

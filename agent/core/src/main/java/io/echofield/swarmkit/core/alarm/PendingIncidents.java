@@ -66,20 +66,20 @@ final class PendingIncidents {
     }
     discover(fleet, absences, records);
     for (PendingIncident each : waiting.values()) {
-      Alert statement = statement(each, fleet);
+      Alert alert = alert(each, fleet);
       if (each.sent()) {
         // An earlier process sent it, and ended before it could record that.
-        records.putIfAbsent(statement.key(), record(each));
+        records.putIfAbsent(alert.key(), record(each));
       } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
           && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), alarmIndex)
           && each.missing().stream()
               .noneMatch(machine -> fleet.seemsBack(machine, each.kind(), each.subject()))
           && patience.may(
               fleet,
-              statement.key(),
+              alert.key(),
               fleet.machine(alarmIndex.first(each.machines().keySet())),
               Optional.empty())) {
-        alerts.add(statement);
+        alerts.add(alert);
       }
     }
   }
@@ -318,7 +318,7 @@ final class PendingIncidents {
     }
   }
 
-  private Alert statement(PendingIncident each, FleetSnapshot fleet) {
+  private Alert alert(PendingIncident each, FleetSnapshot fleet) {
     List<Author> missing = each.missing();
     List<Author> back =
         each.machines().keySet().stream().filter(machine -> !missing.contains(machine)).toList();

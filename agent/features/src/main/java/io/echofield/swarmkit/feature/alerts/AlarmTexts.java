@@ -44,58 +44,57 @@ final class AlarmTexts {
   }
 
   /** Returns the text, without the incident's number. */
-  String of(Alert statement, Instant now) {
-    return switch (statement.stage()) {
-      case BEGUN -> statement.untilMillis() > 0 ? over(statement, now) : begun(statement, now);
-      case LASTS -> lasts(statement, now);
-      case BACK -> back(statement);
+  String of(Alert alert, Instant now) {
+    return switch (alert.stage()) {
+      case BEGUN -> alert.untilMillis() > 0 ? over(alert, now) : begun(alert, now);
+      case LASTS -> lasts(alert, now);
+      case BACK -> back(alert);
     };
   }
 
-  private String begun(Alert statement, Instant now) {
-    String names = names(statement.machines());
-    boolean one = statement.machines().size() == 1;
-    String since = since(statement, now);
+  private String begun(Alert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String since = since(alert, now);
     String text =
-        switch (statement.kind()) {
+        switch (alert.kind()) {
           case SILENT -> {
-            boolean never = statement.machines().stream().allMatch(AlertedMachine::isUnknown);
+            boolean never = alert.machines().stream().allMatch(AlertedMachine::isUnknown);
             String silent =
                 names
                     + (one ? " has" : " have")
                     + (never ? " never been reachable, expected since " : " been silent since ")
                     + since;
             String where =
-                !statement.subject().isEmpty()
-                    ? "The link " + statement.subject() + " is down: " + silent
+                !alert.subject().isEmpty()
+                    ? "The link " + alert.subject() + " is down: " + silent
                     : silent
-                        + (statement.over().isEmpty() || OwnLinks.has(statement.over())
+                        + (alert.over().isEmpty() || OwnLinks.has(alert.over())
                             ? ""
-                            : ", last heard over " + statement.over());
-            yield where
-                + (one ? battery(statement.machines().get(0), "; its battery was at ") : "");
+                            : ", last heard over " + alert.over());
+            yield where + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
           }
           case OFF ->
               names
                   + " switched itself off at "
                   + since
-                  + battery(statement.machines().get(0), ", battery ");
+                  + battery(alert.machines().get(0), ", battery ");
           case SHUTDOWN ->
               names
                   + " shut down at "
                   + since
                   + (one ? " and has not come back" : " and have not come back")
-                  + (one ? battery(statement.machines().get(0), "; its battery was at ") : "");
+                  + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
           case LATE ->
               names + " should be back since " + since + ", and nothing has been heard of it";
           case CRITICAL ->
-              critical(statement)
-                  + (statement.machines().get(0).flaps() ? ", on and off since " : ", since ")
+              critical(alert)
+                  + (alert.machines().get(0).flaps() ? ", on and off since " : ", since ")
                   + since;
           case STUCK ->
               names
                   + ": "
-                  + statement
+                  + alert
                       .machines()
                       .get(0)
                       .stalled()
@@ -103,18 +102,18 @@ final class AlarmTexts {
                       .orElse("a task needs you");
         };
     String often =
-        statement.times() >= OFTEN && statement.kind() != Kind.STUCK
-            ? "; this happened " + statement.times() + " times within a day"
+        alert.times() >= OFTEN && alert.kind() != Kind.STUCK
+            ? "; this happened " + alert.times() + " times within a day"
             : "";
-    String others = statement.others().isEmpty() ? "" : "; back: " + names(statement.others());
+    String others = alert.others().isEmpty() ? "" : "; back: " + names(alert.others());
     String wish =
-        statement.kind() == Kind.CRITICAL
-            ? statement
+        alert.kind() == Kind.CRITICAL
+            ? alert
                 .machines()
                 .get(0)
                 .stalled()
                 .map(AlarmTexts::wish)
-                .or(() -> advice(statement))
+                .or(() -> advice(alert))
                 .map("; "::concat)
                 .orElse("")
             : "";
@@ -122,9 +121,9 @@ final class AlarmTexts {
   }
 
   /** Returns what to do about a ledger that outgrows heap or disk, which few people know. */
-  private static Optional<String> advice(Alert statement) {
-    AlertedMachine first = statement.machines().get(0);
-    return faults(first, Incident.readings(statement.subject())).stream()
+  private static Optional<String> advice(Alert alert) {
+    AlertedMachine first = alert.machines().get(0);
+    return faults(first, Incident.readings(alert.subject())).stream()
         .limit(1)
         .filter(reading -> Resource.of(reading.name()).isPresent())
         .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
@@ -166,13 +165,13 @@ final class AlarmTexts {
         : text.substring(0, characters - 1).strip() + "\u2026";
   }
 
-  private static String critical(Alert statement) {
-    List<AlertedMachine> machines = statement.machines();
+  private static String critical(Alert alert) {
+    List<AlertedMachine> machines = alert.machines();
     AlertedMachine first = machines.get(0);
-    List<Reading> faults = faults(first, Incident.readings(statement.subject()));
+    List<Reading> faults = faults(first, Incident.readings(alert.subject()));
     String what =
         faults.isEmpty()
-            ? first.name() + " is unwell" + checks(statement)
+            ? first.name() + " is unwell" + checks(alert)
             : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
                 .replaceFirst("\\.$", "");
     return what
@@ -196,31 +195,31 @@ final class AlarmTexts {
   }
 
   /** Returns the checks of an incident in brackets; empty if it names none. */
-  private static String checks(Alert statement) {
-    return statement.kind() != Kind.CRITICAL || statement.subject().isEmpty()
+  private static String checks(Alert alert) {
+    return alert.kind() != Kind.CRITICAL || alert.subject().isEmpty()
         ? ""
-        : " (" + checks(Incident.readings(statement.subject())) + ")";
+        : " (" + checks(Incident.readings(alert.subject())) + ")";
   }
 
   private static String checks(List<String> readings) {
     return Texts.joined(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
-  private String over(Alert statement, Instant now) {
-    String names = names(statement.machines());
-    boolean one = statement.machines().size() == 1;
-    String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
-    String until = times.of(Instant.ofEpochMilli(statement.untilMillis()), now);
+  private String over(Alert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
+    String until = times.of(Instant.ofEpochMilli(alert.untilMillis()), now);
     return names
         + (one ? " was " : " were ")
-        + switch (statement.kind()) {
-          case CRITICAL, STUCK -> "in trouble" + checks(statement);
+        + switch (alert.kind()) {
+          case CRITICAL, STUCK -> "in trouble" + checks(alert);
           case OFF, SHUTDOWN -> "down";
           case LATE -> "overdue";
           case SILENT -> "silent";
         }
         + " from "
-        + since(statement, now)
+        + since(alert, now)
         + " to "
         + until
         + " ("
@@ -228,45 +227,45 @@ final class AlarmTexts {
         + ")";
   }
 
-  private String lasts(Alert statement, Instant now) {
-    String names = names(statement.machines());
-    boolean one = statement.machines().size() == 1;
+  private String lasts(Alert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
     String what =
-        switch (statement.kind()) {
+        switch (alert.kind()) {
           case SILENT -> "silent";
           case OFF -> "off";
           case SHUTDOWN -> "down";
           case LATE -> "missing";
-          case CRITICAL -> "in trouble" + checks(statement);
+          case CRITICAL -> "in trouble" + checks(alert);
           case STUCK -> "waiting for you";
         };
-    return names + (one ? " is" : " are") + " still " + what + ", since " + since(statement, now);
+    return names + (one ? " is" : " are") + " still " + what + ", since " + since(alert, now);
   }
 
-  private static String back(Alert statement) {
-    String names = names(statement.machines());
-    boolean one = statement.machines().size() == 1;
-    String span = Spans.about(statement.untilMillis() - statement.sinceMillis());
+  private static String back(Alert alert) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
     String are = one ? " is" : " are";
-    String still = statement.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
-    String others = statement.others().isEmpty() ? "" : still + names(statement.others());
-    if (statement.machines().stream().allMatch(AlertedMachine::hasLeft)) {
+    String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
+    String others = alert.others().isEmpty() ? "" : still + names(alert.others());
+    if (alert.machines().stream().allMatch(AlertedMachine::hasLeft)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
-    } else if (statement.kind() == Kind.LATE) {
+    } else if (alert.kind() == Kind.LATE) {
       return names + are + " back, " + span + " later than expected" + others;
-    } else if (statement.kind() != Kind.CRITICAL) {
+    } else if (alert.kind() != Kind.CRITICAL) {
       return names + are + " back after " + span + others;
     }
     List<String> critical =
-        statement.machines().stream()
+        alert.machines().stream()
             .flatMap(machine -> machine.report().stream())
             .flatMap(report -> report.critical().stream())
             .toList();
-    return critical.isEmpty() || statement.subject().isEmpty()
-        ? names + are + " well again after " + span + checks(statement) + others
+    return critical.isEmpty() || alert.subject().isEmpty()
+        ? names + are + " well again after " + span + checks(alert) + others
         : names
             + ": "
-            + checks(Incident.readings(statement.subject()))
+            + checks(Incident.readings(alert.subject()))
             + " recovered after "
             + span
             + "; still critical: "
@@ -310,8 +309,8 @@ final class AlarmTexts {
     return text.toString();
   }
 
-  private String since(Alert statement, Instant now) {
-    return times.of(Instant.ofEpochMilli(statement.sinceMillis()), now);
+  private String since(Alert alert, Instant now) {
+    return times.of(Instant.ofEpochMilli(alert.sinceMillis()), now);
   }
 
   private static String battery(AlertedMachine machine, String words) {

@@ -265,27 +265,27 @@ public final class AlertService implements AutoCloseable {
     return accepted;
   }
 
-  private Notice notice(Alert statement, String text, Instant now) {
-    String number = " #" + statement.number();
+  private Notice notice(Alert alert, String text, Instant now) {
+    String number = " #" + alert.number();
     String clean = NoticeText.clean(text);
     int most = Notice.TEXT_CHARACTERS_MAX - number.length();
     String cut = clean.length() > most ? clean.substring(0, most - 1).strip() + "\u2026" : clean;
     return new Notice(
         node,
         cut + number,
-        statement.number(),
+        alert.number(),
         // The same at each retry, so that services recognise duplicates.
-        tried.computeIfAbsent(statement.key(), key -> now),
-        statement.stage() == Alert.Stage.BEGUN);
+        tried.computeIfAbsent(alert.key(), key -> now),
+        alert.stage() == Alert.Stage.BEGUN);
   }
 
-  private void told(Alert statement, Notice notice)
+  private void told(Alert alert, Notice notice)
       throws InterruptedException, ExecutionException, TimeoutException {
-    LOG.warn("alarm incident={} text=\"{}\"", statement.number(), notice.text());
-    Command record = watch.sent(statement, notice.text());
+    LOG.warn("alarm incident={} text=\"{}\"", alert.number(), notice.text());
+    Command record = watch.sent(alert, notice.text());
     file.write(watch.waiting());
     if (write(record)) {
-      watch.recorded(statement.key());
+      watch.recorded(alert.key());
     }
   }
 

@@ -69,7 +69,7 @@ public final class SharedSettingsService implements AutoCloseable {
 
   /** Follows the ledger from now on. */
   public void start() {
-    driver.accompany(watch);
+    driver.addHook(watch);
   }
 
   /** Returns a problem for each text that this machine refuses. */

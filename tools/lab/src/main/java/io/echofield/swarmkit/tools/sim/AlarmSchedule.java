@@ -255,31 +255,31 @@ public final class AlarmSchedule {
       }
     }
 
-    void send(Alert statement) {
+    void send(Alert alert) {
       messages++;
-      judge(this, statement);
-      Command record = watch.sent(statement, "text");
+      judge(this, alert);
+      Command record = watch.sent(alert, "text");
       if (random.nextInt(20) == 0) {
         crash(); // between the message and its record
       } else {
-        record(statement.key(), record);
+        record(alert.key(), record);
       }
     }
   }
 
-  private void judge(Station sender, Alert statement) {
-    for (AlertedMachine machine : statement.machines()) {
+  private void judge(Station sender, Alert alert) {
+    for (AlertedMachine machine : alert.machines()) {
       Station about = byKey.get(machine.id());
-      if (statement.kind() == Kind.CRITICAL) {
-        Incident.readings(statement.subject())
-            .forEach(reading -> judge(sender, new Check(about, reading), statement));
+      if (alert.kind() == Kind.CRITICAL) {
+        Incident.readings(alert.subject())
+            .forEach(reading -> judge(sender, new Check(about, reading), alert));
         continue;
       }
-      switch (statement.stage()) {
-        case BEGUN -> begun(sender, about, statement);
+      switch (alert.stage()) {
+        case BEGUN -> begun(sender, about, alert);
         case BACK -> {
           back(sender, about);
-          if (over.contains(sender.node.id() + statement.number() + about.node.id())) {
+          if (over.contains(sender.node.id() + alert.number() + about.node.id())) {
             violate(sender, "said again that " + about.node.id() + " is back");
           }
         }
@@ -288,7 +288,7 @@ public final class AlarmSchedule {
     }
   }
 
-  private void judge(Station sender, Check check, Alert statement) {
+  private void judge(Station sender, Check check, Alert alert) {
     long now = swarm.nowMillis();
     Station about = check.station();
     String name = check.reading() + " of " + about.node.id();
@@ -296,7 +296,7 @@ public final class AlarmSchedule {
     // Otherwise the sender may have only an old report.
     boolean informed =
         laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
-    if (statement.stage() == Alert.Stage.BACK) {
+    if (alert.stage() == Alert.Stage.BACK) {
       if (informed
           && fault
               .filter(
@@ -308,8 +308,8 @@ public final class AlarmSchedule {
       stations.forEach(each -> each.alerted.remove(check));
       return;
     }
-    long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
-    if (statement.stage() == Alert.Stage.LASTS) {
+    long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    if (alert.stage() == Alert.Stage.LASTS) {
       violate(sender, "repeated a message within a day");
     } else if (fault.isEmpty()
         && laterMillis(sender, about) == 0
@@ -333,7 +333,7 @@ public final class AlarmSchedule {
         violate(sender, "repeated what " + other.node.id() + " had said of " + name);
       }
     }
-    if (statement.untilMillis() == 0) {
+    if (alert.untilMillis() == 0) {
       sender.alerted.put(check, now);
     }
   }
@@ -344,15 +344,15 @@ public final class AlarmSchedule {
     return reaches >= 0 && Math.max(reaches, one.stalledUntilMillis) <= sinceMillis;
   }
 
-  private void begun(Station sender, Station about, Alert statement) {
+  private void begun(Station sender, Station about, Alert alert) {
     long now = swarm.nowMillis();
     long missing = sender.misses.get(about);
-    long began = statement.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
     if (sender.missedMillis.getOrDefault(about, -1L)
         < began - NOTICED_MILLIS - laterMillis(sender, about)) {
       violate(sender, "reported " + about.node.id() + ", which was there all the time");
     }
-    boolean lasts = statement.untilMillis() == 0;
+    boolean lasts = alert.untilMillis() == 0;
     // It may have been there for a moment since the incident began.
     boolean since = began > missing - 60_000;
     boolean early =
@@ -366,12 +366,12 @@ public final class AlarmSchedule {
     if (lasts && about.left && sender.saidGoodbye.contains(about) && !sender.node.metered) {
       violate(sender, "reported " + about.node.id() + ", which had shut down");
     }
-    if (statement.untilMillis() > 0) {
-      over.add(sender.node.id() + statement.number() + about.node.id());
+    if (alert.untilMillis() > 0) {
+      over.add(sender.node.id() + alert.number() + about.node.id());
     } else {
-      over.remove(sender.node.id() + statement.number() + about.node.id());
+      over.remove(sender.node.id() + alert.number() + about.node.id());
     }
-    if (waitedMillis(sender, statement) >= TURN_MILLIS) {
+    if (waitedMillis(sender, alert) >= TURN_MILLIS) {
       sender.waitedFor.add(about);
     } else {
       sender.waitedFor.remove(about);
@@ -380,10 +380,10 @@ public final class AlarmSchedule {
     sender.reported.put(about, now);
   }
 
-  private static long waitedMillis(Station sender, Alert statement) {
+  private static long waitedMillis(Station sender, Alert alert) {
     PendingIncident incident =
         sender.kept.stream()
-            .filter(each -> each.number().equals(statement.number()))
+            .filter(each -> each.number().equals(alert.number()))
             .findFirst()
             .orElseThrow();
     return sender.node.clock.now().wallMillis() - incident.noticedMillis();
