@@ -22,7 +22,14 @@ import java.util.function.Consumer;
  * replaces the old ones. Called under the store's lock, except {@link #mergeAll}.
  */
 public final class Compactor {
+  /**
+   * Heap that allows one key in the Bloom filter of a merged run. Storing the filter takes up to
+   * four times its 10 bits a key, so a merge stays within a fifth of the heap.
+   */
+  static final int HEAP_BYTES_A_KEY = 25;
+
   private final RunFiles files;
+  private final long heapBytes;
   private final Executor executor;
   private final Consumer<String> notices;
 
@@ -36,24 +43,37 @@ public final class Compactor {
   private volatile int failedWithRuns = -1;
 
   public Compactor(RunFiles files, Executor executor, Consumer<String> notices) {
+    this(files, executor, notices, Runtime.getRuntime().maxMemory());
+  }
+
+  Compactor(RunFiles files, Executor executor, Consumer<String> notices, long heapBytes) {
+    this.heapBytes = heapBytes;
     this.files = files;
     this.executor = executor;
     this.notices = notices;
   }
 
-  /** Starts a merge if there are enough runs of one size and none is in progress. */
+  /**
+   * Starts a merge if there are enough runs of one size and none is in progress. Runs that are too
+   * large for the heap stay as they are: that slows lookups a little, whereas the merge would end
+   * the process after each start.
+   */
   public void consider(List<Run> runs, long unitBytes) {
     if (running.isPresent() || runs.size() == failedWithRuns) {
       return;
     }
     int first = Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
-    if (first < runs.size()) {
+    if (first < runs.size() && fitsHeap(runs.subList(first, runs.size()))) {
       List<BatchRange> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
       running =
           Optional.of(
               CompletableFuture.supplyAsync(
                   () -> mergeOrTell(chosen, first == 0, runs.size()), executor));
     }
+  }
+
+  private boolean fitsHeap(List<Run> runs) {
+    return runs.stream().mapToLong(Run::bloomKeys).sum() * HEAP_BYTES_A_KEY <= heapBytes;
   }
 
   /** Returns the run made since the last call, if any. */
