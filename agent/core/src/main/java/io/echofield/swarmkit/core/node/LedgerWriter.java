@@ -99,8 +99,16 @@ final class LedgerWriter {
     }
   }
 
-  /** Adds an entry from wherever it came; {@code from} is empty for this node's own. */
+  /**
+   * Adds an entry from wherever it came; {@code from} is empty for this node's own. At the limit of
+   * heap or disk, that of a new task is only counted as deferred; peers resend it.
+   */
   boolean merge(Entry entry, Optional<LinkName> from) {
+    // An entry in this node's own log must be noticed: it shows a restored or duplicate node.
+    if (!node.limits.admits(entry, node.ledger) && !entry.log().equals(node.own.id())) {
+      node.mode.defer();
+      return false;
+    }
     return merge(entry, from, from, from.isPresent());
   }
 

@@ -21,12 +21,14 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,49 @@ class ResourceLimitsTest {
     assertThat(troublesAt(resource, 70)).containsExactly(entry(percent, HealthState.CRITICAL));
     assertThat(full.add(peer, "noop")).isPresent();
     assertThat(troublesAt(resource, 44)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Shows("X-42")
+  void newTasksOfPeersAreDeferredAndNotRequestedUntilThereIsRoom(Resource resource) {
+    full.uses(resource, 100);
+    long before = full.core().ledger().arrivals();
+    for (int i = 0; i < 20; i++) {
+      peer.add(i % 2 == 0 ? full : peer, "noop");
+      swarm.run(500);
+    }
+    swarm.run(MINUTE);
+    lan.frames.clear();
+    swarm.run(10 * MINUTE);
+
+    assertThat(full.core().ledger().arrivals()).isEqualTo(before);
+    assertThat(full.core().deferred()).isGreaterThanOrEqualTo(20);
+    assertThat(lan.frames).doesNotContainKey(Channel.SYNC);
+
+    full.uses(resource, 80);
+    assertThat(swarm.runUntil(() -> full.executed.size() == 10, MINUTE)).isNotNegative();
+    assertThat(swarm.runUntil(swarm::converged, MINUTE)).isNotNegative();
+  }
+
+  @Test
+  @Shows("X-42")
+  void theEndsOfKnownTasksAndAlertsStillArrive() {
+    TaskId known = SwarmTasks.addLabelled(peer, "camera=yes");
+    swarm.run(MINUTE);
+    full.uses(Resource.HEAP, 100);
+
+    TaskId fresh = SwarmTasks.addLabelled(peer, "camera=yes");
+    peer.cancel(known);
+    TaskId alert = SwarmTasks.accepted(peer, new RuleNotification("web is down", "tell").record());
+    swarm.run(MINUTE);
+
+    assertThat(full.task(fresh)).isEmpty();
+    assertThat(SwarmTasks.view(full, known).status()).isEqualTo(TaskStatus.CANCELLED);
+    assertThat(SwarmTasks.view(full, alert).status()).isEqualTo(TaskStatus.DONE);
+    assertThat(full.command(new RuleNotification("web is up", "tell").record()))
+        .get()
+        .isInstanceOf(Reply.Accepted.class);
   }
 
   @Test
