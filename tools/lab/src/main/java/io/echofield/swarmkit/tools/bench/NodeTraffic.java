@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.NetworkNamespace;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
@@ -28,6 +29,9 @@ final class NodeTraffic implements Benchmark {
   static final Metric RECONNECT = new Metric("a reconnect", "kB", LOWER);
   static final Metric MONTH = new Metric("a month", "MB", LOWER);
   static final Metric TASK = new Metric("a new task", "kB", LOWER);
+  static final Metric AUTHOR = new Metric("a new task, its author", "kB", LOWER);
+  static final Metric LONE_TASK = new Metric("a lone task", "kB", LOWER);
+  static final Metric BURST = new Metric("a task in a burst", "kB", LOWER);
   static final Metric EVERYWHERE = new Metric("tasks everywhere", "s", LOWER);
   static final Metric ARRIVAL = new Metric("a task for it arrives", "s", LOWER);
 
@@ -46,7 +50,7 @@ final class NodeTraffic implements Benchmark {
   private static final BenchParameter SECONDS =
       new BenchParameter("seconds", "how long they are idle", 600, 1, 86_400);
   private static final BenchParameter TASKS =
-      new BenchParameter("tasks", "new tasks", 50, 1, 10_000);
+      new BenchParameter("tasks", "tasks that each agent creates at once", 360, 1, 10_000);
 
   private static final int QUIET_SECONDS_MIN = 120;
   private static final List<Integer> SIZES = List.of(3, 10, 30);
@@ -78,7 +82,9 @@ final class NodeTraffic implements Benchmark {
     int agents = values.getInt(AGENTS);
     List<Trial> trials = new ArrayList<>();
     for (int size : agents == 0 ? SIZES : List.of(agents)) {
-      trials.addAll(new Site(values, size).trials());
+      for (Build build : Build.all()) {
+        trials.addAll(new Site(values, size, build).trials());
+      }
     }
     return new Plan(0, trials, List.of(), Map.of("broker", FieldBroker.kindHere()));
   }
@@ -87,9 +93,15 @@ final class NodeTraffic implements Benchmark {
   private static final class Site {
     private final Values values;
     private final int agents;
+    private final Build build;
+    private final boolean own;
+    private final boolean withMetered;
     private MeasuredJvm measured;
 
-    Site(Values values, int agents) {
+    Site(Values values, int agents, Build build) {
+      this.build = build;
+      this.own = build.side().equals(Trial.OURS);
+      this.withMetered = own && values.get(METERED) > 0; // an earlier build may have no such links
       this.values = values;
       this.agents = agents;
     }
@@ -98,11 +110,13 @@ final class NodeTraffic implements Benchmark {
       String ordinary = agents + " agents";
       String metered = ordinary + ", metered link";
       List<Trial> trials = new ArrayList<>();
-      trials.add(new Trial(ordinary, Trial.OURS, unused -> ordinary()));
-      if (values.get(METERED) > 0) {
+      trials.add(new Trial(ordinary, build.side(), unused -> ordinary()));
+      if (withMetered) {
         trials.add(new Trial(metered, Trial.OURS, unused -> metered()));
       }
-      trials.add(new Trial(metered, BASELINE, unused -> quiet()));
+      if (own) {
+        trials.add(new Trial(metered, BASELINE, unused -> quiet()));
+      }
       return trials;
     }
 
@@ -114,12 +128,14 @@ final class NodeTraffic implements Benchmark {
               Integer.toString(agents),
               Long.toString(values.get(SECONDS)),
               Long.toString(values.get(TASKS)),
-              Boolean.toString(values.get(METERED) > 0))) {
+              Boolean.toString(withMetered),
+              build.launcher().toString())) {
         measured = child;
       }
       List<Measurement> all = common(TrafficChild.NODE);
       all.add(kilobytes(BUSIEST, TrafficChild.NODE + TrafficChild.BUSIEST_BYTES));
       all.addAll(tasks(TrafficChild.NODE));
+      all.add(kilobytes(AUTHOR, TrafficChild.NODE + TrafficChild.AUTHOR_BYTES));
       return all;
     }
 
@@ -154,6 +170,8 @@ final class NodeTraffic implements Benchmark {
     private List<Measurement> tasks(String client) throws IOException {
       return List.of(
           kilobytes(TASK, client + TrafficChild.TASK_BYTES),
+          kilobytes(LONE_TASK, client + TrafficChild.LONE_TASK_BYTES),
+          kilobytes(BURST, client + TrafficChild.BURST_BYTES),
           new Measurement(EVERYWHERE, measured.number(client + TrafficChild.EVERYWHERE_SECONDS)));
     }
 

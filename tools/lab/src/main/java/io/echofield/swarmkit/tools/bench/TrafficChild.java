@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.ClientLine;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -8,6 +9,7 @@ import io.echofield.swarmkit.tools.field.NetworkNamespace;
 import io.echofield.swarmkit.tools.field.Wait;
 import io.echofield.swarmkit.tools.field.WiredBroker;
 import io.echofield.swarmkit.tools.measure.Samples;
+import io.echofield.swarmkit.tools.measure.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +40,9 @@ final class TrafficChild {
   static final String BUSIEST_BYTES = ".busiest-bytes";
   static final String RECONNECT_BYTES = ".reconnect-bytes";
   static final String TASK_BYTES = ".task-bytes";
+  static final String AUTHOR_BYTES = ".author-bytes";
+  static final String LONE_TASK_BYTES = ".lone-task-bytes";
+  static final String BURST_BYTES = ".burst-bytes";
   static final String EVERYWHERE_SECONDS = ".everywhere-seconds";
   static final String ARRIVAL_SECONDS = ".arrival-seconds";
 
@@ -49,6 +54,14 @@ final class TrafficChild {
   /** By then, a change has been confirmed, and a returned client has received everything. */
   private static final int AFTER_SECONDS_MAX = 20;
 
+  /** By then, the health documents show a change too. */
+  private static final int DOCUMENTS_SECONDS_MAX = 60;
+
+  /** Tasks that come one by one, and the pause after each: longer than a node gathers changes. */
+  private static final int SINGLE_TASKS = 30;
+
+  private static final int SINGLE_SECONDS_MAX = 5;
+  private static final int LONE_TASKS = 2;
   private static final int RECONNECTS = 3;
   private static final int ARRIVALS = 3;
   private static final double NANOS = 1e9;
@@ -77,7 +90,7 @@ final class TrafficChild {
 
   /**
    * Arguments: the number of agents with default settings, the seconds to measure, the number of
-   * tasks, and whether there is a metered node.
+   * tasks of each agent, whether there is a metered node, and the launcher of the agents.
    */
   public static void main(String[] arguments) throws InterruptedException {
     int code = 1;
@@ -89,7 +102,7 @@ final class TrafficChild {
               Integer.parseInt(arguments[0]),
               Integer.parseInt(arguments[1]),
               Boolean.parseBoolean(arguments[3]));
-      child.start();
+      child.start(new Build(Trial.OURS, Path.of(arguments[4])));
       child.measure(Integer.parseInt(arguments[2]));
       System.out.println(MeasuredJvm.DONE);
       System.out.flush();
@@ -124,10 +137,10 @@ final class TrafficChild {
     watch.start();
   }
 
-  private void start() throws IOException, InterruptedException {
+  private void start(Build build) throws IOException, InterruptedException {
     List<String> members = new ArrayList<>(ordinary);
     members.add(METERED);
-    FieldSwarm swarm = FieldSwarm.make(folder, members);
+    FieldSwarm swarm = FieldSwarm.make(folder, members).by(build);
     broker = WiredBroker.start(folder, List.of(METERED, QUIET), ordinary);
     broker.startQuietClient(QUIET);
     for (String name : ordinary) {
@@ -141,7 +154,7 @@ final class TrafficChild {
     }
     addTasks(1, FieldSwarm.ABSENT);
     awaitTasks(nodes.keySet());
-    Thread.sleep(1_000L * Math.min(SETTLE_SECONDS_MAX, seconds));
+    pause(SETTLE_SECONDS_MAX);
   }
 
   private Path meteredLink() throws IOException {
@@ -163,9 +176,14 @@ final class TrafficChild {
   }
 
   private void addTasks(int count, String target) throws IOException, InterruptedException {
+    addTasks(ordinary.get(0), count, target);
+  }
+
+  private void addTasks(String author, int count, String target)
+      throws IOException, InterruptedException {
     List<String> texts =
         IntStream.range(0, count).mapToObj(i -> "check pump " + (tasks + i)).toList();
-    nodes.get(ordinary.get(0)).addNotifies(target, texts);
+    nodes.get(author).addNotifies(target, texts);
     tasks += count;
   }
 
@@ -221,6 +239,11 @@ final class TrafficChild {
     tellAll(IDLE_PACKETS, name -> start.packetsTo(end, name) / minutes);
     tell(NODE + BUSIEST_BYTES, ordinary.stream().mapToDouble(idle::get).max().orElseThrow());
     spread(count);
+    fillTails(count);
+    ToDoubleFunction<String> single = oneByOne(Math.min(count, SINGLE_TASKS), SINGLE_SECONDS_MAX);
+    tellAll(TASK_BYTES, single);
+    tell(NODE + AUTHOR_BYTES, single.applyAsDouble(ordinary.get(0)));
+    tellAll(LONE_TASK_BYTES, oneByOne(LONE_TASKS, DOCUMENTS_SECONDS_MAX));
     if (metered) {
       tell(METERED + ARRIVAL_SECONDS, arrival());
     }
@@ -243,7 +266,29 @@ final class TrafficChild {
     }
     pause();
     Reading end = read();
-    tellAll(TASK_BYTES, name -> beyondIdle(start, end, name) / count);
+    tellAll(BURST_BYTES, name -> beyondIdle(start, end, name) / count);
+  }
+
+  /** Lets the other agents create tasks too, as in a swarm that has run for a while. */
+  private void fillTails(int count) throws IOException, InterruptedException {
+    for (String name : ordinary.subList(1, ordinary.size())) {
+      addTasks(name, count, FieldSwarm.ABSENT);
+    }
+    awaitTasks(nodes.keySet());
+    pause(DOCUMENTS_SECONDS_MAX);
+  }
+
+  /** Returns what a task costs each client if the next one comes so many seconds later. */
+  private ToDoubleFunction<String> oneByOne(int count, int gapSeconds)
+      throws IOException, InterruptedException {
+    Reading start = read();
+    for (int i = 1; i <= count; i++) {
+      addTasks(1, FieldSwarm.ABSENT);
+      pause(i < count ? gapSeconds : DOCUMENTS_SECONDS_MAX);
+    }
+    awaitTasks(nodes.keySet());
+    Reading end = read();
+    return name -> beyondIdle(start, end, name) / count;
   }
 
   /** Returns how many seconds a task for the metered node takes to arrive there. */
@@ -288,7 +333,11 @@ final class TrafficChild {
   }
 
   private void pause() throws InterruptedException {
-    Thread.sleep(1_000L * Math.min(AFTER_SECONDS_MAX, seconds));
+    pause(AFTER_SECONDS_MAX);
+  }
+
+  private void pause(int secondsMax) throws InterruptedException {
+    Thread.sleep(1_000L * Math.min(secondsMax, seconds));
   }
 
   private void tellAll(String what, ToDoubleFunction<String> number) {
