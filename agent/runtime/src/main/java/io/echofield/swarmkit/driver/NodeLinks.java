@@ -122,6 +122,10 @@ final class NodeLinks {
       link.listen(listening.listening());
       return;
     }
+    if (send instanceof Send.OfTailFilters tails) {
+      link.readTails(tails.filters());
+      return;
+    }
     Outgoing outgoing =
         send instanceof Send.OfFrame frame
             ? new Outgoing(frame.channel(), frame.slot(), frame.frame())

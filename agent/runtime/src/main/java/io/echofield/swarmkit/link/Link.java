@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,6 +60,13 @@ public interface Link {
    * node says otherwise. Never blocks. Does nothing on other links.
    */
   default void listen(Listening listening) {}
+
+  /**
+   * Sets which tails a link that is not metered needs; at first none. Each new filter brings the
+   * retained segments that match it. A link may deliver others too if that costs little. Never
+   * blocks.
+   */
+  default void readTails(List<TailFilter> filters) {}
 
   /**
    * Deletes what the transport retains of a node that is gone for good, if the transport does not

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.node.context.NodeContext;
@@ -149,6 +150,7 @@ final class MessageHandler {
         far.spoke(received.link(), sender, beacon, node.now);
         beacon.far().forEach(other -> far(sender, beacon, other));
         boolean equal = link.beacon(sender, beacon, live, node.now.monoMillis());
+        received.writer().ifPresent(name -> link.beaconOf(name, beacon, node.now.monoMillis()));
         if (equal) {
           reporter.agreed(sender);
           writer.runner().receiptMayHaveCome();
@@ -238,11 +240,20 @@ final class MessageHandler {
     public Void head(Message.Head head) {
       head.signatures().forEach(this::admit);
       heads(head.heads());
+      received.writer().ifPresent(name -> headOf(name, head.heads()));
       if (live && !mine && frame.sender().isPresent()) {
         link.head(frame.sender().get(), head.heads());
         writer.runner().receiptMayHaveCome();
       }
       return null;
+    }
+
+    private void headOf(NodeId name, Message.Heads heads) {
+      if (!live && name.equals(node.settings.node())) {
+        link.ownHead(name, heads, node.now.monoMillis());
+      } else if (!mine && frame.sender().isPresent()) {
+        link.headOf(name, frame.sender().get(), heads, live, node.now.monoMillis());
+      }
     }
 
     @Override

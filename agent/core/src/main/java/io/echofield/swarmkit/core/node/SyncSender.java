@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,11 @@ final class SyncSender implements SyncHost {
       core.node.board.unfed();
     }
     core.node.out.send(new Send.OfListening(link, listening));
+  }
+
+  @Override
+  public void readTails(LinkName link, List<TailFilter> filters) {
+    core.node.out.send(new Send.OfTailFilters(link, filters));
   }
 
   private List<Message.Beacon.Lease> leases(int leasesMax) {

@@ -39,6 +39,9 @@ public interface SyncHost {
   /** Sets what a metered link receives. */
   void listen(LinkName link, Listening listening);
 
+  /** Sets which tails a link receives that is not metered. */
+  default void readTails(LinkName link, List<TailFilter> filters) {}
+
   /** Stores the number of a new session. */
   void session(long session);
 

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
@@ -74,6 +75,7 @@ public final class DropLink extends RecordingLink {
 
   // while it runs
   private volatile boolean up;
+  private volatile List<TailFilter> tails = List.of();
 
   // guarded by this: the folder belongs to one thread at a time
   private final Volume volume;
@@ -81,6 +83,7 @@ public final class DropLink extends RecordingLink {
   private Optional<NodeId> folderName = Optional.empty();
   private OwnFolder own;
   private PeerFolders peers;
+  private List<TailFilter> tailsRead = List.of();
   private boolean fresh; // nothing was read yet since the link came up
   private final RefusedFiles refusals = new RefusedFiles();
   private String lastRefusal = "";
@@ -121,6 +124,17 @@ public final class DropLink extends RecordingLink {
   public LinkLimits limits() {
     return new LinkLimits(
         LinkLimits.LAN_FRAME_BYTES, true, BURST_BYTES, LinkLimits.Medium.FOLDER, 0);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Each segment is delivered once in any case. This reads it again, for a node that could not
+   * store it then.
+   */
+  @Override
+  public void readTails(List<TailFilter> filters) {
+    tails = filters;
   }
 
   @Override
@@ -243,6 +257,7 @@ public final class DropLink extends RecordingLink {
       }
       volume.hold(this::write);
       if (scan) {
+        forgetWantedTails();
         room = peers.read(fresh);
         fresh = fresh && !room;
         showUp();
@@ -258,6 +273,12 @@ public final class DropLink extends RecordingLink {
       silence.end();
     }
     return room;
+  }
+
+  private void forgetWantedTails() {
+    List<TailFilter> wanted = tails;
+    wanted.stream().filter(filter -> !tailsRead.contains(filter)).forEach(peers::forgetTails);
+    tailsRead = wanted;
   }
 
   /** Opens the folder; returns false if the link is stopping. */

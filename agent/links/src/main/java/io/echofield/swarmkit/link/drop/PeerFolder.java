@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Reads the folder of another node and remembers how far. One thread at a time.
@@ -113,10 +115,19 @@ final class PeerFolder {
     this.wallMillis = wallMillis;
   }
 
-  /** Reads the retained files again as if they were new. */
+  /** Reads the beacon and the HEAD again as if they were new. */
   void forgetKept() {
-    newest.clear();
-    progress.keySet().removeIf(name -> FileNames.kept(name).isPresent());
+    forget(place -> place.channel() != Channel.TAIL);
+  }
+
+  /** Reads these tail segments again as if they were new. */
+  void forgetTails(TailFilter filter) {
+    forget(place -> place.channel() == Channel.TAIL && filter.matches(writer, place.slot()));
+  }
+
+  private void forget(Predicate<Kept> places) {
+    newest.keySet().removeIf(places);
+    progress.keySet().removeIf(name -> FileNames.kept(name).filter(places).isPresent());
   }
 
   /**

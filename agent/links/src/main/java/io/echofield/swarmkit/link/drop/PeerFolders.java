@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -62,6 +63,11 @@ final class PeerFolders {
       }
     }
     return true;
+  }
+
+  /** Delivers these tail segments with the next {@link #read}, even if they have not changed. */
+  void forgetTails(TailFilter filter) {
+    peers.values().forEach(peer -> peer.forgetTails(filter));
   }
 
   /** Returns the number of refused entries that still exist. */

@@ -79,7 +79,8 @@ public final class HttpHub extends RecordingLink {
     this.port = settings.port();
     this.callers = new Callers(authenticator, this::missed);
     this.handler =
-        new HubHttpHandler(callers, authenticator, this::welcome, this::offerKept, this::take);
+        new HubHttpHandler(
+            callers, authenticator, this::welcome, this::offerKept, this::acknowledged, this::take);
 
     this.thread = new LinkThread(recorder);
   }
@@ -213,6 +214,17 @@ public final class HttpHub extends RecordingLink {
     kept.forReader(caller.author).stream()
         .filter(frame -> channels.contains(frame.channel()) && caller.hears(frame.channel()))
         .forEach(caller.outbound::offer);
+  }
+
+  /**
+   * Remembers that a caller has all tails. If it loses their entries, this node answers its
+   * requests, which it does only within its own cell.
+   */
+  private void acknowledged(Caller caller) {
+    boolean answered = caller.isMember() && caller.opening.cell().equals(settings.cell());
+    if (answered && caller.hears(Channel.TAIL) && caller.outbound.isEmpty()) {
+      kept.receivedBy(caller.author);
+    }
   }
 
   /** Reports a silent member as gone, as a broker does by a will. */

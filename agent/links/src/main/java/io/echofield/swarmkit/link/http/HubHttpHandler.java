@@ -64,6 +64,7 @@ final class HubHttpHandler {
   private final HubAuthenticator authenticator;
   private final Consumer<Caller> welcome;
   private final BiConsumer<Caller, Set<Channel>> catchUp;
+  private final Consumer<Caller> acknowledged;
   private final BiPredicate<Caller, HttpFrame> take;
   private final Challenges challenges = new Challenges();
   private final SecureRandom random = new SecureRandom();
@@ -75,6 +76,7 @@ final class HubHttpHandler {
    *
    * @param welcome receives each new caller
    * @param catchUp receives a caller that now wants to receive these channels too
+   * @param acknowledged receives a caller after each of its acknowledgements
    * @param take receives the frames of callers; returns false if there is no room
    */
   HubHttpHandler(
@@ -82,12 +84,14 @@ final class HubHttpHandler {
       HubAuthenticator authenticator,
       Consumer<Caller> welcome,
       BiConsumer<Caller, Set<Channel>> catchUp,
+      Consumer<Caller> acknowledged,
       BiPredicate<Caller, HttpFrame> take) {
     HttpPort.limitServers(); // here, because the node's other servers may start before this one
     this.callers = callers;
     this.authenticator = authenticator;
     this.welcome = welcome;
     this.catchUp = catchUp;
+    this.acknowledged = acknowledged;
     this.take = (caller, frame) -> CallThreads.work(() -> take.test(caller, frame));
     callers.serveBy(
         (caller, held) -> threads.execute(() -> answer(caller, held)),
@@ -194,6 +198,7 @@ final class HubHttpHandler {
       }
       call.listening().ifPresent(wish -> listens(caller, wish));
       caller.outbound.acknowledged(call.received());
+      acknowledged.accept(caller);
       readFrames(caller, call.first(), in);
       if (call.leaves()) {
         callers.remove(caller);

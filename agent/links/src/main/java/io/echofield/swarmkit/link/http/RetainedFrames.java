@@ -12,46 +12,68 @@ import java.util.Map;
  * The retained frames of a hub: the newest one per author, channel and slot, in memory.
  *
  * <p>At most {@value #BYTES_MAX} bytes. Beyond that the oldest tail segments are dropped first,
- * because nodes can fetch their entries after comparing digests. Any thread.
+ * because nodes can fetch their entries after comparing digests. A caller that returns gets only
+ * the tail segments that it has not received. Any thread.
  */
 final class RetainedFrames {
   static final int BYTES_MAX = 4 * 1024 * 1024;
 
-  private final Map<Place, HttpFrame> frames = new LinkedHashMap<>();
+  /** Callers whose progress is remembered; the others get all tail segments again. */
+  private static final int READERS_MAX = 4 * Callers.MEMBERS_MAX;
+
+  private final Map<Place, Numbered> frames = new LinkedHashMap<>();
   private long bytes;
+  private long newest;
+
+  /** The number up to which each caller has received all frames; the latest caller is last. */
+  private final Map<Author, Long> received = new LinkedHashMap<>();
+
+  private record Numbered(long number, HttpFrame frame) {}
 
   private record Place(Author author, Channel channel, int slot) {}
 
   synchronized void put(Author author, HttpFrame frame) {
     Place place = new Place(author, frame.channel(), frame.slot());
-    HttpFrame older = frames.remove(place);
-    bytes += frame.size() - (older == null ? 0 : older.size());
-    frames.put(place, frame.asKept());
+    Numbered older = frames.remove(place);
+    bytes += frame.size() - (older == null ? 0 : older.frame().size());
+    frames.put(place, new Numbered(++newest, frame.asKept()));
     drop(true);
     drop(false);
   }
 
   private void drop(boolean onlyTails) {
-    Iterator<Map.Entry<Place, HttpFrame>> oldest = frames.entrySet().iterator();
+    Iterator<Map.Entry<Place, Numbered>> oldest = frames.entrySet().iterator();
     while (bytes > BYTES_MAX && oldest.hasNext()) {
-      Map.Entry<Place, HttpFrame> each = oldest.next();
+      Map.Entry<Place, Numbered> each = oldest.next();
       if (!onlyTails || each.getKey().channel() == Channel.TAIL) {
-        bytes -= each.getValue().size();
+        bytes -= each.getValue().frame().size();
         oldest.remove();
       }
     }
   }
 
-  /** Returns all frames except those of the reader itself. */
+  /** Notes that a caller has received all frames so far. */
+  synchronized void receivedBy(Author reader) {
+    received.remove(reader);
+    received.put(reader, newest);
+    if (received.size() > READERS_MAX) {
+      received.remove(received.keySet().iterator().next());
+    }
+  }
+
+  /** Returns all frames except those of the reader itself and the tail segments that it has. */
   synchronized List<HttpFrame> forReader(Author reader) {
+    long known = received.getOrDefault(reader, 0L);
     return frames.entrySet().stream()
         .filter(each -> !each.getKey().author().equals(reader))
         .map(Map.Entry::getValue)
+        .filter(each -> each.frame().channel() != Channel.TAIL || each.number() > known)
+        .map(Numbered::frame)
         .toList();
   }
 
   synchronized void clear(NodeId gone) {
-    frames.values().removeIf(frame -> frame.writer().filter(gone::equals).isPresent());
-    bytes = frames.values().stream().mapToLong(HttpFrame::size).sum();
+    frames.values().removeIf(each -> each.frame().writer().filter(gone::equals).isPresent());
+    bytes = frames.values().stream().mapToLong(each -> each.frame().size()).sum();
   }
 }

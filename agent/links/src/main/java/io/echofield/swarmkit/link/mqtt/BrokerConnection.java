@@ -39,6 +39,9 @@ interface BrokerConnection {
   /** Ends subscriptions and waits until the broker has confirmed that. */
   void unsubscribe(List<Filter> filters) throws ConnectException;
 
+  /** Ends subscriptions and then begins others, without waiting; either list may be empty. */
+  void resubscribe(List<Filter> ended, List<Filter> added) throws ConnectException;
+
   /** Sends a ping without waiting. Only with {@link Hello#ownPings}; otherwise Paho sends them. */
   void ping() throws ConnectException;
 

@@ -94,6 +94,16 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   @Override
+  public void resubscribe(List<Filter> ended, List<Filter> added) throws ConnectException {
+    for (Filter filter : ended) {
+      Paho.run(() -> client.unsubscribe(filter.topic()));
+    }
+    for (Filter filter : added) {
+      Paho.run(() -> client.subscribe(filter.topic(), filter.qos()));
+    }
+  }
+
+  @Override
   public void ping() throws ConnectException {
     Paho.run(pinger::ping);
   }

@@ -101,6 +101,17 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   @Override
+  public void resubscribe(List<Filter> ended, List<Filter> added) throws ConnectException {
+    for (Filter filter : ended) {
+      Paho.run(() -> client.unsubscribe(filter.topic()));
+    }
+    for (Filter filter : added) {
+      MqttSubscription[] one = {subscription(filter)};
+      Paho.run(() -> client.subscribe(one, null, null, new MqttProperties()));
+    }
+  }
+
+  @Override
   public void ping() throws ConnectException {
     Paho.run(pinger::ping);
   }

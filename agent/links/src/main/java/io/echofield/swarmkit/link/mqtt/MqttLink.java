@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.Airtime;
 import io.echofield.swarmkit.link.LinkEvents;
@@ -89,6 +90,7 @@ public final class MqttLink extends RecordingLink {
   private volatile boolean suspended;
   private volatile ConnectionLimits connectionLimits = ConnectionLimits.defaults();
   private volatile Listening listening = Listening.FEED;
+  private volatile List<Filter> tails = List.of();
 
   /**
    * @param healthReader returns a hint if a peer's health payload reports that the peer is gone.
@@ -251,6 +253,14 @@ public final class MqttLink extends RecordingLink {
   public void listen(Listening wanted) {
     listening = wanted;
     thread.wake();
+  }
+
+  @Override
+  public void readTails(List<TailFilter> filters) {
+    if (!isMetered() && settings.radio().isEmpty()) {
+      tails = filters.stream().map(topics::tails).toList();
+      thread.wake();
+    }
   }
 
   /**
@@ -432,6 +442,11 @@ public final class MqttLink extends RecordingLink {
   /** Returns what a metered link is to receive. */
   Listening listening() {
     return listening;
+  }
+
+  /** Returns the subscriptions of the tails that the node needs now. */
+  List<Filter> tails() {
+    return tails;
   }
 
   /** Whether the link receives the sync topic only for enrolment messages, if at all. */

@@ -71,6 +71,9 @@ final class MqttSession implements BrokerConnection.Listener {
   private volatile Optional<PingSchedule> pingSchedule = Optional.empty();
   private List<Filter> subscribed = List.of();
 
+  // on any other link
+  private List<Filter> tails = List.of();
+
   // set by Paho's threads
   private volatile Loss loss;
   private volatile boolean denied;
@@ -136,6 +139,10 @@ final class MqttSession implements BrokerConnection.Listener {
           Optional<MqttFault> unused = subscribe(filters);
         }
       }
+      tails = link.tails();
+      if (!tails.isEmpty()) {
+        Optional<MqttFault> unused = subscribe(tails); // it is in the log
+      }
       return Optional.empty();
     } catch (ConnectException e) {
       return Optional.of(MqttFault.ofConnect(e, link.parties()));
@@ -179,6 +186,29 @@ final class MqttSession implements BrokerConnection.Listener {
       }
     } catch (ConnectException e) {
       loss = new Loss(SILENT, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Subscribes to the tails that the node needs now. It does not wait, because on a slow line the
+   * broker's answer may come long after the segments of the previous subscription.
+   *
+   * @return false if the connection is lost
+   */
+  private boolean adjustTails() {
+    List<Filter> wanted = link.tails();
+    if (wanted.equals(tails)) {
+      return true;
+    }
+    List<Filter> ended = tails.stream().filter(old -> !wanted.contains(old)).toList();
+    List<Filter> added = wanted.stream().filter(any -> !tails.contains(any)).toList();
+    tails = wanted;
+    try {
+      connection.resubscribe(ended, added);
+      return true;
+    } catch (ConnectException e) {
+      loss = new Loss(SILENT, String.valueOf(e.getMessage()));
+      return false;
     }
   }
 
@@ -258,7 +288,7 @@ final class MqttSession implements BrokerConnection.Listener {
       if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
         continue;
       }
-      if (!sendAll()) {
+      if (!adjustTails() || !sendAll()) {
         return MqttFault.ofLoss(loss.code(), loss.why(), link.parties());
       }
       if (link.thread.isStopping() && (link.queue.isIdle() || link.thread.isGraceOver())) {

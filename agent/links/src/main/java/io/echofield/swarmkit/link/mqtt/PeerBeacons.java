@@ -24,7 +24,7 @@ final class PeerBeacons {
   static final int PACKET_TOPICS_MAX = 8;
 
   private final String beacons;
-  private final String heads;
+  private final String ledger;
 
   // the one that arrived last is last
   private final Set<String> topics = new LinkedHashSet<>();
@@ -32,12 +32,12 @@ final class PeerBeacons {
 
   PeerBeacons(Topics topics) {
     this.beacons = topics.own("beacon/");
-    this.heads = topics.own("ledger/head/");
+    this.ledger = topics.own("ledger/");
   }
 
   /**
-   * Notes a message. Nodes read beacons and their own head by name too, so only other retained
-   * messages show that the broker supports wildcards for them.
+   * Notes a message. Nodes read beacons, tails and their own head by name too, so only other
+   * retained messages show that the broker supports wildcards for them.
    */
   synchronized void arrived(String topic, boolean retained) {
     if (wildcardsSuffice) {
@@ -51,7 +51,7 @@ final class PeerBeacons {
         oldest.next();
         oldest.remove();
       }
-    } else if (retained && !topic.startsWith(heads)) {
+    } else if (retained && !topic.startsWith(ledger)) {
       wildcardsSuffice = true;
       topics.clear();
     }

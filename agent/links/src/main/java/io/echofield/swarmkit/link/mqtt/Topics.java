@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link.mqtt;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,7 +97,6 @@ record Topics(String prefix, String root, String cell) {
         List.of(
             new Filter(own("beacon/+"), true, true),
             new Filter(own("ledger/head/+"), true, true),
-            new Filter(own("ledger/tail/+/+"), true, true),
             new Filter(own("ledger/delta/+"), true, true),
             new Filter(own("sync/" + cell), true, true),
             // It only reports vanished nodes earlier; the link works without it.
@@ -131,6 +131,13 @@ record Topics(String prefix, String root, String cell) {
       all.add(new Filter(own("sync/" + cell), true, true));
     }
     return all;
+  }
+
+  /** Returns the subscription of some tail segments. */
+  Filter tails(TailFilter filter) {
+    String writer = filter.writer().map(NodeId::text).orElse("+");
+    String slot = filter.slot().isPresent() ? Integer.toString(filter.slot().getAsInt()) : "+";
+    return new Filter(own("ledger/tail/" + writer + "/" + slot), true, false);
   }
 
   /** Returns what a node subscribes to on a radio link. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.drop.FrameFile.Frame;
 import io.echofield.swarmkit.testing.Shows;
@@ -249,6 +250,21 @@ class PeerFoldersTest {
     neighbours.readOwn();
     neighbours.read(true);
     assertThat(texts()).containsExactlyInAnyOrder("HEAD h", "DELTA d", "HEAD h");
+  }
+
+  @Test
+  void anUnchangedTailIsDeliveredAgainOnlyIfTheNodeAsksForIt() throws IOException {
+    put("tail-0", "old");
+    put("tail-15", "new");
+    neighbours.readOwn();
+    neighbours.read(true);
+    put("tail-15", "newer");
+    neighbours.readOwn();
+    neighbours.read(true);
+    assertThat(texts()).containsExactlyInAnyOrder("TAIL old", "TAIL new", "TAIL newer");
+    neighbours.forgetTails(TailFilter.ALL);
+    neighbours.read(false);
+    assertThat(texts().subList(3, 5)).containsExactlyInAnyOrder("TAIL old", "TAIL newer");
   }
 
   private Path peer() {

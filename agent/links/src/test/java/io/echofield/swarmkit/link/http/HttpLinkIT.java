@@ -66,6 +66,27 @@ class HttpLinkIT extends HttpEnds {
   }
 
   @Test
+  @Shows("L-5")
+  void aCallerThatReturnsGetsOnlyTheTailSegmentsThatItMissed() throws Exception {
+    Hub hub = new Hub(0);
+    assertThat(hub.link.offer(out(Channel.TAIL, 0, "old"))).isTrue();
+    assertThat(hub.link.offer(out(Channel.HEAD, 0, "head"))).isTrue();
+    End first = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
+    await(SOON).until(() -> first.events.received().size() == 2);
+    say(first.link, "this call acknowledges both");
+    await(SOON).until(() -> hub.events.received().size() == 1);
+    first.link.stop(0);
+
+    boolean unused = hub.link.offer(out(Channel.TAIL, 15, "missed"));
+    End again = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
+    await(SOON).until(() -> texts(again.events, Channel.TAIL).contains("missed"));
+    assertThat(texts(again.events, Channel.TAIL)).containsExactly("missed");
+    assertThat(texts(again.events, Channel.HEAD)).containsExactly("head");
+    End other = new End("b", hub.link.port(), HubTestKeys.SWARM).awaitUp();
+    await(SOON).until(() -> texts(other.events, Channel.TAIL).equals(List.of("old", "missed")));
+  }
+
+  @Test
   void manyFramesArriveOnceAndInOrderInBothDirectionsTogether() {
     Hub hub = new Hub(0);
     End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.fixtures.BrokerProxy;
 import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -61,8 +63,13 @@ class MqttLinkIT {
     final MqttLink link;
 
     End(NodeId node, MqttLinkSettings settings) {
+      this(node, settings, List.of(TailFilter.ALL));
+    }
+
+    End(NodeId node, MqttLinkSettings settings, List<TailFilter> tails) {
       link = new MqttLink(settings, MqttLinkIT::readHealth, new Random(7));
       links.add(link);
+      link.readTails(tails);
       link.start(new LinkHello(node, 17, will(node, 17)), events);
     }
 
@@ -132,6 +139,33 @@ class MqttLinkIT {
       assertThat(later.texts(Channel.HEAD)).isEmpty();
       assertThat(later.texts(Channel.TAIL)).isEmpty();
     }
+  }
+
+  @Test
+  @Shows("X-51")
+  void onlyTheTailsThatTheNodeAsksForArrive() throws IOException {
+    try (Mosquitto broker = Mosquitto.start(folder);
+        BrokerProxy mqtt311 = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+      End a = new End(NODE_A, settings(broker.port())).awaitUp();
+      a.send(Channel.TAIL, 0, "old");
+      a.send(Channel.TAIL, 15, "new");
+      await(SOON).until(() -> a.link.status().sentFrames() == 2);
+      readTailStepByStep(new End(NODE_B, settings(broker.port()), List.of()).awaitUp());
+      readTailStepByStep(new End(new NodeId("c"), settings(mqtt311.port()), List.of()).awaitUp());
+    }
+  }
+
+  private static void readTailStepByStep(End reader) {
+    reader.link.readTails(List.of(new TailFilter(Optional.of(NODE_A), OptionalInt.of(15))));
+    await(SOON).until(() -> !reader.texts(Channel.TAIL).isEmpty());
+    reader.link.readTails(List.of(new TailFilter(Optional.of(NODE_A), OptionalInt.empty())));
+    await(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(reader.texts(Channel.TAIL))
+                    .startsWith("new")
+                    .containsExactlyInAnyOrder("new", "new", "old"));
+    assertThat(reader.events.received(Channel.TAIL)).allMatch(Incoming::retained);
   }
 
   private void exchangeAll(int port) {

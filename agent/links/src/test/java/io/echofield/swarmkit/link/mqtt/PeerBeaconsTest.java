@@ -17,6 +17,7 @@ class PeerBeaconsTest {
   void peersAreReadByNameInSmallPackets() {
     IntStream.range(0, 40).forEach(n -> beacons.arrived("fleet/swarm/beacon/van-" + n, false));
     beacons.arrived("fleet/swarm/ledger/head/van-1", true);
+    beacons.arrived("fleet/swarm/ledger/tail/van-1/15", true);
     List<List<Filter>> packets = beacons.byName(SELF);
     assertThat(packets).hasSize(4).allMatch(packet -> packet.size() == 8);
     assertThat(packets.get(3).get(7).topic()).isEqualTo("fleet/swarm/beacon/van-39");
@@ -25,7 +26,7 @@ class PeerBeaconsTest {
   @Test
   void nothingIsReadByNameWhereWildcardsBringRetainedMessages() {
     beacons.arrived("fleet/swarm/beacon/van-1", true);
-    beacons.arrived("fleet/swarm/ledger/tail/van-1/0", true);
+    beacons.arrived("fleet/swarm/health/van-1", true);
     beacons.arrived("fleet/swarm/beacon/van-2", false);
     assertThat(beacons.byName(SELF)).isEmpty();
   }

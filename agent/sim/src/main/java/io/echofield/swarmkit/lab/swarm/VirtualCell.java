@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.node.event.FarNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -246,8 +247,11 @@ public final class VirtualCell {
   void connect(VirtualNode node) {
     connected.add(node);
     retained.forEach(
-        (topic, kept) ->
-            swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame()));
+        (topic, kept) -> {
+          if (node.links().passes(this, topic.channel(), topic.writer(), topic.slot())) {
+            swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame());
+          }
+        });
     for (VirtualNode far : swarm.nodes()) {
       view(far)
           .ifPresent(
@@ -261,6 +265,16 @@ public final class VirtualCell {
         (topic, kept) -> {
           if (topic.channel() == channel) {
             swarm.deliver(node, this, channel, topic.writer(), true, kept.frame());
+          }
+        });
+  }
+
+  /** Delivers the retained tail segments to which a node has subscribed just now. */
+  void deliverTails(VirtualNode node, TailFilter filter) {
+    retained.forEach(
+        (topic, kept) -> {
+          if (topic.channel() == Channel.TAIL && filter.matches(topic.writer(), topic.slot())) {
+            swarm.deliver(node, this, Channel.TAIL, topic.writer(), true, kept.frame());
           }
         });
   }
@@ -354,7 +368,7 @@ public final class VirtualCell {
       retained.put(new Topic(channel, sender.id(), slot), new Kept(frame, true));
     }
     for (VirtualNode node : connected()) {
-      if (!node.equals(sender)) {
+      if (!node.equals(sender) && node.links().passes(this, channel, sender.id(), slot)) {
         swarm.deliver(node, this, channel, sender.id(), false, frame);
       }
     }
@@ -373,7 +387,8 @@ public final class VirtualCell {
       retained.put(new Topic(channel, writer, slot), new Kept(frame, false));
     }
     for (VirtualNode node : connected()) {
-      if (!node.id().equals(writer) || channel == Channel.BEACON) {
+      boolean echo = node.id().equals(writer) && channel != Channel.BEACON;
+      if (!echo && node.links().passes(this, channel, writer, slot)) {
         swarm.deliver(node, this, channel, writer, false, frame);
       }
     }

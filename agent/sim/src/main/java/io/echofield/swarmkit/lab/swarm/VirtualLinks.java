@@ -7,8 +7,10 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +27,9 @@ final class VirtualLinks {
 
   /** What the metered links receive that are up. */
   private final Map<VirtualCell, Listening> listening = new HashMap<>();
+
+  /** Which tails the other links receive. */
+  private final Map<VirtualCell, List<TailFilter>> tails = new HashMap<>();
 
   VirtualLinks(VirtualNode node) {
     this.node = node;
@@ -58,6 +63,23 @@ final class VirtualLinks {
         cell.deliverRetained(node, channel);
       }
     }
+  }
+
+  /** Sets which tails a link receives; the retained segments of new filters follow. */
+  void readTails(VirtualCell cell, List<TailFilter> filters) {
+    List<TailFilter> before = tails.getOrDefault(cell, List.of());
+    tails.put(cell, filters);
+    filters.stream()
+        .filter(filter -> !before.contains(filter))
+        .forEach(filter -> cell.deliverTails(node, filter));
+  }
+
+  /** Whether the tail filters of a link let a frame pass. A metered link has none. */
+  boolean passes(VirtualCell cell, Channel channel, NodeId writer, int slot) {
+    return channel != Channel.TAIL
+        || listening.containsKey(cell)
+        || cell.limits().medium() == LinkLimits.Medium.FOLDER
+        || tails.getOrDefault(cell, List.of()).stream().anyMatch(f -> f.matches(writer, slot));
   }
 
   /** Whether a metered link receives more than the feed. */
@@ -117,6 +139,7 @@ final class VirtualLinks {
     }
     VirtualProcess connecting = node.process();
     listening.remove(cell);
+    tails.remove(cell);
     cell.air.ifPresent(air -> air.connect(node));
     if (node.metered && !cell.limits().radio()) {
       listening.put(cell, Listening.FEED);

@@ -249,6 +249,8 @@ final class VirtualProcess {
       cell(far.link()).show(node, far.node());
     } else if (send instanceof Send.OfListening heard) {
       node.links().listen(cell(heard.link()), heard.listening());
+    } else if (send instanceof Send.OfTailFilters tails) {
+      node.links().readTails(cell(tails.link()), tails.filters());
     } else {
       VirtualCell cell = cell(send.link());
       cell.count(Channel.HEALTH, Bytes.EMPTY);

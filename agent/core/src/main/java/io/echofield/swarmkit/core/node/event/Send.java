@@ -5,6 +5,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.TailFilter;
+import java.util.List;
 import java.util.Optional;
 
 /** A message for a link, to be sent when the outcome's writes are durable. */
@@ -16,6 +18,9 @@ public sealed interface Send {
 
   /** What a metered link is to receive from now on; after it came up, only the feed. */
   record OfListening(LinkName link, Listening listening) implements Send {}
+
+  /** Which tails a link that is not metered is to receive from now on. */
+  record OfTailFilters(LinkName link, List<TailFilter> filters) implements Send {}
 
   /** The health document of another node that only this one can publish there. */
   record OfFarNode(LinkName link, FarNode node) implements Send {}

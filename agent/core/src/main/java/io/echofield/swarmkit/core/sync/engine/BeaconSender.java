@@ -16,9 +16,9 @@ import java.util.Optional;
  * Sends beacons: by radio as often as Trickle allows, elsewhere after pauses that {@link
  * BeaconTimes} decides, and soon after a change.
  *
- * <p>In a large group not every member repeats what all know. After a change that came over this
- * link, a node waits for others and drops its beacon when {@value #SAME_MAX} of them have sent an
- * equal one.
+ * <p>Among more than a few nodes not every member repeats what all know. After a change that came
+ * over this link, a node waits for others and drops its beacon when {@value #SAME_MAX} of them have
+ * sent an equal one.
  *
  * <p>Most beacons have only digests. The rest is sent when it has news, and every few minutes.
  */
@@ -45,6 +45,10 @@ final class BeaconSender implements MessageSender {
    */
   private static final int JITTER_PARTS = 10;
 
+  /** With at most this many peers, each of them reports every change. */
+  private static final int FEW_PEERS = 3;
+
+  private static final long SMALL_GROUP_MILLIS = 500;
   private static final long LARGE_GROUP_MILLIS = 3_000;
 
   /** Usual intervals in which complete beacons have the card after a peer may have missed it. */
@@ -201,12 +205,26 @@ final class BeaconSender implements MessageSender {
     } else {
       boolean wait = learnedHere && !link.small();
       long delay = wait ? link.spreadMillis(LARGE_GROUP_MILLIS) : times.gatherMillis();
-      long at = Math.max(nowMono + delay, lastMono + times.changeMillis());
-      if (soonMono == NEVER || at < soonMono) {
-        spareable = wait && (spareable || soonMono == NEVER);
-        soonMono = at;
-        same = 0;
-      }
+      soon(nowMono + delay, wait);
+    }
+  }
+
+  /** Sends a beacon after a time, unless others do: entries came over this link. */
+  void received(long fromMono) {
+    // Nodes of earlier releases soon report a peer as different that has not shown its new hash.
+    if (link.small() && link.peers.count() > FEW_PEERS && !link.peers.anyEarlier()) {
+      soon(fromMono + link.context.random().nextLong(SMALL_GROUP_MILLIS), true);
+    } else {
+      changed(true, fromMono);
+    }
+  }
+
+  private void soon(long fromMono, boolean othersSuffice) {
+    long at = Math.max(fromMono, lastMono + times.changeMillis());
+    spareable = othersSuffice && (spareable || soonMono == NEVER);
+    if (at < soonMono) {
+      soonMono = at;
+      same = 0;
     }
   }
 

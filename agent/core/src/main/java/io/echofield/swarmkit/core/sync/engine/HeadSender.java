@@ -26,6 +26,9 @@ public final class HeadSender implements MessageSender {
   /** Half of the time for which a claim settles in any case. */
   private static final long RECEIPT_MILLIS = 250;
 
+  /** Time in which the author of new entries publishes its own HEAD. */
+  private static final long AUTHOR_MILLIS = 1_000;
+
   private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
   private static final int LARGE_GROUP_WAITS = 10;
   private static final long PROMPT_MILLIS = 2_000;
@@ -35,6 +38,10 @@ public final class HeadSender implements MessageSender {
   private final LinkSession link;
   private long dueMono = NEVER;
   private boolean prompted;
+  // whether it is due only because of entries that came over this link
+  private boolean onlyReceived;
+  // the changes of logs that the last HEAD reported, or one of another member in its place
+  private long reportedChanges;
   private long lastMono = -NEVER / 2;
   private Message.Stamp stamp = new Message.Stamp(0, 0);
   // while the process lives: the changes of logs when a reachable peer held the same
@@ -49,6 +56,7 @@ public final class HeadSender implements MessageSender {
   public void linkUp(long nowMono) {
     dueMono = silent() || onlyIfAsked() ? NEVER : nowMono;
     prompted = false;
+    onlyReceived = false;
     stamp = new Message.Stamp(link.context.sessions().session(), 0);
   }
 
@@ -79,8 +87,7 @@ public final class HeadSender implements MessageSender {
 
   void now(long nowMono) {
     if (!silent()) {
-      dueMono = Math.min(dueMono, nowMono);
-      prompted = false;
+      soon(nowMono, false);
     }
   }
 
@@ -95,6 +102,24 @@ public final class HeadSender implements MessageSender {
       long pause = lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS;
       long wait = lazy ? LARGE_GROUP_WAITS * link.backoffMillis() : 0;
       soon(Math.max(nowMono, lastMono + pause) + wait, lazy);
+    }
+  }
+
+  /** Publishes a HEAD after a time, unless another member does: entries came over this link. */
+  void received(long fromMono) {
+    boolean noOtherReason = onlyReceived || dueMono == NEVER;
+    if (!link.small()) {
+      changed(true, fromMono);
+    } else if (!silent()) {
+      soon(fromMono + AUTHOR_MILLIS + link.backoffMillis(), true);
+    }
+    onlyReceived = noOtherReason;
+  }
+
+  /** Publishes a planned HEAD now, because readers fetch a tail only for entries that it lists. */
+  void beforeTail(long nowMono) {
+    if (dueMono != NEVER && !prompted) {
+      perform(nowMono);
     }
   }
 
@@ -122,6 +147,7 @@ public final class HeadSender implements MessageSender {
 
   private void soon(long atMono, boolean becausePrompted) {
     prompted = becausePrompted && (prompted || dueMono == NEVER);
+    onlyReceived = false;
     dueMono = Math.min(dueMono, atMono);
   }
 
@@ -131,17 +157,23 @@ public final class HeadSender implements MessageSender {
     briefedChanges = NOTHING;
   }
 
-  /** Drops a HEAD that was prompted if another member has reported as much. */
+  /** Drops a HEAD that any member could send if another one has reported as much. */
   void overheard(Message.Heads heads) {
-    if (prompted && !link.small()) {
-      SortedSet<LogId> missing = new TreeSet<>();
-      chosen().forEach(state -> missing.add(state.log()));
-      for (Message.Heads.Item item : heads.items()) {
-        if (item.count() >= link.context.ledger().log(item.log()).count()) {
-          missing.remove(item.log());
-        }
+    if (dueMono == NEVER || !(onlyReceived || (prompted && !link.small()))) {
+      return;
+    }
+    List<LogState> news =
+        onlyReceived ? link.context.heads().changedSince(reportedChanges, logsMax()) : List.of();
+    SortedSet<LogId> missing = new TreeSet<>();
+    (news.isEmpty() ? chosen() : news).forEach(state -> missing.add(state.log()));
+    for (Message.Heads.Item item : heads.items()) {
+      if (item.count() >= link.context.ledger().log(item.log()).count()) {
+        missing.remove(item.log());
       }
-      dueMono = missing.isEmpty() ? NEVER : dueMono;
+    }
+    if (missing.isEmpty()) {
+      dueMono = NEVER;
+      reportedChanges = link.context.heads().changes();
     }
   }
 
@@ -178,6 +210,7 @@ public final class HeadSender implements MessageSender {
     stamp = link.context.sessions().next();
     Message.Heads heads = new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, partial);
     link.send(Channel.HEAD, 0, new Message.Head(heads, signatures), nowMono);
+    reportedChanges = link.context.heads().changes();
     lastMono = nowMono;
     dueMono = NEVER;
     prompted = false;

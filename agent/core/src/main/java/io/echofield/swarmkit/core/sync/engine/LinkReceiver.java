@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.sync.Message;
@@ -187,6 +188,22 @@ public final class LinkReceiver {
     if (!heads.partial() && !readsFeed(sender) && !context.settings().liveOnly()) {
       link.catchUp.listedAll();
     }
+  }
+
+  /** Notes under which name a beacon was published: the tail has the same one. */
+  public void beaconOf(NodeId writer, Message.Beacon beacon, long nowMono) {
+    link.tailFetcher.beacon(writer, beacon, nowMono);
+  }
+
+  /** Notes the same for a HEAD. */
+  public void headOf(
+      NodeId writer, Author sender, Message.Heads heads, boolean live, long nowMono) {
+    link.tailFetcher.head(writer, sender, heads, live, nowMono);
+  }
+
+  /** Takes the retained HEAD with this node's name, which may be from before a restore. */
+  public void ownHead(NodeId self, Message.Heads heads, long nowMono) {
+    link.tailFetcher.ownHead(self, heads, nowMono);
   }
 
   /** Records what a peer confirms, as long as entries are pending. */

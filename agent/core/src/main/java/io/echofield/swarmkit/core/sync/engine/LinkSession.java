@@ -44,6 +44,12 @@ public final class LinkSession {
   /** Shortest time until the missing fragments of an entry are requested. */
   private static final long FRAGMENT_MILLIS = 5_000;
 
+  /** Longest wait for the head signature that follows a new entry, so that one report has both. */
+  private static final long SIGNATURE_MILLIS = 500;
+
+  /** Wait before a report, so that it arrives after the entries and signatures that it counts. */
+  private static final long REPORT_MILLIS = 50;
+
   // The longest delays that claims allow for (C-16).
   private static final long LAN_DELAY_MILLIS = 2_000;
   private static final long FOLDER_DELAY_MILLIS = 10_000;
@@ -64,6 +70,7 @@ public final class LinkSession {
   public final AnswerPlan answers;
   public final Outbox outbox;
   final TailSender tail;
+  final TailFetcher tailFetcher;
   final FeedSender feeder;
   final ListeningSender listening;
   final CatchUp catchUp = new CatchUp(this);
@@ -88,6 +95,7 @@ public final class LinkSession {
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
   long lastEntryMono = -MessageSender.NEVER / 2;
+  private long claimMono = -MessageSender.NEVER / 2;
 
   public LinkSession(LinkName name, long cursor, SyncContext context) {
     this(name, cursor, context, false);
@@ -109,6 +117,7 @@ public final class LinkSession {
     this.answers = new AnswerPlan(this);
     this.outbox = new Outbox(this, cursor);
     this.tail = new TailSender(this);
+    this.tailFetcher = new TailFetcher(this);
     this.feeder = new FeedSender(this);
     this.listening = new ListeningSender(this);
     this.receiver = new LinkReceiver(this);
@@ -125,6 +134,7 @@ public final class LinkSession {
             wants,
             outbox,
             tail,
+            tailFetcher,
             feeder,
             listening);
   }
@@ -199,6 +209,35 @@ public final class LinkSession {
     tail.heard(arrival);
   }
 
+  /** Notes a new claim: its author waits for reports, so they are not delayed for a while. */
+  void claimed(long nowMono) {
+    claimMono = nowMono;
+  }
+
+  /**
+   * Plans the beacon, the HEAD and the tail after a change that digests cover.
+   *
+   * @param overLink whether it came over this link, so that the peers there received it too
+   * @param signed false if a head signature is likely to follow
+   */
+  void changed(boolean overLink, boolean signed, long nowMono) {
+    if (limits.radio() || limits.metered() || nowMono < claimMono + LAN_DELAY_MILLIS) {
+      beacon.changed(overLink, nowMono);
+      head.changed(overLink, nowMono);
+    } else {
+      long fromMono = nowMono + (signed ? REPORT_MILLIS : SIGNATURE_MILLIS);
+      if (overLink) {
+        // Members of a large group wait longer in any case.
+        beacon.received(small() ? fromMono : nowMono);
+        head.received(small() ? fromMono : nowMono);
+      } else {
+        beacon.changed(false, fromMono);
+        head.changed(false, fromMono);
+      }
+    }
+    tail.changed(overLink, nowMono);
+  }
+
   /** Notes a beacon of this node: whoever answers it reconciles with this node. */
   void began(Message.Stamp stamp) {
     live.began(stamp.counter());
@@ -220,6 +259,7 @@ public final class LinkSession {
   void linkDown() {
     up = false;
     peers.clear();
+    tailFetcher.stop();
   }
 
   /**
@@ -262,14 +302,18 @@ public final class LinkSession {
   }
 
   private boolean isDue(MessageSender sender, long nowMono, boolean storing) {
-    return sender.dueMono() <= nowMono && (storing || sender != wants);
+    return sender.dueMono() <= nowMono && (storing || !fetches(sender));
+  }
+
+  private boolean fetches(MessageSender sender) {
+    return sender == wants || sender == tailFetcher;
   }
 
   /** Returns when {@link #pump} has something to do. */
   long wakeMono(long nowMono, boolean storing) {
     long due = MessageSender.NEVER;
     for (MessageSender sender : senders) {
-      due = storing || sender != wants ? Math.min(due, sender.dueMono()) : due;
+      due = storing || !fetches(sender) ? Math.min(due, sender.dueMono()) : due;
     }
     long own = due == MessageSender.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
     return Math.min(

@@ -4,7 +4,10 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -109,7 +112,10 @@ public final class SyncEngine {
   public void storing(boolean possible, long nowMono) {
     if (possible && !storing) {
       up().forEach(link -> link.wants.hurry(nowMono));
-      changed(Optional.empty(), nowMono);
+      up().forEach(link -> link.tailFetcher.resume(nowMono));
+      changed(Optional.empty(), true, nowMono);
+    } else if (storing && !possible) {
+      up().forEach(link -> link.tailFetcher.stop());
     }
     storing = possible;
   }
@@ -186,14 +192,19 @@ public final class SyncEngine {
    * @param from the link it came over, empty for this node's own
    */
   public void merged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
-    context.heads().changed(stored.entry().log());
+    Entry entry = stored.entry();
+    context.heads().changed(entry.log());
     from.map(links::get).ifPresent(link -> link.learned(stored.arrival()));
     feeds()
-        .filter(feed -> feed.peers.isOnly(stored.entry().log().author()))
+        .filter(feed -> feed.peers.isOnly(entry.log().author()))
         .forEach(feed -> feed.learned(stored.arrival()));
     // A fragmented copy may have begun to arrive on any link: request no more of it.
-    links.values().forEach(link -> link.fragments.forget(stored.entry().id()));
-    changed(from, nowMono);
+    links.values().forEach(link -> link.fragments.forget(entry.id()));
+    links.values().forEach(link -> link.tailFetcher.merged(nowMono));
+    if (entry.body() instanceof Body.Life life && life.phase() == Phase.CLAIMED) {
+      links.values().forEach(link -> link.claimed(nowMono));
+    }
+    changed(from, entry.seq() <= context.ledger().log(entry.log()).signedSeq(), nowMono);
   }
 
   /**
@@ -209,7 +220,7 @@ public final class SyncEngine {
     feeds()
         .filter(feed -> !feed.peers.isOnly(log.author()))
         .forEach(feed -> feed.signatures.signed(log, nowMono));
-    changed(from, nowMono);
+    changed(from, true, nowMono);
   }
 
   /** Returns the time since something last changed that digests cover. */
@@ -221,15 +232,13 @@ public final class SyncEngine {
    * Schedules the announcements after a change that digests cover.
    *
    * @param from the link over which the change came, empty for this node's own
+   * @param signed false if a head signature is likely to follow
    */
-  private void changed(Optional<LinkName> from, long nowMono) {
+  private void changed(Optional<LinkName> from, boolean signed, long nowMono) {
     changedMono = nowMono;
     for (LinkSession link : links.values()) {
       if (link.up) {
-        boolean learnedHere = from.filter(link.name::equals).isPresent();
-        link.beacon.changed(learnedHere, nowMono);
-        link.head.changed(learnedHere, nowMono);
-        link.tail.changed(learnedHere, nowMono);
+        link.changed(from.filter(link.name::equals).isPresent(), signed, nowMono);
       }
     }
     feeds().forEach(feed -> feed.beacon.changed(false, nowMono));
@@ -347,6 +356,9 @@ public final class SyncEngine {
         link.status.now(nowMono);
         link.beacon.introduce(nowMono); // retained until the next start
         link.beacon.now(nowMono);
+        if (link.retains()) {
+          link.head.now(nowMono); // shows later readers whether they need the tail
+        }
         link.tail.now(nowMono);
       }
       link.feeder.feed().ifPresent(feed -> feed.beacon.now(nowMono));

@@ -34,8 +34,9 @@ final class TailSender implements MessageSender {
   private final LinkSession link;
   // while the process lives: entries that came over this link, by arrival number
   private SeqRanges heard = SeqRanges.NONE;
-  // while the link is up
   private TailRing ring;
+  private int ringFrameBytes;
+  // while the link is up
   private final Deque<TailRing.Segment> unsent = new ArrayDeque<>();
   private long sliceMono = NEVER;
 
@@ -52,12 +53,12 @@ final class TailSender implements MessageSender {
   @Override
   public void linkUp(long nowMono) {
     SyncContext context = link.context;
-    ring =
-        new TailRing(
-            link.packer,
-            link.limits.frameBytesMax(),
-            context.codec().overheadBytes(),
-            context.ledger().arrivals());
+    long arrivals = context.ledger().arrivals();
+    int frameBytes = link.limits.frameBytesMax();
+    if (frameBytes != ringFrameBytes || !ring.resume(arrivals, heard)) {
+      ring = new TailRing(link.packer, frameBytes, context.codec().overheadBytes(), arrivals);
+      ringFrameBytes = frameBytes;
+    }
     dueMono = NEVER;
     latestMono = NEVER;
     unsent.clear();
@@ -109,6 +110,9 @@ final class TailSender implements MessageSender {
   public void perform(long nowMono) {
     if (unsent.isEmpty()) {
       refresh();
+      if (!unsent.isEmpty()) {
+        link.head.beforeTail(nowMono);
+      }
     }
     int entries = 0;
     while (entries < SLICE_ENTRIES && !unsent.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.sync.frames;
 
+import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
@@ -7,10 +8,12 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.sync.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The retained tail of one link: segments that a broker or a folder keeps for later readers.
@@ -19,13 +22,25 @@ import java.util.TreeMap;
  * the oldest pending entries. Entries that came over this link are in neither, because its readers
  * received them there. A segment is one ENTRIES frame of at most {@value #SEGMENT_BYTES_MAX} bytes
  * before compression. Nothing depends on the tail: it lets a broker alone pass entries between
- * nodes that are never online together. One thread.
+ * nodes that are never online together.
+ *
+ * <p>A segment can only be replaced as a whole. So the newest few entries wait in two small
+ * segments, in slots that the window needs last, before they move into the ring. One thread.
  */
 public final class TailRing {
   static final int SEGMENT_BYTES_MAX = 48 * 1_024;
   static final int NEWEST_SLOTS = 8;
   static final int BACKLOG_SLOTS = 8;
   private static final int PAGE_ENTRIES = 512;
+
+  /** The slots of the small segments, the one with the newest entries first. */
+  public static final List<Integer> SMALL_SLOTS = List.of(15, 14);
+
+  /** Their sizes. Each is a seventh of the next, which writes an entry about 11 times in all. */
+  private static final List<Integer> SMALL_BYTES_MAX = List.of(1_024, 7 * 1_024);
+
+  /** With more entries from the time without a connection, the ring starts again. */
+  private static final long RESUMED_ENTRIES_MAX = 64;
 
   /** Arrivals that a segment spans at most; it limits the search for its entries. */
   private static final long SPAN_MAX = 4_096;
@@ -45,6 +60,11 @@ public final class TailRing {
   private int slot;
   private long slotFrom;
   private long newestTo;
+  private long connectedFrom;
+  // the ring's open segment: its last entry, and up to which entry each slot has it
+  private long openLast;
+  private long slotTo;
+  private final long[] smallTo = new long[SMALL_SLOTS.size()];
   // the backlog window
   private long backlogFrom = -1;
   private long backlogTo = -1;
@@ -63,6 +83,20 @@ public final class TailRing {
   }
 
   /**
+   * Continues on a new connection, so that the newest segments are replaced last. The transport may
+   * have lost them, so the window covers all pending entries again.
+   *
+   * @return false if a new ring is cheaper
+   */
+  public boolean resume(long arrivals, SeqRanges heard) {
+    connectedFrom = arrivals;
+    backlogFrom = -1;
+    backlogSegments = 0;
+    unfinished = false;
+    return fresh(arrivals, heard) <= RESUMED_ENTRIES_MAX;
+  }
+
+  /**
    * Returns the segments that changed since the last call, one per slot.
    *
    * @param arrivals number of the last arrival
@@ -73,8 +107,24 @@ public final class TailRing {
   public List<Segment> refresh(LedgerReader reader, long arrivals, long cursor, SeqRanges heard) {
     Map<Integer, Segment> changed = new TreeMap<>();
     unfinished = false;
-    newest(reader, arrivals, heard, changed);
+    long before = newestTo;
+    List<StoredEntry> open = newest(reader, arrivals, heard, changed);
+    Optional<StoredEntry> revision =
+        Stream.concat(changed.values().stream().flatMap(s -> s.entries().stream()), open.stream())
+            .filter(entry -> entry.arrival() > before && revises(entry))
+            .findFirst();
+    boolean inBulk = !changed.isEmpty();
     backlog(reader, cursor, heard, changed);
+    boolean smallTaken =
+        cursor < ringFrom() && backlogSegments > BACKLOG_SLOTS - SMALL_SLOTS.size();
+    if (smallTaken && open.isEmpty() && openLast > slotTo) {
+      open = fill(reader, slotFrom, arrivals, heard).entries();
+    }
+    if (!open.isEmpty()) {
+      Segment segment = smallest(open, !inBulk && !smallTaken && revision.isEmpty());
+      changed.put(segment.slot(), segment);
+    }
+    revision.filter(any -> !smallTaken).ifPresent(entry -> overwriteSmall(entry, changed));
     return List.copyOf(changed.values());
   }
 
@@ -88,10 +138,31 @@ public final class TailRing {
     return slotFrom;
   }
 
-  private void newest(
+  /** A reader starts a task as soon as it arrives, so such entries must be in the same segment. */
+  private static boolean revises(StoredEntry stored) {
+    return stored.entry().body() instanceof Body.Cancel
+        || stored.entry().body() instanceof Body.Edit;
+  }
+
+  /** Replaces the small segments, which may have the creation of a task without its revision. */
+  private void overwriteSmall(StoredEntry revision, Map<Integer, Segment> changed) {
+    for (int i = 0; i < smallTo.length; i++) {
+      if (smallTo[i] > 0) {
+        changed.put(SMALL_SLOTS.get(i), new Segment(SMALL_SLOTS.get(i), List.of(revision)));
+        smallTo[i] = 0;
+      }
+    }
+  }
+
+  private long fresh(long arrivals, SeqRanges heard) {
+    return arrivals - newestTo - (heard.countTo(arrivals) - heard.countTo(newestTo));
+  }
+
+  /** Adds the segments that became full; returns the entries of the open one if it has grown. */
+  private List<StoredEntry> newest(
       LedgerReader reader, long arrivals, SeqRanges heard, Map<Integer, Segment> changed) {
-    long fresh = arrivals - newestTo - (heard.countTo(arrivals) - heard.countTo(newestTo));
-    if (fresh > NEW_ENTRIES_MAX) {
+    List<StoredEntry> open = List.of();
+    if (fresh(arrivals, heard) > NEW_ENTRIES_MAX) {
       slotStarts.clear();
       slotFrom = arrivals - NEW_ENTRIES_MAX;
       newestTo = slotFrom;
@@ -100,8 +171,11 @@ public final class TailRing {
       Filled filled = fill(reader, slotFrom, arrivals, heard);
       if (filled.entries().isEmpty()) {
         slotFrom = arrivals;
+      } else if (filled.full() && filled.last() > slotTo) {
+        changed.put(slot, smallest(filled.entries(), false));
+        slotWritten();
       } else if (filled.last() > newestTo) {
-        changed.put(slot, new Segment(slot, filled.entries()));
+        open = filled.entries();
         slotWritten();
       }
       newestTo = filled.to();
@@ -110,6 +184,22 @@ public final class TailRing {
         slotFrom = newestTo;
       }
     }
+    return open;
+  }
+
+  /** Returns the smallest segment that puts all of these entries into the tail. */
+  private Segment smallest(List<StoredEntry> entries, boolean maySplit) {
+    openLast = entries.get(entries.size() - 1).arrival();
+    for (int i = 0; maySplit && i < smallTo.length; i++) {
+      long larger = Math.max(slotTo, Arrays.stream(smallTo, i + 1, smallTo.length).max().orElse(0));
+      List<StoredEntry> rest = entries.stream().filter(entry -> entry.arrival() > larger).toList();
+      if (rest.stream().mapToInt(packer::costBytes).sum() <= SMALL_BYTES_MAX.get(i)) {
+        smallTo[i] = openLast;
+        return new Segment(SMALL_SLOTS.get(i), rest);
+      }
+    }
+    slotTo = openLast;
+    return new Segment(slot, entries);
   }
 
   private void slotWritten() {
@@ -123,7 +213,7 @@ public final class TailRing {
 
   /** Returns the arrival number after which every entry is in the newest ring. */
   private long ringFrom() {
-    return slotStarts.isEmpty() ? slotFrom : slotStarts.getFirst();
+    return Math.max(connectedFrom, slotStarts.isEmpty() ? slotFrom : slotStarts.getFirst());
   }
 
   /**

@@ -52,24 +52,43 @@ class HeadTimesTest {
     assertThat(heads()).containsExactly(0L);
   }
 
-  /**
-   * The signature over its new entry is a change too, but 500 ms after the last HEAD is too soon.
-   */
   @ParameterizedTest(name = "{0} others")
   @ValueSource(ints = {0, FEW, MANY})
-  @Shows("X-32")
-  void aHeadIsSentImmediatelyAfterALocalOnlyChange(int heard) {
+  @Shows({"X-32", "X-52"})
+  void oneHeadFollowsANewEntryAndItsSignature(int heard) {
     begin(heard);
     write();
     swarm.run(20 * SECOND);
-    assertThat(heads()).containsExactly(0L, 500L);
+    assertThat(heads()).containsExactly(150L);
   }
 
   @Test
   @Shows("X-32")
-  void aSmallGroupSendsAHeadImmediatelyAfterAChangeThatAllReceived() {
+  void aSmallGroupSendsOneHeadWithinTwoSecondsOfChangesThatAllReceived() {
     begin(FEW);
     bring();
+    swarm.run(200);
+    bring();
+    swarm.run(20 * SECOND);
+    assertThat(heads()).singleElement().matches(wait -> wait >= 1_500 && wait <= 1_750);
+  }
+
+  @Test
+  @Shows("X-33")
+  void noHeadIsSentIfAnotherMemberListsTheEntriesThatAllReceived() {
+    begin(FEW);
+    bring();
+    Message.Heads news = heads(List.of(HeadsIndex.item(node.core().ledger().log(LOG))));
+    others.get(1).says(Channel.HEAD, new Message.Head(news, List.of()));
+    swarm.run(20 * SECOND);
+    assertThat(heads()).isEmpty();
+  }
+
+  @Test
+  @Shows("X-32")
+  void aSmallGroupSendsAHeadImmediatelyAfterAClaim() {
+    begin(FEW);
+    others.get(0).brings(List.of(Cancels.claim(LOG, ++brought)));
     swarm.run(200);
     bring();
     swarm.run(20 * SECOND);
@@ -152,10 +171,10 @@ class HeadTimesTest {
   void aHeadIsStillSentIfOnlyThisNodeKnowsAChange() {
     begin(MANY);
     write();
-    swarm.run(200);
+    swarm.run(120);
     others.get(1).says(Channel.SYNC, allThatIsHeld());
     swarm.run(20 * SECOND);
-    assertThat(heads()).containsExactly(0L, 500L);
+    assertThat(heads()).containsExactly(150L);
   }
 
   @Test

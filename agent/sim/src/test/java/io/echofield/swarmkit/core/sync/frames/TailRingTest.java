@@ -131,6 +131,66 @@ class TailRingTest {
     assertThat(held()).containsAll(LongStream.rangeClosed(4_500, 6_000).boxed().toList());
   }
 
+  @Test
+  @Shows("X-16")
+  void entriesThatComeOneByOneCostLittleAndFillTheWholeRing() {
+    assertThat(store.open().arrivals()).isZero();
+    TailRing ring = largeRing();
+    SplittableRandom random = new SplittableRandom(1);
+    long written = 0;
+    while (arrivals < 2_400) {
+      add(random, 1);
+      written += publish(ring, arrivals);
+      if (arrivals % 100 == 0) {
+        assertThat(ring.resume(arrivals, heard)).isTrue();
+      }
+      if (arrivals % 7 == 0) {
+        assertThat(held().containsAll(newest(7 * (TailRing.SEGMENT_BYTES_MAX - 500)))).isTrue();
+      }
+    }
+    assertThat(written).as("times that an entry is written").isLessThan(12 * arrivals);
+  }
+
+  @Test
+  @Shows("X-16")
+  void aLongBacklogTakesTheSlotsOfTheSmallSegments() {
+    assertThat(store.open().arrivals()).isZero();
+    TailRing ring = largeRing();
+    SplittableRandom random = new SplittableRandom(1);
+    for (long bytes = 0; bytes < 15 * (TailRing.SEGMENT_BYTES_MAX - 2_000); ) {
+      long before = arrivals;
+      add(random, 1 + random.nextInt(5));
+      bytes += owedBytes(before);
+      publish(ring, 0);
+      assertThat(held()).hasSize((int) arrivals);
+    }
+    assertThat(slots.get(14).size()).isGreaterThan(100);
+  }
+
+  private TailRing largeRing() {
+    int frameBytes = TailRing.SEGMENT_BYTES_MAX;
+    return new TailRing(new Packer(codec, frameBytes), frameBytes, 44, arrivals);
+  }
+
+  /** Returns the number of entries in the segments that changed. */
+  private int publish(TailRing ring, long cursor) {
+    List<TailRing.Segment> changed = ring.refresh(store.reader(), arrivals, cursor, heard);
+    changed.forEach(segment -> slots.put(segment.slot(), segment.entries()));
+    return changed.stream().mapToInt(segment -> segment.entries().size()).sum();
+  }
+
+  /** Returns the arrival numbers of the newest entries that fit so many bytes. */
+  private List<Long> newest(long bytes) {
+    List<StoredEntry> all = store.reader().arrivals(0, Integer.MAX_VALUE);
+    List<Long> newest = new ArrayList<>();
+    long left = bytes;
+    for (int i = all.size() - 1; i >= 0 && left >= packer.costBytes(all.get(i)); i--) {
+      left -= packer.costBytes(all.get(i));
+      newest.add(all.get(i).arrival());
+    }
+    return newest;
+  }
+
   private void check(TailRing ring, long cursor) {
     for (TailRing.Segment segment : ring.refresh(store.reader(), arrivals, cursor, heard)) {
       assertThat(segment.slot()).isBetween(0, TailRing.NEWEST_SLOTS + TailRing.BACKLOG_SLOTS - 1);

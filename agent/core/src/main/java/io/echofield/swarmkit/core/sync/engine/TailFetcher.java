@@ -1,0 +1,276 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.TailFilter;
+import io.echofield.swarmkit.core.sync.frames.TailRing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Decides which tails of other nodes a link receives (X-51).
+ *
+ * <p>Normally none: reachable peers send exactly the missing entries. If none does, the node reads
+ * the tail of each node whose HEAD lists them, the small segments with the newest entries first.
+ * {@link ListeningSender} decides for metered links. One thread; times are monotonic milliseconds.
+ */
+final class TailFetcher implements MessageSender {
+  /** Nodes that are remembered on one link; further ones are ignored. */
+  private static final int WRITERS_MAX = 4_096;
+
+  /** Time for a request and its answer while no peer is known to be reachable. */
+  private static final long ALONE_MILLIS = 1_000;
+
+  /** Time for two requests and their answers. */
+  private static final long ANSWER_MILLIS = 5_000;
+
+  /** Time for one small segment to arrive. */
+  private static final long STEP_MILLIS = 500;
+
+  /**
+   * Further wait for a node that did not write the missing entries: their author's tail is first.
+   */
+  private static final long FORWARDER_MILLIS = 4 * STEP_MILLIS;
+
+  /** With so many missing entries the whole tail is worth its bytes, and spares peers an answer. */
+  private static final long MANY_ENTRIES = 512;
+
+  /** Time for a whole tail to arrive if no HEAD shows what to expect. */
+  private static final long WHOLE_MILLIS = 15_000;
+
+  /** Tails without such a HEAD that are read at a time. */
+  private static final int UNLISTED_MAX = TailFilter.FILTERS_MAX - 1;
+
+  /** A node that does not say when its next beacon comes is expected within this many intervals. */
+  private static final int SILENT_INTERVALS = 4;
+
+  // A step is an index into TailRing.SMALL_SLOTS, or one of these.
+  private static final int UNREAD = -1;
+  private static final int WHOLE = TailRing.SMALL_SLOTS.size();
+
+  /** The progress with the tail of one node. */
+  private static final class Tail {
+    final TailWriter writer;
+    int step = UNREAD;
+    long stepMono;
+    // of its last beacon or HEAD
+    long heardMono;
+    long patienceMillis;
+    // listed entries that are missing, since when none has arrived, and whether it wrote any
+    long missing;
+    long missingMono;
+    boolean authored;
+
+    Tail(TailWriter writer) {
+      this.writer = writer;
+    }
+  }
+
+  private final LinkSession link;
+  // while the process lives
+  private final SortedMap<NodeId, Tail> tails = new TreeMap<>();
+  // while the link is up
+  private List<TailFilter> filters = List.of();
+  private int stepOfAll = UNREAD;
+  private long dueMono = NEVER;
+
+  TailFetcher(LinkSession link) {
+    this.link = link;
+  }
+
+  private boolean applies() {
+    return link.limits.retained() && !link.limits.metered() && !link.isFeed();
+  }
+
+  @Override
+  public void linkUp(long nowMono) {
+    stop();
+    for (Tail tail : tails.values()) {
+      tail.heardMono = nowMono;
+      tail.missingMono = nowMono;
+    }
+    resume(nowMono);
+  }
+
+  /** Reads no tails until {@link #resume}: the link is down, or their entries cannot be stored. */
+  void stop() {
+    tails.values().forEach(tail -> tail.step = UNREAD);
+    stepOfAll = UNREAD;
+    filters = List.of();
+    dueMono = NEVER;
+    if (applies()) {
+      link.context.host().readTails(link.name, filters);
+    }
+  }
+
+  void resume(long nowMono) {
+    dueMono = applies() && !tails.isEmpty() ? nowMono : NEVER;
+  }
+
+  /** Notes a new entry from any link, which may be the last missing one. */
+  void merged(long nowMono) {
+    dueMono = filters.isEmpty() ? dueMono : Math.min(dueMono, nowMono);
+  }
+
+  void beacon(NodeId name, Message.Beacon beacon, long nowMono) {
+    heard(name, nowMono)
+        .ifPresent(
+            tail -> {
+              boolean liveOnly = beacon.liveOnly() || link.context.settings().liveOnly();
+              tail.writer.beacon(beacon, (liveOnly ? link.live : link.heads).equal(beacon));
+              tail.patienceMillis =
+                  HealthBoard.patienceMillis(beacon.manner().nextSeconds() * 1_000L);
+              plan(tail);
+            });
+  }
+
+  void head(NodeId name, Author sender, Message.Heads heads, boolean live, long nowMono) {
+    if (link.context.settings().liveOnly()) {
+      return; // it never has all entries of a log
+    }
+    heard(name, nowMono)
+        .ifPresent(
+            tail -> {
+              count(tail, nowMono);
+              tail.writer.head(heads, live);
+              count(tail, nowMono);
+              long own = tail.writer.missingEntries(log -> log.author().equals(sender));
+              tail.authored = own > 0;
+              if (!live && own >= MANY_ENTRIES) {
+                readWhole(tail, nowMono);
+              }
+              plan(tail);
+            });
+  }
+
+  /** Reads the tail with this node's name immediately if necessary, before the node replaces it. */
+  void ownHead(NodeId self, Message.Heads heads, long nowMono) {
+    heard(self, nowMono)
+        .ifPresent(
+            tail -> {
+              tail.writer.head(heads, false);
+              tail.writer.read();
+              if (tail.writer.showsMissing() && !link.context.settings().liveOnly()) {
+                readWhole(tail, nowMono);
+              }
+            });
+  }
+
+  private Optional<Tail> heard(NodeId name, long nowMono) {
+    if (!applies() || (tails.size() >= WRITERS_MAX && !tails.containsKey(name))) {
+      return Optional.empty();
+    }
+    Tail tail = tails.computeIfAbsent(name, any -> new Tail(new TailWriter(link.context.ledger())));
+    tail.heardMono = nowMono;
+    return Optional.of(tail);
+  }
+
+  private void readWhole(Tail tail, long nowMono) {
+    if (tail.step != WHOLE) {
+      tail.step = WHOLE;
+      tail.stepMono = nowMono;
+      dueMono = Math.min(dueMono, nowMono);
+    }
+  }
+
+  /** Counts the missing entries; the wait for peers begins again when some have arrived. */
+  private static void count(Tail tail, long nowMono) {
+    long missing = tail.writer.showsMissing() ? tail.writer.missingEntries(log -> true) : 0;
+    tail.missingMono = tail.missing == 0 || missing < tail.missing ? nowMono : tail.missingMono;
+    tail.missing = missing;
+  }
+
+  private void plan(Tail tail) {
+    dueMono = Math.min(dueMono, nextMono(tail));
+  }
+
+  /** Returns when to read more of a tail, or to stop reading it. */
+  private long nextMono(Tail tail) {
+    boolean alone = link.peers.count() == 0;
+    if (tail.step == WHOLE) {
+      // While entries are missing the subscription stays: a new one would bring everything again.
+      return tail.missing > 0 ? NEVER : tail.stepMono + WHOLE_MILLIS;
+    } else if (tail.step != UNREAD) {
+      return tail.stepMono + STEP_MILLIS;
+    } else if (tail.missing > 0) {
+      long answerMillis = alone ? ALONE_MILLIS : ANSWER_MILLIS;
+      return tail.missingMono + answerMillis + (tail.authored ? 0 : FORWARDER_MILLIS);
+    } else if (!tail.writer.mayHideMissing()) {
+      return NEVER;
+    } else if (tail.writer.hasLeft()) {
+      return tail.heardMono + ALONE_MILLIS;
+    }
+    // If it is reachable, reconciliation brings all that it has.
+    long interval = link.context.settings().beaconMillis();
+    long silence = Math.max(SILENT_INTERVALS * interval, tail.patienceMillis);
+    return tail.heardMono + (alone ? interval + ALONE_MILLIS : silence);
+  }
+
+  @Override
+  public long dueMono() {
+    return dueMono;
+  }
+
+  @Override
+  public void perform(long nowMono) {
+    dueMono = NEVER;
+    tails.values().forEach(tail -> finish(tail, nowMono));
+    long unlisted = tails.values().stream().filter(t -> t.step == WHOLE && t.missing == 0).count();
+    for (Tail tail : tails.values()) {
+      if (nextMono(tail) <= nowMono) {
+        if (tail.missing == 0 && unlisted++ >= UNLISTED_MAX) {
+          continue; // the end of another one is planned
+        }
+        tail.step = tail.missing > 0 ? tail.step + 1 : WHOLE;
+        tail.stepMono = nowMono;
+      }
+      plan(tail);
+    }
+    List<TailFilter> wanted = wanted();
+    if (!wanted.equals(filters)) {
+      filters = wanted;
+      link.context.host().readTails(link.name, filters);
+    }
+  }
+
+  /** Stops reading a tail that has nothing more to bring. */
+  private static void finish(Tail tail, long nowMono) {
+    count(tail, nowMono);
+    if (tail.missing > 0) {
+      return;
+    }
+    if (tail.step == WHOLE && nowMono >= tail.stepMono + WHOLE_MILLIS) {
+      tail.writer.read();
+    }
+    tail.step = tail.step == WHOLE && tail.writer.mayHideMissing() ? WHOLE : UNREAD;
+  }
+
+  /** Names each node, or none if they are too many. Then it stays so until all are finished. */
+  private List<TailFilter> wanted() {
+    List<TailFilter> named = new ArrayList<>();
+    int furthest = UNREAD;
+    for (Map.Entry<NodeId, Tail> tail : tails.entrySet()) {
+      int step = tail.getValue().step;
+      if (step != UNREAD) {
+        named.add(filter(Optional.of(tail.getKey()), step));
+        furthest = Math.max(furthest, step);
+      }
+    }
+    boolean ofAll = named.size() > (stepOfAll == UNREAD ? TailFilter.FILTERS_MAX : 0);
+    stepOfAll = ofAll ? Math.max(stepOfAll, furthest) : UNREAD;
+    return ofAll ? List.of(filter(Optional.empty(), stepOfAll)) : List.copyOf(named);
+  }
+
+  private static TailFilter filter(Optional<NodeId> writer, int step) {
+    return new TailFilter(
+        writer,
+        step == WHOLE ? OptionalInt.empty() : OptionalInt.of(TailRing.SMALL_SLOTS.get(step)));
+  }
+}
