@@ -103,7 +103,7 @@ public final class Ledger implements Trust {
     this.live = live;
     this.arrivals = arrivals;
     this.revoked = new RevokedLogs(hash, roster, reader, this::log, this);
-    this.liveIndex = new LiveIndex(reader);
+    this.liveIndex = new LiveIndex(reader, () -> this.live.count());
     this.folded =
         new FoldedTasks(
             new FoldedTasks.Source(

@@ -10,30 +10,52 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Index over the live set for its digest by ranges: the hybrid time and ID of every live entry, in
  * heap.
  *
  * <p>It needs heap for every live entry. It is therefore built only when a peer reconciles LIVE, a
- * few tasks at a time, and kept from then on. It must not be read until it is ready. One thread.
+ * few tasks at a time, and kept until the live set is too large for it. It must not be read until
+ * it is ready. One thread.
  */
 public final class LiveIndex {
   /** Bytes of the hybrid time before the ID: the newest entries come last. */
   public static final int KEY_BYTES = 6;
 
+  /**
+   * Nodes with complete logs compare only HEADS if a live set has more entries (X-7). The index
+   * then has 5 MB, and takes some 10 s to build after each start.
+   */
+  public static final int ENTRIES_MAX = 100_000;
+
   /** Tasks read from the store in one step of building. */
   static final int STEP_TASKS = 128;
 
   private final LedgerReader reader;
-  private final FingerprintTree tree = new FingerprintTree(KEY_BYTES);
+  private final LongSupplier entries;
+  private FingerprintTree tree = new FingerprintTree(KEY_BYTES);
   private boolean wanted;
+  private boolean anySize;
   private boolean rosterRead;
   private Optional<TaskKey> readTo = Optional.empty();
   private boolean ready;
 
-  LiveIndex(LedgerReader reader) {
+  /** {@code entries}: returns the size of the live set. */
+  LiveIndex(LedgerReader reader, LongSupplier entries) {
     this.reader = reader;
+    this.entries = entries;
+  }
+
+  /** Allows the index at any size: a live-only node can compare nothing else. */
+  public void allowAnySize() {
+    anySize = true;
+  }
+
+  /** Returns whether the index may be ordered. */
+  public boolean allowed() {
+    return anySize || entries.getAsLong() <= ENTRIES_MAX;
   }
 
   /** Orders the index: {@link #build} builds it from now on. */
@@ -50,8 +72,15 @@ public final class LiveIndex {
     return ready;
   }
 
-  /** Reads the next tasks into the index, if it is wanted and not complete. */
+  /** Reads the next tasks into the index, if it is wanted; drops it if it is no longer allowed. */
   public void build() {
+    if (wanted && !allowed()) {
+      tree = new FingerprintTree(KEY_BYTES);
+      wanted = false;
+      rosterRead = false;
+      readTo = Optional.empty();
+      ready = false;
+    }
     if (!wanted || ready) {
       return;
     }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.LiveIndex;
 import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
@@ -150,6 +151,13 @@ final class Reconciler implements MessageSender {
    * disappears.
    */
   void differs(Author sender, Message.Beacon beacon, long nowMono) {
+    if (space == Space.LIVE && (beacon.liveOnly() || link.context.settings().liveOnly())) {
+      link.context.ledger().liveIndex().allowAnySize();
+    } else if (space == Space.LIVE && isTooLargeForLive(beacon)) {
+      link.head.prompt(nowMono);
+      link.heads.differs(sender, beacon, nowMono);
+      return;
+    }
     boolean other = differing.filter(d -> !d.sender().equals(sender)).isPresent();
     if (!other && !talking(nowMono)) {
       differing =
@@ -157,6 +165,11 @@ final class Reconciler implements MessageSender {
       openMono = Math.min(openMono, nowMono + patienceMillis() + link.backoffMillis());
       openMonoMax = Math.min(openMonoMax, openMono + QUIET_WAIT_MILLIS_MAX);
     }
+  }
+
+  private boolean isTooLargeForLive(Message.Beacon beacon) {
+    long entries = Math.max(beacon.digests().live().count(), link.context.ledger().live().count());
+    return entries > LiveIndex.ENTRIES_MAX;
   }
 
   /** Random, so that two nodes that hear each other do not both start. */
@@ -194,7 +207,10 @@ final class Reconciler implements MessageSender {
 
   /** Takes the summary of a peer. */
   void heard(Message.Ranges theirs, long nowMono) {
-    if (!ready()) {
+    if (!allowed()) {
+      giveUp();
+      return;
+    } else if (!ready()) {
       unread = Optional.of(theirs);
       readMono = nowMono + BUILDING_MILLIS;
       return;
@@ -238,6 +254,8 @@ final class Reconciler implements MessageSender {
   public void perform(long nowMono) {
     if (sendMono <= nowMono) {
       sendNext(nowMono);
+    } else if (!allowed()) {
+      giveUp();
     } else if (readMono <= nowMono) {
       heard(unread.orElseThrow(), nowMono);
     } else if (nowMono - link.lastEntryMono < QUIET_MILLIS && nowMono < openMonoMax) {
@@ -268,6 +286,17 @@ final class Reconciler implements MessageSender {
       opening.reports().forEach(span -> link.reports.report(span, nowMono));
       send(opening.ranges(), theirs.salt(), nowMono);
     }
+  }
+
+  private boolean allowed() {
+    return space == Space.HEADS || link.context.ledger().liveIndex().allowed();
+  }
+
+  /** Drops a comparison of LIVE; the next beacon that differs starts one of HEADS. */
+  private void giveUp() {
+    forget();
+    unread = Optional.empty();
+    readMono = NEVER;
   }
 
   /** Returns whether the index of the space is built; if not, orders it. */

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.LiveDigest;
+import io.echofield.swarmkit.core.ledger.LiveIndex;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -112,6 +114,33 @@ class ReconciliationTest {
     a.importEntries(List.of(large(seed)));
     assertThat(swarm.runUntil(swarm::converged, 240 * MINUTE)).isNotNegative();
     assertThat(c.core().ledger().logs().size()).isGreaterThan(3);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {13, 14})
+  @Shows("X-7")
+  void largeLedgersConvergeByRadioWithoutAnIndexOfLive(long seed) {
+    VirtualSwarm swarm = VirtualSwarm.closed(seed);
+    VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 200));
+    VirtualNode whole = swarm.node(radio);
+    VirtualNode lacking = swarm.node(radio);
+    swarm.startAll();
+    swarm.run(10 * MINUTE);
+    for (VirtualNode node : swarm.nodes()) {
+      // Both pretend to hold the same old entries.
+      LiveDigest live = node.core().ledger().live();
+      List<List<Write>> large = new ArrayList<>(node.backup());
+      List<Write> last = new ArrayList<>(large.get(large.size() - 1));
+      last.add(new Write.Digest(new LiveDigest(live.count() + LiveIndex.ENTRIES_MAX, live.sum())));
+      large.set(large.size() - 1, last);
+      node.crash();
+      node.restore(large);
+      node.start();
+    }
+    setBackBehind(swarm, whole, lacking, 8, 3, seed);
+    assertThat(sameLive(whole, lacking)).isFalse();
+    assertThat(swarm.runUntil(swarm::converged, 240 * MINUTE)).isNotNegative();
+    assertThat(swarm.nodes()).noneMatch(node -> node.core().ledger().liveIndex().wanted());
   }
 
   @Test
