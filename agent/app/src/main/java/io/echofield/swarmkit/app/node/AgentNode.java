@@ -322,9 +322,10 @@ public final class AgentNode implements AutoCloseable {
 
   /** Stops the node. Unless that is {@code planned}, its peers expect it back. */
   public void close(boolean planned) {
+    // First: features may take seconds to stop, and no machine must join meanwhile.
+    closers.forEach(Runnable::run);
     timers.close();
     features.stop();
-    closers.forEach(Runnable::run);
     nearby.ifPresent(NearbyBrokers::close);
 
     foldedTasks.ifPresent(FoldedTasksFile::close);
