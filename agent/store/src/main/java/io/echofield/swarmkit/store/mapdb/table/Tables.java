@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Reads and writes the cells by their meaning: entries, the indexes over them, live lists and the
@@ -211,8 +212,11 @@ public final class Tables {
     byte[] from = CellKeys.history(task, Math.max(0, after));
     byte[] ofTask = Arrays.copyOf(from, 1 + TaskKey.BYTES);
     Iterator<Cell> keys = cells.from(from, false, ofTask);
+    // The roster's entries arrive by the thousand, and each start reads them all.
+    LongFunction<StoredEntry> entries =
+        task.equals(TaskKey.ROSTER) ? new Entries()::at : this::entry;
     while (found.size() < max && keys.hasNext()) {
-      StoredEntry stored = entry(CellKeys.arrival(keys.next().key()));
+      StoredEntry stored = entries.apply(CellKeys.arrival(keys.next().key()));
       check(
           stored.entry().key().equals(Optional.of(task)), "the history leads to", stored.arrival());
       found.add(stored);
