@@ -110,10 +110,10 @@ public final class FoldedTasksFile implements AutoCloseable {
     try {
       if (ask(node -> isOld(node.ledger(), last))) {
         // Listed first: the node may add files at any time.
-        List<Path> unused = new ArrayList<>(files.list());
+        List<Path> obsolete = new ArrayList<>(files.list());
         Folded folded = ask(Folded::of);
-        folded.saved().files().forEach(file -> unused.remove(files.path(file)));
-        write(folded, unused);
+        folded.saved().files().forEach(file -> obsolete.remove(files.path(file)));
+        write(folded, obsolete);
       }
     } catch (IOException | ExecutionException | TimeoutException e) {
       LOG.debug("folded-tasks=not-kept reason=\"{}\"", e.toString());
@@ -122,15 +122,15 @@ public final class FoldedTasksFile implements AutoCloseable {
     }
   }
 
-  /** Deletes the unused files also after a failure, because they may be what fills the disk. */
-  private void write(Folded folded, List<Path> unused) throws IOException {
+  /** Deletes the obsolete files also after a failure, because they may be what fills the disk. */
+  private void write(Folded folded, List<Path> obsolete) throws IOException {
     List<Long> added = new ArrayList<>(folded.saved().files());
     added.removeAll(saved.files());
     try {
       files.save(folded.memory(), added);
       saved = folded.saved();
     } finally {
-      for (Path file : unused) {
+      for (Path file : obsolete) {
         Files.deleteIfExists(file);
       }
     }

@@ -120,7 +120,8 @@ final class TaskFileFolder implements TaskFiles {
     try (FileOutputStream out = new FileOutputStream(file.toFile())) {
       out.write(table.array());
       for (ByteBuffer part : parts) {
-        out.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+        int from = part.arrayOffset() + part.position();
+        out.write(part.array(), from, part.remaining());
       }
     } catch (IOException e) {
       Files.deleteIfExists(file);

@@ -31,12 +31,14 @@ final class CanonicalTasks {
 
   /** A position among the tasks of one part. */
   private static final class Cursor {
+    private final byte[] bytes;
     private final ByteBuffer all;
     private int at;
     private long key;
 
-    Cursor(byte[] all) {
-      this.all = ByteBuffer.wrap(all);
+    Cursor(byte[] bytes) {
+      this.bytes = bytes;
+      this.all = ByteBuffer.wrap(bytes);
     }
 
     /** Goes to a position; returns whether a task begins there. */
@@ -67,7 +69,7 @@ final class CanonicalTasks {
     while (!cursors.isEmpty()) {
       Cursor first = cursors.remove();
       int end = cursors.isEmpty() ? first.all.limit() : end(first.all, first.at);
-      digest.update(first.all.array(), first.at, end - first.at);
+      digest.update(first.bytes, first.at, end - first.at);
       if (first.moveTo(end)) {
         cursors.add(first);
       }
@@ -81,7 +83,7 @@ final class CanonicalTasks {
     ByteArrayOutputStream some = new ByteArrayOutputStream(all.limit());
     for (int at = 0; at < all.limit(); at = end(all, at)) {
       if (test.test(key(all, at))) {
-        some.write(all.array(), at, end(all, at) - at);
+        some.write(merged, at, end(all, at) - at);
       }
     }
     return new CanonicalTasks(some.toByteArray());
