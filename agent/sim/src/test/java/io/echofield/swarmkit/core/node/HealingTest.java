@@ -27,6 +27,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -278,8 +280,10 @@ class HealingTest {
     assertThat(node.executed)
         .extracting(job -> job.action().text())
         .containsExactly("restart", "restart", "restart", "reboot");
-    assertThat(remarks(tasks(node).get(0))).last().isEqualTo("came back: web_up 0, no process");
-    assertThat(RepairNote.cured(tasks(node).get(0))).isEmpty();
+    TaskView first =
+        Collections.min(tasks(node), Comparator.comparing(task -> task.create().hlc()));
+    assertThat(remarks(first)).last().isEqualTo("came back: web_up 0, no process");
+    assertThat(RepairNote.cured(first)).isEmpty();
   }
 
   @Test
