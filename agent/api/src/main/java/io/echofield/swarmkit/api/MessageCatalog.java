@@ -88,7 +88,8 @@ public final class MessageCatalog {
   /** Fills the text also if the code is shown, so that a missing field is noticed. */
   private static Optional<String> text(Reason reason, String key, boolean asCode) {
     Reason.Code code = reason.code();
-    Properties texts = TEXTS.containsKey(code.word()) ? TEXTS : CATALOGS.get(code.getClass());
+    boolean general = TEXTS.containsKey(code.word()) || TEXTS.containsKey(key);
+    Properties texts = general ? TEXTS : CATALOGS.get(code.getClass());
     return Optional.ofNullable(texts.getProperty(key))
         .map(form -> filled(form, reason).strip())
         .map(text -> asCode && !text.isEmpty() ? "<" + key + " " + fields(reason) + ">" : text);
