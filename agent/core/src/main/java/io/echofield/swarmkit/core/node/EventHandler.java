@@ -168,7 +168,7 @@ final class EventHandler implements Event.Visitor {
     core.checkContinuity();
     // Only a write can show whether the store works, so there must be one even if none is due.
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
-    requestIfRoom();
+    node.engine.storing(true, node.now.monoMillis());
     core.writer.runner().lookAgain();
     reportStore();
   }
@@ -176,16 +176,10 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void measured(Event.UsageMeasured measured) {
     if (node.limits.set(measured.usage())) {
-      requestIfRoom();
+      node.engine.requesting(node.limits.full().isEmpty(), node.now.monoMillis());
       core.writer.runner().lookAgain();
       reportStore();
     }
-  }
-
-  /** Lets the node request missing entries only while it would take them. */
-  void requestIfRoom() {
-    boolean room = node.mode.writable() && node.limits.full().isEmpty();
-    node.engine.storing(room, node.now.monoMillis());
   }
 
   private void reportStore() {

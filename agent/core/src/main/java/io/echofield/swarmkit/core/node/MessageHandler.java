@@ -282,7 +282,7 @@ final class MessageHandler {
     }
 
     private Void take(List<Entry> entries) {
-      if (node.mode.writable()) {
+      if (node.mode.writable() && node.limits.full().isEmpty()) {
         node.ledger.expect(entries);
       }
       for (int from = SLICE_ENTRIES; from < entries.size(); from += SLICE_ENTRIES) {

@@ -186,7 +186,6 @@ public final class SwarmNode {
     core.reporter.resume(earlier.reporter);
     node.mode.resume(earlier.node.mode);
     node.limits.resume(earlier.node.limits);
-    handler.requestIfRoom();
     core.startedMono = earlier.startedMono;
     core.leaving = earlier.leaving;
     core.leavesAsPlanned = earlier.leavesAsPlanned;

@@ -69,6 +69,7 @@ public final class SyncEngine {
   private long changedMono;
   private final SortedMap<LinkName, Long> ownRepairedMono = new TreeMap<>();
   private boolean storing = true;
+  private boolean requesting = true;
 
   public SyncEngine(
       Author self,
@@ -103,6 +104,7 @@ public final class SyncEngine {
   public void resume(SyncEngine earlier) {
     context.sessions().resume(earlier.context.sessions());
     gone.retainAll(earlier.gone);
+    requesting = earlier.requesting;
   }
 
   /**
@@ -110,14 +112,30 @@ public final class SyncEngine {
    * requesting it. Once it can store again, it requests that and announces what it holds.
    */
   public void storing(boolean possible, long nowMono) {
-    if (possible && !storing) {
+    boolean before = requests();
+    storing = possible;
+    followRequests(before, nowMono);
+  }
+
+  /** Like {@link #storing}, for a node that still writes but has no room for what it lacks. */
+  public void requesting(boolean wanted, long nowMono) {
+    boolean before = requests();
+    requesting = wanted;
+    followRequests(before, nowMono);
+  }
+
+  private boolean requests() {
+    return storing && requesting;
+  }
+
+  private void followRequests(boolean before, long nowMono) {
+    if (requests() && !before) {
       up().forEach(link -> link.wants.hurry(nowMono));
       up().forEach(link -> link.tailFetcher.resume(nowMono));
       changed(Optional.empty(), true, nowMono);
-    } else if (storing && !possible) {
+    } else if (before && !requests()) {
       up().forEach(link -> link.tailFetcher.stop());
     }
-    storing = possible;
   }
 
   /** Declares a configured link that is not up yet, so that its pending entries are shown. */
@@ -442,7 +460,7 @@ public final class SyncEngine {
     context.ledger().liveIndex().build();
     for (LinkSession link : links.values()) {
       if (link.up) {
-        link.pump(nowMono, storing);
+        link.pump(nowMono, requests());
       }
     }
   }
@@ -455,7 +473,7 @@ public final class SyncEngine {
     for (LinkSession link : links.values()) {
       wake = Math.min(wake, link.catchUp.dueMono());
       if (link.up) {
-        wake = Math.min(wake, link.wakeMono(nowMono, storing));
+        wake = Math.min(wake, link.wakeMono(nowMono, requests()));
       }
     }
     return wake;
