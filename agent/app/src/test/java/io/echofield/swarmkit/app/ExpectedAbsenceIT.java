@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.fixtures.WebStandIn;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +27,8 @@ class ExpectedAbsenceIT {
 
   @Test
   void aNodeTestsItsDestinationsAndKnowsWhoIsAway() throws Exception {
-    try (WebStandIn good = WebStandIn.start();
-        WebStandIn bad = WebStandIn.start();
+    try (FakeWebServer good = FakeWebServer.start();
+        FakeWebServer bad = FakeWebServer.start();
         Agent base = start(good, bad)) {
       bad.answer(403, "no such key");
       ApiAnswer test = TestAgents.ok(base, "notices.test", Map.of());
@@ -120,7 +120,7 @@ class ExpectedAbsenceIT {
     return rows.stream().filter(row -> row.get("node").equals("van")).findFirst().orElseThrow();
   }
 
-  private Agent start(WebStandIn good, WebStandIn bad) throws Exception {
+  private Agent start(FakeWebServer good, FakeWebServer bad) throws Exception {
     String config =
         """
         notices: {to: ["http://%s/", "http://%s/"]}

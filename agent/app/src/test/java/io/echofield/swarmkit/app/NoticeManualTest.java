@@ -2,8 +2,8 @@ package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.fixtures.WebStandIn;
-import io.echofield.swarmkit.fixtures.WebStandIn.Request;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
+import io.echofield.swarmkit.fixtures.FakeWebServer.Request;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
@@ -54,7 +54,7 @@ class NoticeManualTest {
   @BeforeAll
   static void sendToAll() throws Exception {
     SettingsFixture machine = new SettingsFixture(folder);
-    try (WebStandIn server = WebStandIn.start()) {
+    try (FakeWebServer server = FakeWebServer.start()) {
       String yaml = example();
       Matcher file = FILE.matcher(yaml);
       while (file.find()) {

@@ -4,8 +4,8 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
 import io.echofield.swarmkit.fixtures.SmtpServer;
-import io.echofield.swarmkit.fixtures.WebStandIn;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +29,8 @@ class SlowDeliveryIT {
   @Test
   void eachDestinationGetsTheAlertOnce() throws Exception {
     try (SmtpServer mail = SmtpServer.start(folder, "plain", null);
-        WebStandIn hook = WebStandIn.start();
-        WebStandIn alive = WebStandIn.start()) {
+        FakeWebServer hook = FakeWebServer.start();
+        FakeWebServer alive = FakeWebServer.start()) {
       CountDownLatch answers = hook.hold();
       alive.answer(404, "");
       try (Agent base = start(mail, hook, alive)) {
@@ -68,7 +68,7 @@ class SlowDeliveryIT {
         PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  private Agent start(SmtpServer mail, WebStandIn hook, WebStandIn alive) throws Exception {
+  private Agent start(SmtpServer mail, FakeWebServer hook, FakeWebServer alive) throws Exception {
     String config =
         """
         health: {interval: 2s, checks: {plugin: {pump: %s}}}

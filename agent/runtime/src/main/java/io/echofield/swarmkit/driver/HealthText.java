@@ -3,7 +3,7 @@ package io.echofield.swarmkit.driver;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
 
 /** Port: renders a node's health as JSON for operators and standard tools. Any thread. */
@@ -12,7 +12,7 @@ public interface HealthText {
   Bytes render(long session, Optional<HealthReport> report);
 
   /** Returns the document that a gateway publishes about a far node; empty if it publishes none. */
-  default Bytes renderFar(FarNode far) {
+  default Bytes renderFar(RelayedNode far) {
     return Bytes.EMPTY;
   }
 

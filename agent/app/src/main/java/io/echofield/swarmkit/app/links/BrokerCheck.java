@@ -53,7 +53,7 @@ public final class BrokerCheck {
           "echofield link show reports this node's connection to it");
     }
     NodeId guest = new NodeId("test-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
-    List<Finding> findings = BrokerProbe.run(LinkModule.stranger(setting, settings), guest);
+    List<Finding> findings = BrokerProbe.run(LinkModule.external(setting, settings), guest);
 
     boolean usable = findings.stream().noneMatch(finding -> finding.verdict() == Verdict.BAD);
 

@@ -131,7 +131,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Returns the settings of a client that is not a node. */
-  public static MqttLinkSettings stranger(MqttLinkSetting setting, Settings settings) {
+  public static MqttLinkSettings external(MqttLinkSetting setting, Settings settings) {
     Proxies proxies = proxies(settings.proxy());
     return withUser(base(setting, settings.topicRoot(), settings.cell(), "", proxies), setting);
   }

@@ -176,7 +176,7 @@ public final class AgentNode implements AutoCloseable {
     try {
       openStore();
       if (live) {
-        welcome(injector.getInstance(EnrolmentDispatcher.class));
+        answerJoins(injector.getInstance(EnrolmentDispatcher.class));
       }
       features.start();
       if (live) {
@@ -198,7 +198,7 @@ public final class AgentNode implements AutoCloseable {
       closers.add(TaskNotices.start(driver, links.notices()::tellTask)::close);
     }
     if (settings.broker().enabled()) {
-      refuseStrangers(settings, identity);
+      requireClosedSwarmForTls(settings, identity);
       broker =
           Optional.of(
               BrokerHost.start(
@@ -239,7 +239,8 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Over TLS a broker knows members by their keys; an open swarm has none. */
-  private static void refuseStrangers(Settings settings, Identity identity) throws AgentException {
+  private static void requireClosedSwarmForTls(Settings settings, Identity identity)
+      throws AgentException {
     if (settings.broker().tls().isPresent() && identity.closed().isEmpty()) {
       throw new AgentException(
           Exit.CONFIG,
@@ -338,7 +339,7 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Lets machines with an invitation of this node join. */
-  private void welcome(EnrolmentDispatcher dispatcher) {
+  private void answerJoins(EnrolmentDispatcher dispatcher) {
     if (closed().isPresent()) {
       JoinResponder made =
           new JoinResponder(

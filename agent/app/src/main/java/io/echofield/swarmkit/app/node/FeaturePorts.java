@@ -121,7 +121,7 @@ final class FeaturePorts extends AbstractModule {
             String prefix = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";
             brokers.add(
                 new External(
-                    LinkModule.stranger(mqtt, settings),
+                    LinkModule.external(mqtt, settings),
                     mqtt.login().clientId(),
                     prefix + settings.topicRoot()));
           }

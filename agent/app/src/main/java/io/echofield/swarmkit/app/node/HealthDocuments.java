@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.node;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.driver.HealthText;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class HealthDocuments implements HealthText {
   }
 
   @Override
-  public Bytes renderFar(FarNode far) {
+  public Bytes renderFar(RelayedNode far) {
     return far.report()
         .map(told -> HealthJson.reportVia(self, far.node(), told, far.session(), far.version()))
         .orElseGet(() -> HealthJson.offlineVia(self, far.node(), far.wallMillis()));

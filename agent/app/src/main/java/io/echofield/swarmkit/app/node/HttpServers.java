@@ -14,7 +14,7 @@ import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.HttpContext;
-import io.echofield.swarmkit.feature.dashboard.SavedPageLink;
+import io.echofield.swarmkit.feature.dashboard.SavedDashboardLink;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.BrokerCertificate;
@@ -53,7 +53,7 @@ public final class HttpServers implements AutoCloseable {
     ApiToken token = token(dataDir);
     HttpServers servers;
     try {
-      servers = new HttpServers(listen(http, SavedPageLink.read(dataDir).port(), api, token));
+      servers = new HttpServers(listen(http, SavedDashboardLink.read(dataDir).port(), api, token));
     } catch (IOException e) {
       throw new AgentException(
           Exit.UNAVAILABLE,

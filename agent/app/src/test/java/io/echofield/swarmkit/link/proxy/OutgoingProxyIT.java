@@ -11,10 +11,10 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.fixtures.BrokerKeys;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
 import io.echofield.swarmkit.fixtures.Tinyproxy;
-import io.echofield.swarmkit.fixtures.WebStandIn;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
@@ -182,14 +182,14 @@ class OutgoingProxyIT {
   @Test
   void noticesGoThroughTheProxyToo() throws Exception {
     BrokerKeys keys = BrokerKeys.make(folder, "web", "ip:127.0.0.1");
-    try (WebStandIn plain = WebStandIn.start();
-        WebStandIn secure = WebStandIn.start(keys.server());
+    try (FakeWebServer plain = FakeWebServer.start();
+        FakeWebServer secure = FakeWebServer.start(keys.server());
         Tinyproxy proxy = new Tinyproxy(folder, "BasicAuth me secret")) {
       HostSenders ways = ways(environment("me:secret@127.0.0.1:" + proxy.port()), keys);
       assertThat(send(ways, "http://" + plain.hostPort() + "/hook")).isEqualTo("answered 200");
       assertThat(send(ways, "https://" + secure.hostPort() + "/hook")).isEqualTo("answered 200");
-      for (WebStandIn service : List.of(plain, secure)) {
-        WebStandIn.Request request = service.only();
+      for (FakeWebServer service : List.of(plain, secure)) {
+        FakeWebServer.Request request = service.only();
         assertThat(request.line()).isEqualTo("POST /hook");
         assertThat(request.header("Proxy-Authorization")).as("only for the proxy").isEmpty();
       }
@@ -203,8 +203,8 @@ class OutgoingProxyIT {
   @Test
   void aNoticeThatTheProxyRefusesSaysWhyOrGoesDirectly() throws Exception {
     BrokerKeys keys = BrokerKeys.make(folder, "web", "ip:127.0.0.1");
-    try (WebStandIn secure = WebStandIn.start(keys.server());
-        WebStandIn plain = WebStandIn.start();
+    try (FakeWebServer secure = FakeWebServer.start(keys.server());
+        FakeWebServer plain = FakeWebServer.start();
         Tinyproxy proxy = new Tinyproxy(folder, "ConnectPort 443", "BasicAuth me secret")) {
       String at = "127.0.0.1:" + proxy.port();
       assertThat(send(ways(environment("me:secret@" + at), keys), "https://" + secure.hostPort()))

@@ -40,7 +40,7 @@ public final class AlarmWatch {
   private final AlarmIndex alarmIndex = new AlarmIndex();
   private final WatchedTime watched = new WatchedTime();
   private final CriticalReadings readings;
-  private final TroubleFinder finder;
+  private final AlertConditionFinder finder;
   private final SendDelay patience;
   private final PendingIncidents unreported;
   private final OpenIncidents reported;
@@ -53,7 +53,7 @@ public final class AlarmWatch {
   public AlarmWatch(AlarmSettings settings, Collection<PendingIncident> waiting) {
     SenderOrder order = new SenderOrder(alarmIndex, links);
     this.readings = new CriticalReadings(settings.silentAfterMillis());
-    this.finder = new TroubleFinder(alarmIndex, links, settings, watched, readings);
+    this.finder = new AlertConditionFinder(alarmIndex, links, settings, watched, readings);
     this.patience = new SendDelay(order);
     this.unreported = new PendingIncidents(alarmIndex, links, patience, waiting);
     this.reported = new OpenIncidents(alarmIndex, patience, settings.silentAfterMillis());
@@ -88,7 +88,7 @@ public final class AlarmWatch {
     watched.look(now, waitsForBroker);
     readings.follow(views, now, watched.stepMillis());
     List<Author> paused = finder.paused(views, node.roster().paused(), now);
-    List<Trouble> troubles =
+    List<AlertCondition> troubles =
         finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
     returns.follow(views, now.wallMillis());
     FleetSnapshot fleet = FleetSnapshot.of(node, now, views, troubles, paused, returns, readings);
@@ -117,7 +117,8 @@ public final class AlarmWatch {
   /**
    * Returns which machines are still trying to repair themselves. Reads no tasks if all are well.
    */
-  private static TroubleFinder.Repairing repairing(SwarmNode node, List<PeerView> views, Now now) {
+  private static AlertConditionFinder.Repairing repairing(
+      SwarmNode node, List<PeerView> views, Now now) {
     SortedMap<Author, List<RepairUnderWay>> repairs =
         views.stream().anyMatch(view -> view.state() == PeerState.CRITICAL)
             ? RepairUnderWay.all(node)

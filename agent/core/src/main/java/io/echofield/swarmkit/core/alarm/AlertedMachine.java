@@ -56,7 +56,7 @@ public record AlertedMachine(
         .orElseGet(() -> new AlertedMachine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
-  AlertedMachine with(List<Trouble> troubles) {
+  AlertedMachine with(List<AlertCondition> troubles) {
     // The reading whose repair is offered comes first.
     List<CriticalReadings.Fault> all =
         troubles.stream()

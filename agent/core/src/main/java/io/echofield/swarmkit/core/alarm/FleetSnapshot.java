@@ -24,7 +24,7 @@ record FleetSnapshot(
     SwarmNode node,
     Now now,
     SortedMap<Author, PeerView> views,
-    SortedMap<Author, List<Trouble>> troubles,
+    SortedMap<Author, List<AlertCondition>> troubles,
     List<Author> paused,
     ReturnTracker returns,
     CriticalReadings readings) {
@@ -32,20 +32,20 @@ record FleetSnapshot(
       SwarmNode node,
       Now now,
       List<PeerView> views,
-      List<Trouble> troubles,
+      List<AlertCondition> troubles,
       List<Author> paused,
       ReturnTracker returns,
       CriticalReadings readings) {
     SortedMap<Author, PeerView> byId = new TreeMap<>();
     views.forEach(view -> byId.put(AlertedMachine.idOf(view), view));
-    SortedMap<Author, List<Trouble>> ill = new TreeMap<>();
+    SortedMap<Author, List<AlertCondition>> ill = new TreeMap<>();
     troubles.forEach(
         each -> ill.computeIfAbsent(each.machine(), any -> new ArrayList<>()).add(each));
     return new FleetSnapshot(node, now, byId, ill, paused, returns, readings);
   }
 
   /** Returns the problems of a machine that keep an incident open. */
-  private List<Trouble> troubles(Author machine, Kind kind, String subject) {
+  private List<AlertCondition> troubles(Author machine, Kind kind, String subject) {
     return troubles.getOrDefault(machine, List.of()).stream()
         // It is unknown whether a missing machine still needs help.
         .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))

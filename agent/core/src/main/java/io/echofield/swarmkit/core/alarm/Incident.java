@@ -46,7 +46,7 @@ public record Incident(
   }
 
   /** Whether its alert was about this problem, if it was about that machine. */
-  boolean covers(Trouble trouble) {
+  boolean covers(AlertCondition trouble) {
     if (kind == Kind.CRITICAL && trouble.kind() == Kind.STUCK) {
       return offered.equals(trouble.subject());
     }

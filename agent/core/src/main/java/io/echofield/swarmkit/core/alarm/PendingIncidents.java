@@ -167,12 +167,12 @@ final class PendingIncidents {
   private void discover(
       FleetSnapshot fleet, Absences absences, SortedMap<String, Command> records) {
     long now = fleet.now().wallMillis();
-    List<Trouble> silent = new ArrayList<>();
-    List<Trouble> shutDown = new ArrayList<>();
-    SortedMap<String, List<Trouble>> critical = new TreeMap<>();
-    for (List<Trouble> ofMachine : fleet.troubles().values()) {
-      List<Trouble> readings = new ArrayList<>();
-      for (Trouble trouble : ofMachine) {
+    List<AlertCondition> silent = new ArrayList<>();
+    List<AlertCondition> shutDown = new ArrayList<>();
+    SortedMap<String, List<AlertCondition>> critical = new TreeMap<>();
+    for (List<AlertCondition> ofMachine : fleet.troubles().values()) {
+      List<AlertCondition> readings = new ArrayList<>();
+      for (AlertCondition trouble : ofMachine) {
         if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), alarmIndex, now)) {
           continue;
         }
@@ -185,9 +185,9 @@ final class PendingIncidents {
         }
       }
       // Readings that fail together are one alert, also for all machines on which they do.
-      if (readings.stream().anyMatch(Trouble::lasts)) {
-        List<Trouble> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
-        String names = String.join(" ", first.stream().map(Trouble::subject).toList());
+      if (readings.stream().anyMatch(AlertCondition::lasts)) {
+        List<AlertCondition> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
+        String names = String.join(" ", first.stream().map(AlertCondition::subject).toList());
         critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
       }
     }
@@ -198,20 +198,24 @@ final class PendingIncidents {
 
   /** Adds one incident for each cause. The problems are of one kind. */
   private void discoverAbsences(
-      List<Trouble> troubles, Absences absences, SortedMap<String, Command> records, long now) {
-    SortedMap<Author, Trouble> byMachine = new TreeMap<>();
+      List<AlertCondition> troubles,
+      Absences absences,
+      SortedMap<String, Command> records,
+      long now) {
+    SortedMap<Author, AlertCondition> byMachine = new TreeMap<>();
     troubles.forEach(each -> byMachine.put(each.machine(), each));
-    for (Absences.Group group : absences.byCause(troubles.stream().map(Trouble::view).toList())) {
-      List<Trouble> machines =
+    for (Absences.Group group :
+        absences.byCause(troubles.stream().map(AlertCondition::view).toList())) {
+      List<AlertCondition> machines =
           group.machines().stream().map(view -> byMachine.get(AlertedMachine.idOf(view))).toList();
-      List<Trouble> unknown = machines.stream().filter(each -> !isKnown(each)).toList();
-      if (unknown.stream().anyMatch(Trouble::lasts)) {
+      List<AlertCondition> unknown = machines.stream().filter(each -> !isKnown(each)).toList();
+      if (unknown.stream().anyMatch(AlertCondition::lasts)) {
         String link = group.link().map(LinkName::text).orElse("");
-        List<Trouble> known = machines.stream().filter(this::isKnown).toList();
-        List<Trouble> late =
+        List<AlertCondition> known = machines.stream().filter(this::isKnown).toList();
+        List<AlertCondition> late =
             unknown.stream().filter(each -> joins(each, link, known, absences, records)).toList();
-        List<Trouble> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
-        if (fresh.stream().anyMatch(Trouble::lasts)) {
+        List<AlertCondition> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
+        if (fresh.stream().anyMatch(AlertCondition::lasts)) {
           add(fresh.get(0).kind(), link, fresh, now);
         }
       }
@@ -219,14 +223,14 @@ final class PendingIncidents {
   }
 
   /** Whether a problem is reported or pending. */
-  private boolean isKnown(Trouble trouble) {
+  private boolean isKnown(AlertCondition trouble) {
     return reported(trouble).isPresent()
         || waiting.values().stream()
             .filter(each -> each.machines().containsKey(trouble.machine()))
             .anyMatch(each -> trouble.belongsTo(each.kind(), each.subject()));
   }
 
-  private Optional<Incident> reported(Trouble trouble) {
+  private Optional<Incident> reported(AlertCondition trouble) {
     return alarmIndex.incidents().stream()
         .filter(incident -> incident.machines().containsKey(trouble.machine()))
         .filter(incident -> incident.covers(trouble))
@@ -241,12 +245,12 @@ final class PendingIncidents {
 
   /** Adds a machine to the incident that has the same cause, if there is one. */
   private boolean joins(
-      Trouble late,
+      AlertCondition late,
       String link,
-      List<Trouble> known,
+      List<AlertCondition> known,
       Absences absences,
       SortedMap<String, Command> records) {
-    for (Trouble other : known) {
+    for (AlertCondition other : known) {
       boolean near = absences.together(late.view(), other.view());
       Optional<Incident> incident = reported(other);
       if (incident.isPresent() && (near || isSame(link, incident.get().subject()))) {
@@ -271,13 +275,13 @@ final class PendingIncidents {
     return !link.isEmpty() && link.equals(other);
   }
 
-  private void add(Kind kind, String subject, List<Trouble> troubles, long nowMillis) {
+  private void add(Kind kind, String subject, List<AlertCondition> troubles, long nowMillis) {
     if (waiting.size() >= WAITING_MAX) {
       return;
     }
     SortedMap<Author, Long> machines = new TreeMap<>();
     troubles.forEach(each -> machines.put(each.machine(), 0L));
-    long since = troubles.stream().mapToLong(Trouble::sinceMillis).min().orElseThrow();
+    long since = troubles.stream().mapToLong(AlertCondition::sinceMillis).min().orElseThrow();
     Author id = alarmIndex.first(machines.keySet());
     AlertedMachine first =
         troubles.stream()

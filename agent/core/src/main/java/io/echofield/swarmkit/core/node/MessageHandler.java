@@ -9,10 +9,10 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.peer.FarNodeMonitor;
 import io.echofield.swarmkit.core.node.peer.FeedSummary;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
 import io.echofield.swarmkit.core.node.peer.RadioGateway;
+import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
@@ -43,7 +43,7 @@ final class MessageHandler {
   private final PeerTracker peers;
   private final HealthReporter reporter;
   private final RadioGateway gateway;
-  private final FarNodeMonitor far;
+  private final RelayedNodeMonitor far;
   private final FeedSummary feeds;
 
   /** The rest of the newest frame, in slices. If the process ends, peers resend it. */
@@ -55,7 +55,7 @@ final class MessageHandler {
       PeerTracker peers,
       HealthReporter reporter,
       RadioGateway gateway,
-      FarNodeMonitor far,
+      RelayedNodeMonitor far,
       FeedSummary feeds) {
     this.node = node;
     this.writer = writer;

@@ -9,10 +9,10 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.peer.CardMonitor;
-import io.echofield.swarmkit.core.node.peer.FarNodeMonitor;
 import io.echofield.swarmkit.core.node.peer.FeedSummary;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
 import io.echofield.swarmkit.core.node.peer.RadioGateway;
+import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import java.util.Optional;
 
 /** Builds the parts of a node, connects them, and shuts them down. One thread. */
@@ -28,7 +28,7 @@ final class NodeCore {
   final HealthReporter reporter;
   final PeerTracker peers;
   final RadioGateway gateway;
-  final FarNodeMonitor far;
+  final RelayedNodeMonitor far;
   final FeedSummary feeds;
   final MessageHandler messages;
   final CommandHandler commands;
@@ -50,7 +50,7 @@ final class NodeCore {
     gateway = new RadioGateway(node, this::nameOf);
     peers = new PeerTracker(node, gateway::isRadio);
     feeds = new FeedSummary(settings, node.board, node.engine);
-    far = new FarNodeMonitor(settings, node.board, node.engine, feeds);
+    far = new RelayedNodeMonitor(settings, node.board, node.engine, feeds);
     peers.dropRemoved();
     messages = new MessageHandler(node, writer, peers, reporter, gateway, far, feeds);
     commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::leave);

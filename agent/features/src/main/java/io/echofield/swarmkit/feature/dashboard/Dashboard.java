@@ -15,14 +15,14 @@ import java.util.Optional;
 /** Serves the dashboard and the metrics for one agent, and makes its links. Any thread. */
 final class Dashboard {
   private final HttpContext http;
-  private final PageHost host;
+  private final DashboardServer host;
 
   private Dashboard(HttpContext http) {
     this.http = http;
     this.host =
-        new PageHost(
+        new DashboardServer(
             http.calls(),
-            SavedPageLink.read(http.dataDir()).key(),
+            SavedDashboardLink.read(http.dataDir()).key(),
             http.settings().get(DashboardModule.METRICS));
   }
 
@@ -74,7 +74,7 @@ final class Dashboard {
   }
 
   private void saveLink() {
-    new SavedPageLink(host.key(), http.server().port()).write(http.dataDir());
+    new SavedDashboardLink(host.key(), http.server().port()).write(http.dataDir());
   }
 
   void close() {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param command what a person types to fetch the period over a metered link
  */
 public record CopyReport(HistoryCopy copy, String name, String command) {
-  /** What the summaries of a day need on a link, with some 30 readings; see ExcerptTest. */
+  /** What the summaries of a day need on a link, with some 30 readings; see HistorySliceTest. */
   static final long DAY_BYTES = 37_000;
 
   /** Shorter times are not worth a line: the newest minute is nearly always missing. */

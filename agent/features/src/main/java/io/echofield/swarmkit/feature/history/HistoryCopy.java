@@ -103,7 +103,7 @@ public final class HistoryCopy extends SampleStore {
   }
 
   /** Stores an excerpt in place of those that it contains. */
-  void add(Excerpt excerpt) throws IOException {
+  void add(HistorySlice excerpt) throws IOException {
     synchronized (lock) {
       create();
       Path draft = folder.resolve("draft");
@@ -186,8 +186,8 @@ public final class HistoryCopy extends SampleStore {
   private List<Sample> samples(Window part) throws IOException {
     Path file = file(PART, part);
     boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
-    Excerpt excerpt =
-        new Excerpt(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
+    HistorySlice excerpt =
+        new HistorySlice(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
     try {
       return excerpt.samples();
     } catch (IOException e) {

@@ -122,7 +122,7 @@ public final class HistoryExchange implements AutoCloseable {
             }
             // An answer to a node whose clock is a little behind serves this one too.
             long now = System.currentTimeMillis();
-            long until = now - Math.min(maxAgeMillis, Excerpt.CLOCK_MILLIS);
+            long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_MILLIS);
             fetcher.afterReturn(peer, new Window(now - KEPT_MILLIS, until), mono());
           });
     }

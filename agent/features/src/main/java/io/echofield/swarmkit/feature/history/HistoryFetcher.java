@@ -113,7 +113,7 @@ final class HistoryFetcher {
     Author about = reply.about();
     Wish wish = wishes.get(about);
     boolean mine = reply.to().equals(self);
-    if (Math.abs(reply.clockMillis() - nowMillis) >= Excerpt.CLOCK_MILLIS) {
+    if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_MILLIS) {
       return; // it is old, or its times are by another clock
     } else if (reply.kind() != Kind.ANSWER) {
       if (mine) {
@@ -122,8 +122,8 @@ final class HistoryFetcher {
       return;
     }
     HistoryCopy copy = copies.apply(about);
-    Excerpt excerpt =
-        new Excerpt(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
+    HistorySlice excerpt =
+        new HistorySlice(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
     if (copy.missing(wish.period).stream().noneMatch(excerpt.window()::overlaps)
         || !excerpt.isValid()) {
       return;
@@ -156,7 +156,7 @@ final class HistoryFetcher {
 
   private void ask(Author about, Wish wish, long nowMillis, long nowMono) {
     HistoryCopy copy = copies.apply(about);
-    copy.forgetIfAfter(nowMillis + 2 * Excerpt.CLOCK_MILLIS);
+    copy.forgetIfAfter(nowMillis + 2 * HistorySlice.CLOCK_MILLIS);
     List<Window> missing = copy.missing(wish.period);
     if (missing.isEmpty()) {
       end(about, HistoryGap.ASKING, true);
@@ -170,7 +170,8 @@ final class HistoryFetcher {
     Window newest = missing.get(missing.size() - 1);
     // The summary in which the known time ends has grown since. From a full hour on, so that
     // frequent requests replace each other's files.
-    long from = Math.max(0, newest.from() - 3 * Excerpt.CLOCK_MILLIS) / HOUR_MILLIS * HOUR_MILLIS;
+    long from =
+        Math.max(0, newest.from() - 3 * HistorySlice.CLOCK_MILLIS) / HOUR_MILLIS * HOUR_MILLIS;
     long until = newest.until() == wish.period.until() ? nowMillis : newest.until();
     wish.dueMono = nowMono + ((wish.paid ? PAID_RETRY_MILLIS : RETRY_MILLIS) << wish.tries++);
     try {

@@ -164,8 +164,8 @@ final class HistoryMessenger {
       return Optional.empty();
     }
     if (free.take(READ_BYTES, nowMono)) {
-      Excerpt excerpt =
-          Excerpt.of(
+      HistorySlice excerpt =
+          HistorySlice.of(
               history,
               new Window(request.fromMillis(), request.untilMillis()),
               request.clockMillis(),
@@ -183,9 +183,9 @@ final class HistoryMessenger {
 
   /** Whether an answer has the newest part of what a request asks for. */
   private static boolean serves(HistoryMessage answer, HistoryMessage request) {
-    return Math.abs(answer.clockMillis() - request.clockMillis()) < Excerpt.CLOCK_MILLIS
+    return Math.abs(answer.clockMillis() - request.clockMillis()) < HistorySlice.CLOCK_MILLIS
         && answer.fromMillis() < request.untilMillis()
-        && request.untilMillis() < answer.untilMillis() + Excerpt.CLOCK_MILLIS;
+        && request.untilMillis() < answer.untilMillis() + HistorySlice.CLOCK_MILLIS;
   }
 
   private void refuse(HistoryMessage request, Author asker, Route route, Kind why, long nowMono) {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.fixtures.WebStandIn;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.host.HeartbeatCall;
 import java.io.IOException;
@@ -16,14 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HeartbeatServiceTest {
-  private WebStandIn service;
+  private FakeWebServer service;
   private HeartbeatService duty;
   private boolean works = true;
   private long nanos;
 
   @BeforeEach
   void start() throws IOException {
-    service = WebStandIn.start();
+    service = FakeWebServer.start();
     String url = "http://" + service.hostPort() + "/ping/K3Y";
     duty = new HeartbeatService(url, new HeartbeatCall(Proxies.NONE), () -> works, () -> nanos);
   }

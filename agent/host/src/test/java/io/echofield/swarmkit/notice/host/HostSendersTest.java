@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.echofield.swarmkit.fixtures.BrokerKeys;
-import io.echofield.swarmkit.fixtures.WebStandIn;
-import io.echofield.swarmkit.fixtures.WebStandIn.Request;
+import io.echofield.swarmkit.fixtures.FakeWebServer;
+import io.echofield.swarmkit.fixtures.FakeWebServer.Request;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.DeliveryException;
@@ -54,12 +54,12 @@ class HostSendersTest {
 
   @TempDir Path folder;
   private final List<String> published = new ArrayList<>();
-  private WebStandIn server;
+  private FakeWebServer server;
   private HostSenders ways;
 
   @BeforeEach
   void start() throws IOException {
-    server = WebStandIn.start();
+    server = FakeWebServer.start();
     ways =
         new HostSenders((topic, json, deadline) -> published.add(topic + " " + json), Proxies.NONE);
   }
@@ -279,7 +279,7 @@ class HostSendersTest {
     BrokerKeys right = BrokerKeys.make(folder, "right", "ip:127.0.0.1");
     BrokerKeys other = BrokerKeys.make(folder, "other", "dns:other.example.org");
     for (BrokerKeys keys : List.of(right, other)) {
-      try (WebStandIn secure = WebStandIn.start(keys.server())) {
+      try (FakeWebServer secure = FakeWebServer.start(keys.server())) {
         Destination to = Destination.of(Kind.URL, "ntfy://" + secure.hostPort() + "/t");
         NoticeSender trusting =
             new HostSenders(

@@ -75,7 +75,7 @@ public final class MqttLink extends RecordingLink {
   final Function<Bytes, Optional<OfflineHint>> healthReader;
   final SendQueue queue = new SendQueue();
   final DeniedTopics denials = new DeniedTopics();
-  final PeerHealthRight peerHealth = new PeerHealthRight();
+  final PeerHealthPermission peerHealth = new PeerHealthPermission();
   final PeerBeacons peerBeacons;
   final LinkThread thread;
   final ConnectNegotiator negotiator;

@@ -92,7 +92,7 @@ record InitScriptFacts(
     String bare = expanded.replaceAll("[\"'\\\\]", "");
     Map<String, String> values = new TreeMap<>();
     variables.forEach((key, value) -> values.put(key, expand(value, variables)));
-    List<String> named = new PidFileWords(values, lines, bare).find();
+    List<String> named = new PidFileParser(values, lines, bare).find();
     List<Path> files = new ArrayList<>(named.stream().map(Path::of).toList());
     files.add(Path.of("/run", name + ".pid"));
     files.add(Path.of("/run", name, name + ".pid"));

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
@@ -67,7 +67,7 @@ public final class VirtualCell {
   public final SortedMap<NodeId, HealthReport> documents = new TreeMap<>();
 
   /** A gateway's document. */
-  public record View(long atMillis, NodeId via, FarNode far) {}
+  public record View(long atMillis, NodeId via, RelayedNode far) {}
 
   /** A retained place: one writer's channel and slot. */
   public record Topic(Channel channel, NodeId writer, int slot) implements Comparable<Topic> {
@@ -221,7 +221,7 @@ public final class VirtualCell {
         .reduce((older, newer) -> newer);
   }
 
-  void show(VirtualNode gateway, FarNode far) {
+  void show(VirtualNode gateway, RelayedNode far) {
     views.add(new View(swarm.nowMillis(), gateway.id(), far));
     // Its writer receives it too, as from an MQTT 3.1.1 broker.
     connected()

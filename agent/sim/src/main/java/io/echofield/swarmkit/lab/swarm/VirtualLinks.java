@@ -2,8 +2,8 @@ package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.event.FarNode;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
@@ -174,7 +174,7 @@ final class VirtualLinks {
   }
 
   /** A gateway's document about another node arrives. */
-  void shown(VirtualCell cell, FarNode far, NodeId via, boolean retained) {
+  void shown(VirtualCell cell, RelayedNode far, NodeId via, boolean retained) {
     if (listening.containsKey(cell)) {
       return;
     }

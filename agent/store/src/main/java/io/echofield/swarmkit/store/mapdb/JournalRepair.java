@@ -10,7 +10,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
-import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
+import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
 import io.echofield.swarmkit.store.mapdb.recovery.LocalisedFileNames;
 import io.echofield.swarmkit.store.mapdb.recovery.Replay;
 import io.echofield.swarmkit.store.mapdb.recovery.RunChain;
@@ -71,11 +71,11 @@ public final class JournalRepair {
       FolderLock lock = FolderLock.take(folder.root(), holder);
       try {
         JournalRepair repair = new JournalRepair(folder, entries, notices);
-        if (!FormatMark.isReadable(folder, repair.scrubber)) {
-          FormatMark.set(folder, FormatMark.NEWEST);
+        if (!FormatFile.isReadable(folder, repair.scrubber)) {
+          FormatFile.set(folder, FormatFile.NEWEST);
           notices.accept("%s was rewritten".formatted(folder.format()));
         }
-        int unused = FormatMark.check(folder, repair.scrubber);
+        int unused = FormatFile.check(folder, repair.scrubber);
         LocalisedFileNames.correct(folder, entries);
         repair.run();
       } finally {

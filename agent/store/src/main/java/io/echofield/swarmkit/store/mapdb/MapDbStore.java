@@ -16,7 +16,7 @@ import io.echofield.swarmkit.store.mapdb.disk.ReadableDisk;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
-import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
+import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
 import io.echofield.swarmkit.store.mapdb.recovery.LaterJournals;
 import io.echofield.swarmkit.store.mapdb.recovery.LostParts;
 import io.echofield.swarmkit.store.mapdb.recovery.ReadableFrom;
@@ -138,7 +138,7 @@ public final class MapDbStore implements NodeStore {
     try {
       readable.setReadOnly(false);
       folder.disk().makeFolder(folder.root());
-      if (!FormatMark.isSet(folder)) {
+      if (!FormatFile.isSet(folder)) {
         folder.forceOwnName();
       }
       FolderLock taken = FolderLock.takeToRead(folder.root(), settings.holder());
@@ -398,7 +398,7 @@ public final class MapDbStore implements NodeStore {
     for (Write write : writes) {
       int needed = readableFrom.applyAsInt(write);
       if (needed > format) {
-        FormatMark.set(folder, needed);
+        FormatFile.set(folder, needed);
         format = needed;
       }
     }

@@ -29,7 +29,7 @@ public final class Benchmarks {
           new LedgerOpen(),
           new TaskListCost(),
           new FirstAnswer(),
-          new Years(),
+          new LargeLedger(),
           new BusyNode(),
           new HealthCycle(),
           new Correctness());

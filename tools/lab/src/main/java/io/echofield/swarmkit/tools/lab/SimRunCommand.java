@@ -14,10 +14,10 @@ import io.echofield.swarmkit.tools.sim.HealingSchedule;
 import io.echofield.swarmkit.tools.sim.RemovalsRun;
 import io.echofield.swarmkit.tools.sim.RunRecorder;
 import io.echofield.swarmkit.tools.sim.Scenario;
+import io.echofield.swarmkit.tools.sim.ScenarioCampaign;
 import io.echofield.swarmkit.tools.sim.ScenarioException;
 import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.SimRun;
-import io.echofield.swarmkit.tools.sim.StoryCampaign;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -231,7 +231,7 @@ final class SimRunCommand implements Callable<Integer> {
   }
 
   /** Runs a story with its own rules; {@code deeds}: what it counts. */
-  private int story(String deeds, LongFunction<StoryCampaign.Result> story)
+  private int story(String deeds, LongFunction<ScenarioCampaign.Result> story)
       throws InterruptedException {
     if (report != null) {
       throw usage(name + " has no report");
@@ -242,7 +242,7 @@ final class SimRunCommand implements Callable<Integer> {
           new StoryAnswer(
               name,
               deeds,
-              StoryCampaign.run(story, span.first(), span.last(), atATime(), progress));
+              ScenarioCampaign.run(story, span.first(), span.last(), atATime(), progress));
       return AnswerPrinter.print(
           globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());
     }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.lab;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.sim.StoryCampaign;
+import io.echofield.swarmkit.tools.sim.ScenarioCampaign;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.Map;
  * Formats the result of {@code sim run healing}, {@code alarms} and {@code claims}.
  *
  * @param name of the story
- * @param deeds what {@link StoryCampaign.Summary#deeds} counts, in words
+ * @param deeds what {@link ScenarioCampaign.Summary#deeds} counts, in words
  */
-record StoryAnswer(String name, String deeds, StoryCampaign.Summary summary) {
+record StoryAnswer(String name, String deeds, ScenarioCampaign.Summary summary) {
   ApiAnswer document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("schema", "echofield.sim." + name + "/1");
@@ -36,7 +36,7 @@ record StoryAnswer(String name, String deeds, StoryCampaign.Summary summary) {
         Texts.format(
             "%d schedules, %d %s, %d failed",
             summary.schedules(), summary.deeds(), deeds, summary.failed()));
-    for (StoryCampaign.Result failure : summary.failures()) {
+    for (ScenarioCampaign.Result failure : summary.failures()) {
       lines.add("seed " + failure.seed() + ": " + String.join("; ", failure.violations()));
     }
     return lines;

@@ -100,7 +100,7 @@ public final class AlarmSchedule {
   }
 
   /** Runs one seed; its deeds are the messages to people. */
-  public static StoryCampaign.Result run(long seed) {
+  public static ScenarioCampaign.Result run(long seed) {
     return new AlarmSchedule(seed).run();
   }
 
@@ -439,7 +439,7 @@ public final class AlarmSchedule {
     violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, station.node.id(), what));
   }
 
-  private StoryCampaign.Result run() {
+  private ScenarioCampaign.Result run() {
     int nodes = 3 + random.nextInt(6);
     int senders = 1 + random.nextInt(3);
     for (int i = 0; i < nodes; i++) {
@@ -463,7 +463,7 @@ public final class AlarmSchedule {
       missed();
       happen();
     }
-    return new StoryCampaign.Result(seed, nodes, messages, violations);
+    return new ScenarioCampaign.Result(seed, nodes, messages, violations);
   }
 
   private void follow() {

@@ -68,11 +68,11 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   /** Runs one seed; its deeds are the tasks that ran. */
-  public static StoryCampaign.Result run(long seed) {
+  public static ScenarioCampaign.Result run(long seed) {
     return new ClaimSchedule(seed).run();
   }
 
-  private StoryCampaign.Result run() {
+  private ScenarioCampaign.Result run() {
     swarm.watch(this);
     for (VirtualNode node : swarm.nodes()) {
       if (random.nextBoolean() || node.number() == swarm.nodes().size() - 1) {
@@ -91,7 +91,7 @@ public final class ClaimSchedule implements SwarmWatcher {
     }
     swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
     awaitAll();
-    return new StoryCampaign.Result(seed, swarm.nodes().size(), runs.size(), violations);
+    return new ScenarioCampaign.Result(seed, swarm.nodes().size(), runs.size(), violations);
   }
 
   private void step() {

@@ -79,7 +79,7 @@ public final class HealingSchedule {
   }
 
   /** Runs one seed; its deeds are the disruptive actions that started. */
-  public static StoryCampaign.Result run(long seed) {
+  public static ScenarioCampaign.Result run(long seed) {
     return new HealingSchedule(seed).run();
   }
 
@@ -239,7 +239,7 @@ public final class HealingSchedule {
     violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, node.id(), what));
   }
 
-  private StoryCampaign.Result run() {
+  private ScenarioCampaign.Result run() {
     int nodes = 2 + random.nextInt(6);
     for (int i = 0; i < nodes; i++) {
       VirtualNode node = swarm.node(cell);
@@ -274,7 +274,7 @@ public final class HealingSchedule {
       }
       happen();
     }
-    return new StoryCampaign.Result(seed, nodes, restarts, violations);
+    return new ScenarioCampaign.Result(seed, nodes, restarts, violations);
   }
 
   /** Causes a fault, or ends one. */

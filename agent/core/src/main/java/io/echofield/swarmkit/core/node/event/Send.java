@@ -23,7 +23,7 @@ public sealed interface Send {
   record OfTailFilters(LinkName link, List<TailFilter> filters) implements Send {}
 
   /** The health document of another node that only this one can publish there. */
-  record OfFarNode(LinkName link, FarNode node) implements Send {}
+  record OfFarNode(LinkName link, RelayedNode node) implements Send {}
 
   /** This node's health document; without a report the node goes offline. */
   record OfHealth(LinkName link, long session, Optional<HealthReport> report) implements Send {}

@@ -217,7 +217,7 @@ public final class FeedSummary {
     List<Message.Beacon.Far> reports = new ArrayList<>();
     for (Due each : due.subList(0, Math.min(told.max(), due.size()))) {
       told.nodes().put(each.peer().author(), new Last(each.news(), now.monoMillis()));
-      reports.add(FarNodeMonitor.far(each.peer(), each.news().suspect(), now));
+      reports.add(RelayedNodeMonitor.far(each.peer(), each.news().suspect(), now));
     }
     return reports;
   }

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * Publishes on LAN links the health of nodes that are reachable only by radio (R-4, R-5).
  *
  * <p>Gateways do not coordinate: each writes what is newer than the published document, see {@link
- * ShownNodes}. A node without a radio does nothing here. One thread.
+ * PublishedNodes}. A node without a radio does nothing here. One thread.
  */
 public final class RadioGateway {
   /** Most nodes published; of more, those that were reachable first. */
@@ -50,10 +50,10 @@ public final class RadioGateway {
   private int waits;
 
   // while the links are up
-  private final SortedMap<LinkName, ShownNodes> places = new TreeMap<>();
+  private final SortedMap<LinkName, PublishedNodes> places = new TreeMap<>();
   private final SortedSet<LinkName> radios = new TreeSet<>();
   private long radioSinceMono;
-  private long dueMono = ShownNodes.NEVER;
+  private long dueMono = PublishedNodes.NEVER;
 
   /**
    * A node beyond the radio.
@@ -74,7 +74,7 @@ public final class RadioGateway {
       radioSinceMono = radios.isEmpty() ? nowMono : radioSinceMono;
       radios.add(link);
     } else if (limits.retained()) {
-      places.put(link, new ShownNodes());
+      places.put(link, new PublishedNodes());
     }
     soon(nowMono);
   }
@@ -99,7 +99,7 @@ public final class RadioGateway {
   /** Takes a gateway's document, perhaps one that this node wrote earlier. */
   public void seen(Event.NodeShown shown) {
     long nowMono = shown.now().monoMillis();
-    ShownNodes place = places.get(shown.link());
+    PublishedNodes place = places.get(shown.link());
     if (radios.isEmpty() || place == null || shown.node().equals(node.settings.node())) {
       return;
     }
@@ -121,12 +121,12 @@ public final class RadioGateway {
   }
 
   private void soon(long nowMono) {
-    dueMono = nodes.isEmpty() ? ShownNodes.NEVER : nowMono;
+    dueMono = nodes.isEmpty() ? PublishedNodes.NEVER : nowMono;
   }
 
   /** Returns when {@link #pump} has something to do. */
   public long dueMono() {
-    return radios.isEmpty() || places.isEmpty() ? ShownNodes.NEVER : dueMono;
+    return radios.isEmpty() || places.isEmpty() ? PublishedNodes.NEVER : dueMono;
   }
 
   /** Writes the documents that are due. */
@@ -137,8 +137,8 @@ public final class RadioGateway {
     nodes
         .values()
         .removeIf(far -> far.author().filter(a -> node.board.peer(a).isEmpty()).isPresent());
-    dueMono = nodes.isEmpty() ? ShownNodes.NEVER : nowMono + LOOK_MILLIS;
-    for (Map.Entry<LinkName, ShownNodes> place : places.entrySet()) {
+    dueMono = nodes.isEmpty() ? PublishedNodes.NEVER : nowMono + LOOK_MILLIS;
+    for (Map.Entry<LinkName, PublishedNodes> place : places.entrySet()) {
       SortedSet<String> speakers = speakers(place.getKey(), nowMono);
       for (Map.Entry<NodeId, Far> far : nodes.entrySet()) {
         if (speakers.contains(far.getKey().text())) {
@@ -157,8 +157,8 @@ public final class RadioGateway {
     return speakers;
   }
 
-  private void show(LinkName link, ShownNodes place, NodeId name, Far far, long nowMono) {
-    Optional<FarNode> news = news(place, name, far, nowMono);
+  private void show(LinkName link, PublishedNodes place, NodeId name, Far far, long nowMono) {
+    Optional<RelayedNode> news = news(place, name, far, nowMono);
     if (news.isEmpty()) {
       place.settled(name);
     } else if (place.mayWrite(name, waitMillis(), nowMono)) {
@@ -168,7 +168,7 @@ public final class RadioGateway {
   }
 
   /** Returns the document that is missing on a link; empty if none is. */
-  private Optional<FarNode> news(ShownNodes place, NodeId name, Far far, long nowMono) {
+  private Optional<RelayedNode> news(PublishedNodes place, NodeId name, Far far, long nowMono) {
     Optional<Peer> peer = far.author().flatMap(node.board::peer);
     boolean left = peer.filter(Peer::hasLeft).isPresent();
     long newsMono = Math.max(far.newsMono(), radioSinceMono);
@@ -179,7 +179,7 @@ public final class RadioGateway {
               .map(report -> report.time().wallMillis())
               .orElseGet(() -> place.wallMillis(name));
       return place.showsPresent(name)
-          ? Optional.of(new FarNode(name, wallMillis, 0, Optional.empty(), ""))
+          ? Optional.of(new RelayedNode(name, wallMillis, 0, Optional.empty(), ""))
           : Optional.empty();
     }
     Optional<HealthReport> report = peer.flatMap(Peer::report);
@@ -188,8 +188,8 @@ public final class RadioGateway {
         .map(last -> farNode(name, peer.orElseThrow(), last));
   }
 
-  private static FarNode farNode(NodeId name, Peer peer, HealthReport report) {
-    return new FarNode(
+  private static RelayedNode farNode(NodeId name, Peer peer, HealthReport report) {
+    return new RelayedNode(
         name, report.time().wallMillis(), peer.session(), Optional.of(report), peer.version());
   }
 

@@ -22,54 +22,54 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
 
   @Override
   public Integer append(Write.Append append) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   /** Programs of the first format would take a roster without a list for none. */
   @Override
   public Integer live(Write.Live live) {
     boolean unlisted = live.task().equals(TaskKey.ROSTER) && live.entries().isEmpty();
-    return unlisted ? FormatMark.LONG_ROSTER : FormatMark.FIRST;
+    return unlisted ? FormatFile.LONG_ROSTER : FormatFile.FIRST;
   }
 
   @Override
   public Integer log(Write.Log log) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer digest(Write.Digest digest) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer due(Write.Due due) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer cursor(Write.Cursor cursor) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer putPeer(Write.PutPeer putPeer) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer forgetPeer(Write.ForgetPeer forgetPeer) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   @Override
   public Integer counter(Write.Counter counter) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 
   /** Release 4e193fa cannot read it, but release dfc1163a wrote it in the first format. */
   @Override
   public Integer healing(Write.Healing healing) {
-    return FormatMark.FIRST;
+    return FormatFile.FIRST;
   }
 }

@@ -56,8 +56,8 @@ public final class Recovery {
       int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {}
 
   public Recovered recover() throws IOException, StoreException {
-    boolean begun = FormatMark.isSet(folder);
-    int format = begun ? FormatMark.check(folder, scrubber) : FormatMark.FIRST;
+    boolean begun = FormatFile.isSet(folder);
+    int format = begun ? FormatFile.check(folder, scrubber) : FormatFile.FIRST;
     LocalisedFileNames.correct(folder, entries);
     try {
       chain.build();
@@ -74,7 +74,7 @@ public final class Recovery {
               tables::lastArrival,
               notices);
       if (!begun) {
-        FormatMark.set(folder, format);
+        FormatFile.set(folder, format);
       }
       return new Recovered(format, tables, journal, flushed, List.copyOf(chain.holes()));
     } catch (IOException | StoreException | RuntimeException | Error e) {

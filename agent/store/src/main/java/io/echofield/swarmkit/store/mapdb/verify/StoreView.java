@@ -15,7 +15,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFailures;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
-import io.echofield.swarmkit.store.mapdb.recovery.FormatMark;
+import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
 import io.echofield.swarmkit.store.mapdb.recovery.LocalisedFileNames;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
 import io.echofield.swarmkit.store.mapdb.run.LayeredCells;
@@ -77,7 +77,7 @@ public final class StoreView implements AutoCloseable {
       throws StoreException {
     FolderLock.requireDisk(root);
     StoreFolder folder = new StoreFolder(root.toAbsolutePath().normalize(), Disk.real());
-    if (!FormatMark.isSet(folder) && !Files.isDirectory(folder.journal())) {
+    if (!FormatFile.isSet(folder) && !Files.isDirectory(folder.journal())) {
       throw new StoreException(
           StoreException.Reason.NOT_WRITABLE, "there is no ledger in " + folder.root());
     }
@@ -177,8 +177,8 @@ public final class StoreView implements AutoCloseable {
     StoreView load() throws IOException, StoreException {
       boolean whole = false;
       try {
-        if (FormatMark.isSet(folder)) {
-          int unused = FormatMark.check(folder, scrubber);
+        if (FormatFile.isSet(folder)) {
+          int unused = FormatFile.check(folder, scrubber);
         } else {
           faults.add(new StoreFault(folder.format().toString(), "it is missing"));
         }

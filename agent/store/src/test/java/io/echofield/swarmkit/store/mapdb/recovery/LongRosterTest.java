@@ -55,12 +55,12 @@ final class LongRosterTest {
       assertThat(store.reader().live(TaskKey.ROSTER))
           .as("what earlier releases read")
           .hasSize(RosterEntries.LISTED_MAX);
-      assertThat(folder.resolve("format")).hasContent(FormatMark.text(FormatMark.FIRST));
+      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST));
       assertThat(check().faults()).isEmpty();
 
       commit(store, ledger, listedVersions + 1);
       assertThat(store.reader().live(TaskKey.ROSTER)).isEmpty();
-      assertThat(folder.resolve("format")).hasContent(FormatMark.text(FormatMark.LONG_ROSTER));
+      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.LONG_ROSTER));
       assertThat(reads).isZero();
       digest = ledger.live();
     }

@@ -59,7 +59,7 @@ final class MapDbStoreFolderTest {
     try (MapDbStore store = store(folder, "alpha")) {
       store.open();
     }
-    String newer = FormatMark.text(FormatMark.NEWEST + 1);
+    String newer = FormatFile.text(FormatFile.NEWEST + 1);
     Files.writeString(folder.resolve("format"), newer);
     List<Path> before = TestFolders.files(folder);
     assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "has format 4");
@@ -85,10 +85,10 @@ final class MapDbStoreFolderTest {
             settings,
             Disk.real(),
             Runnable::run,
-            write -> write.equals(next) ? FormatMark.NEWEST + 1 : FormatMark.FIRST)) {
+            write -> write.equals(next) ? FormatFile.NEWEST + 1 : FormatFile.FIRST)) {
       newer.open();
       newer.commit(List.of(known));
-      assertThat(folder.resolve("format")).hasContent(FormatMark.text(FormatMark.FIRST));
+      assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST));
       newer.commit(List.of(known, next));
     }
     assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "use a newer one");

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * the reader's key. The key is in a header that no other web page can send, so neither a foreign
  * page nor a form can read anything here.
  */
-final class PageHandler implements HttpHandler, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PageHandler.class);
+final class DashboardHandler implements HttpHandler, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DashboardHandler.class);
 
   static final String DOCUMENTS = "/page/";
 
@@ -46,7 +46,7 @@ final class PageHandler implements HttpHandler, AutoCloseable {
   private final Supplier<ReaderKey> key;
   private final SseBroadcaster news;
 
-  PageHandler(AgentCalls calls, Supplier<ReaderKey> key) {
+  DashboardHandler(AgentCalls calls, Supplier<ReaderKey> key) {
     this.calls = calls;
     this.key = key;
     this.news = new SseBroadcaster(calls);
@@ -82,7 +82,7 @@ final class PageHandler implements HttpHandler, AutoCloseable {
   }
 
   private static void file(HttpExchange exchange, String path) throws IOException {
-    Optional<PageFiles.Found> found = PageFiles.find(path);
+    Optional<DashboardFiles.Found> found = DashboardFiles.find(path);
     if (found.isEmpty()) {
       refuse(exchange, 404, "there is nothing at this address", "echofield open");
       return;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param text the script without comments, quotes and backslashes, its variables replaced
  */
-record PidFileWords(Map<String, String> variables, String comments, String text) {
+record PidFileParser(Map<String, String> variables, String comments, String text) {
   private static final String FILE = "([^\\s;|&()<>`]+)";
   private static final String INTO = "\\s*(?:>>?\\|?|\\|\\s*(?:sudo\\s+)?tee\\s(?:\\s*-a\\s)?)\\s*";
 
@@ -55,13 +55,13 @@ record PidFileWords(Map<String, String> variables, String comments, String text)
     all(OPTION, own).forEach(files::add);
     all(COMMENT, comments).forEach(files::add);
     all(OWN_NUMBER, own).map(this::absolute).forEach(files::add);
-    all(WRITTEN, own).filter(PidFileWords::isNamedSo).map(this::absolute).forEach(files::add);
+    all(WRITTEN, own).filter(PidFileParser::isNamedSo).map(this::absolute).forEach(files::add);
     List<String> known = usable(files);
     return known.isEmpty()
         ? usable(
             all(USED, own)
                 .flatMap(words -> Stream.of(words.split("\\s+")))
-                .filter(PidFileWords::isNamedSo)
+                .filter(PidFileParser::isNamedSo)
                 .map(this::absolute)
                 .toList())
         : known;

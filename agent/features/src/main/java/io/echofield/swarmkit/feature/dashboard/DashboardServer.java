@@ -13,20 +13,20 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /** Serves the page and the metrics, on the agent's own port and with TLS to other machines. */
-public final class PageHost implements AutoCloseable {
+public final class DashboardServer implements AutoCloseable {
   private static final String METRICS = "/metrics";
 
-  private final PageHandler room;
+  private final DashboardHandler room;
   private final boolean metrics;
   private volatile ReaderKey key;
   private final CallThreads threads = new CallThreads("page");
   private Optional<HttpPort> remote = Optional.empty();
 
   /** {@code metrics}: whether they are served at all. */
-  public PageHost(AgentCalls calls, ReaderKey key, boolean metrics) {
+  public DashboardServer(AgentCalls calls, ReaderKey key, boolean metrics) {
     this.key = key;
     this.metrics = metrics;
-    this.room = new PageHandler(calls, () -> this.key);
+    this.room = new DashboardHandler(calls, () -> this.key);
   }
 
   public ReaderKey key() {
@@ -70,9 +70,10 @@ public final class PageHost implements AutoCloseable {
   private HttpHandler metrics(Predicate<HttpExchange> guard) {
     return exchange -> {
       if (!exchange.getRequestURI().getPath().equals(METRICS)) {
-        PageHandler.refuse(exchange, 404, "there is nothing at this address", "");
+        DashboardHandler.refuse(exchange, 404, "there is nothing at this address", "");
       } else if (!guard.test(exchange)) {
-        PageHandler.refuse(exchange, 401, "the reader's key is missing", "echofield open --print");
+        DashboardHandler.refuse(
+            exchange, 401, "the reader's key is missing", "echofield open --print");
       } else {
         room.metrics(exchange);
       }

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds the machines that need an alert. On the node's thread. */
-final class TroubleFinder {
+final class AlertConditionFinder {
   /** A machine that restarts is expected back within this time. */
   static final long RESTART_MILLIS = 15 * 60_000;
 
@@ -54,7 +54,7 @@ final class TroubleFinder {
     }
   }
 
-  TroubleFinder(
+  AlertConditionFinder(
       AlarmIndex alarmIndex,
       LastLinks links,
       AlarmSettings settings,
@@ -75,13 +75,13 @@ final class TroubleFinder {
    * @param repairs whether a machine is still trying to repair itself
    * @param stalledTasks what machines wait for from people
    */
-  List<Trouble> find(
+  List<AlertCondition> find(
       List<PeerView> views,
       List<Author> paused,
       Repairing repairs,
       List<StalledTask> stalledTasks,
       Now now) {
-    List<Trouble> found = new ArrayList<>();
+    List<AlertCondition> found = new ArrayList<>();
     for (PeerView view : views) {
       follow(view);
       Author machine = AlertedMachine.idOf(view);
@@ -101,7 +101,7 @@ final class TroubleFinder {
     return found;
   }
 
-  private Trouble critical(
+  private AlertCondition critical(
       PeerView view,
       CriticalReadings.Fault fault,
       Repairing repairs,
@@ -117,7 +117,7 @@ final class TroubleFinder {
                             report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
                 .isPresent();
     boolean alone = !due && !repairs.tries(AlertedMachine.idOf(view), fault.reading().name());
-    return new Trouble(
+    return new AlertCondition(
         view,
         Kind.CRITICAL,
         now.wallMillis() - (now.monoMillis() - fault.sinceMono()),
@@ -135,7 +135,7 @@ final class TroubleFinder {
    * The repair of a critical reading is part of the alert about that reading. It needs one of its
    * own only if it then waits for an approval which that alert did not offer.
    */
-  private Trouble stuck(PeerView view, StalledTask task, Now now) {
+  private AlertCondition stuck(PeerView view, StalledTask task, Now now) {
     boolean apart =
         readings.of(task.machine()).stream()
             .filter(fault -> repairs(task, fault))
@@ -145,7 +145,7 @@ final class TroubleFinder {
                         && alarmIndex.isReported(task.machine(), fault.reading().name()));
     long lasted = watched.within(now.wallMillis() - task.sinceMillis());
     boolean lasts = apart && lasted >= Math.min(STALLED_MILLIS, usualMillis);
-    return new Trouble(
+    return new AlertCondition(
         view, Kind.STUCK, task.sinceMillis(), lasts, lasts, Optional.empty(), Optional.of(task));
   }
 
@@ -173,7 +173,7 @@ final class TroubleFinder {
     boolean tries(Author machine, String reading);
   }
 
-  private Optional<Trouble> missing(PeerView view, Now now) {
+  private Optional<AlertCondition> missing(PeerView view, Now now) {
     Author id = AlertedMachine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
     // Another node may have received something later, if its clock can be trusted.
@@ -210,10 +210,11 @@ final class TroubleFinder {
             : trouble(view, Kind.SILENT, heard, patienceMillis(view), now));
   }
 
-  private Trouble trouble(PeerView view, Kind kind, long since, long patienceMillis, Now now) {
+  private AlertCondition trouble(
+      PeerView view, Kind kind, long since, long patienceMillis, Now now) {
     long lasted = kind == Kind.OFF ? 0 : watched.within(now.wallMillis() - since);
     boolean sure = kind == Kind.OFF || !watched.isRecovering();
-    return new Trouble(
+    return new AlertCondition(
         view,
         kind,
         since,

@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /** Runs many stories that are drawn from seeds, several at a time. */
-public final class StoryCampaign {
+public final class ScenarioCampaign {
   /** Only this many failures are reported; of others only the number. */
   static final int REPORTED_MAX = 20;
 
-  private StoryCampaign() {}
+  private ScenarioCampaign() {}
 
   /**
    * The result of one seed.

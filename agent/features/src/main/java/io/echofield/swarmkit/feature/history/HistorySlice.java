@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** All summaries of a node that begin in a period, encoded, by the clock of a node that asked. */
-record Excerpt(Window window, Bytes summaries) {
+record HistorySlice(Window window, Bytes summaries) {
   /** Clocks that differ by less count as equal, because a request may take that long. */
   static final long CLOCK_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
@@ -29,7 +29,7 @@ record Excerpt(Window window, Bytes summaries) {
    * @param clockMillis the present time by the asking node's clock
    * @param bytesMax the excerpt is larger only if it has a single summary
    */
-  static Excerpt of(
+  static HistorySlice of(
       HealthHistory history, Window asked, long clockMillis, long nowMillis, int bytesMax)
       throws IOException {
     List<Sample> found = history.read(() -> newest(history, asked, clockMillis, nowMillis));
@@ -40,7 +40,7 @@ record Excerpt(Window window, Bytes summaries) {
       Window window = new Window(Math.min(from, asked.until() - 1_000), asked.until());
       List<Sample> part = found.subList(found.size() - count, found.size());
       part = part.stream().filter(sample -> window.has(sample.fromMillis())).toList();
-      Excerpt excerpt = new Excerpt(window, Bytes.copyOf(SampleCodec.encoded(part)));
+      HistorySlice excerpt = new HistorySlice(window, Bytes.copyOf(SampleCodec.encoded(part)));
       int size = excerpt.summaries.size();
       if (count == 0 || ((size <= bytesMax || count == 1) && excerpt.isValid())) {
         return excerpt;
@@ -117,7 +117,7 @@ record Excerpt(Window window, Bytes summaries) {
   private static boolean isValid(Sample sample) {
     return isShort(sample.toMillis() - sample.fromMillis())
         && sample.spans().size() <= Sample.SPANS_MAX
-        && sample.spans().stream().allMatch(Excerpt::isValid)
+        && sample.spans().stream().allMatch(HistorySlice::isValid)
         && sample.reasons().values().stream()
             .allMatch(reason -> reason.length() <= Sample.REASON_CHARACTERS_MAX);
   }

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Measures an agent whose ledger has the finished tasks of years, beside one with few. */
-final class Years implements Benchmark {
+final class LargeLedger implements Benchmark {
   private static final Metric START = new Metric("start", "CPU s", LOWER);
   private static final Metric AFTER_KILL = new Metric("start after kill -9", "CPU s", LOWER);
   private static final Metric WITHOUT_INDEX = new Metric("start without index", "CPU s", LOWER);
@@ -78,7 +78,7 @@ final class Years implements Benchmark {
   @Override
   public Plan prepare(Values values, Path folder) throws Exception {
     List<Integer> sizes = DIVISORS.stream().map(part -> values.getInt(TASKS) / part).toList();
-    List<String> names = new ArrayList<>(sizes.stream().map(Years::node).toList());
+    List<String> names = new ArrayList<>(sizes.stream().map(LargeLedger::node).toList());
     names.add(FILLED);
     FieldSwarm swarm = FieldSwarm.make(folder, names);
     FieldBroker broker = swarm.broker();

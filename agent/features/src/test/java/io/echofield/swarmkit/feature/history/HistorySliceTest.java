@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a node's own history to the copy that another node has. */
-class ExcerptTest {
+class HistorySliceTest {
   private static final long NOW = Instant.parse("2026-11-20T12:00:00Z").toEpochMilli();
   private static final Window WEEK = new Window(NOW - 7 * DAY, NOW);
 
@@ -101,17 +101,17 @@ class ExcerptTest {
   @Test
   void aGrownSummaryReplacesItsEarlierVersion() throws IOException {
     feed(history, 1, NOW);
-    Sample last = Excerpt.of(history, WEEK, NOW, NOW, 1).samples().get(0);
+    Sample last = HistorySlice.of(history, WEEK, NOW, NOW, 1).samples().get(0);
     Sample begun = sample(last.fromMillis(), "load1");
     copy.add(excerpt(new Window(NOW - 2 * HOUR, last.fromMillis() + 1_000), List.of(begun)));
-    copy.add(Excerpt.of(history, new Window(NOW - HOUR, NOW), NOW, NOW, 16_384));
+    copy.add(HistorySlice.of(history, new Window(NOW - HOUR, NOW), NOW, NOW, 16_384));
     assertThat(samples()).hasSize(6).endsWith(last);
   }
 
   @Test
   void aShortenedExcerptBeginsWithItsFirstSummary() throws IOException {
     feed(history, 1, NOW);
-    assertThat(Excerpt.of(history, WEEK, NOW, NOW, 1).window())
+    assertThat(HistorySlice.of(history, WEEK, NOW, NOW, 1).window())
         .isEqualTo(new Window(NOW - 600_000, NOW));
   }
 
@@ -128,7 +128,7 @@ class ExcerptTest {
   void storedExcerptsAreBounded() throws IOException {
     byte[] large = new byte[30_000];
     for (int i = 1; i <= 40; i++) {
-      copy.add(new Excerpt(new Window(i, i + 1), Bytes.copyOf(large)));
+      copy.add(new HistorySlice(new Window(i, i + 1), Bytes.copyOf(large)));
       copy.returned(new Window(i, i + 1));
     }
     assertThat(files(1).stream().mapToLong(file -> file.toFile().length()).sum())
@@ -156,7 +156,7 @@ class ExcerptTest {
                 excerpt(WEEK, List.of(sample(NOW - HOUR, "\u001b[2J"))),
                 excerpt(WEEK, Collections.nCopies(289, good)),
                 excerpt(WEEK, Collections.nCopies(200, full))))
-        .noneMatch(Excerpt::isValid);
+        .noneMatch(HistorySlice::isValid);
   }
 
   @Test
@@ -164,7 +164,7 @@ class ExcerptTest {
   void damagedSummariesAreRefusedOrCanBeShown() throws IOException {
     feed(history, 1, NOW - DAY + 2 * HOUR);
     Window first = new Window(WEEK.from(), NOW - 2 * DAY + 4 * HOUR);
-    byte[] valid = Excerpt.of(history, first, NOW, NOW, 16_384).summaries().toArray();
+    byte[] valid = HistorySlice.of(history, first, NOW, NOW, 16_384).summaries().toArray();
     Fuzzer.test(
         new Fuzzer.Target(
             "the content of an excerpt",
@@ -175,7 +175,7 @@ class ExcerptTest {
               Periods periods = new Periods(times, 0, 1, 1, 10);
               Points points = new Points(times, "load1", WEEK.from(), NOW, 10);
               Bytes bytes = Bytes.copyOf(HistoryFuzzTest.deflated(input));
-              for (Sample sample : new Excerpt(WEEK, bytes).samples()) {
+              for (Sample sample : new HistorySlice(WEEK, bytes).samples()) {
                 periods.add(sample);
                 points.add(sample);
               }
@@ -190,8 +190,8 @@ class ExcerptTest {
     for (List<Window> missing = copy.missing(WEEK);
         !missing.isEmpty();
         missing = copy.missing(WEEK)) {
-      Excerpt excerpt =
-          Excerpt.of(history, missing.get(missing.size() - 1), NOW, ownClock, bytesMax);
+      HistorySlice excerpt =
+          HistorySlice.of(history, missing.get(missing.size() - 1), NOW, ownClock, bytesMax);
       assertThat(excerpt.isValid()).isTrue();
       assertThat(excerpt.samples().size() <= 1 || excerpt.summaries().size() <= bytesMax).isTrue();
       bytes += excerpt.summaries().size();
@@ -234,8 +234,8 @@ class ExcerptTest {
     return new Sample(1, 1, 1, millis, millis, 0, List.of(span), new TreeMap<>());
   }
 
-  private static Excerpt excerpt(Window window, List<Sample> samples) throws IOException {
-    return new Excerpt(window, Bytes.copyOf(SampleCodec.encoded(samples)));
+  private static HistorySlice excerpt(Window window, List<Sample> samples) throws IOException {
+    return new HistorySlice(window, Bytes.copyOf(SampleCodec.encoded(samples)));
   }
 
   private static void feed(HealthHistory history, int days, long endMillis) throws IOException {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.node.peer;
 
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.node.event.FarNode;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * <p>The gateway that wrote a document renews it immediately. The others wait first, and mostly
  * find that it is up to date by then. One thread; times are monotonic milliseconds.
  */
-final class ShownNodes {
+final class PublishedNodes {
   static final long NEVER = Long.MAX_VALUE;
 
   /** Age at which another gateway's document is out of date if the node is still reachable. */
@@ -51,7 +51,7 @@ final class ShownNodes {
   }
 
   /** Remembers a document that this node wrote. */
-  void wrote(FarNode shown, long nowMono) {
+  void wrote(RelayedNode shown, long nowMono) {
     Place place = place(shown.node());
     long second = shown.wallMillis() / SECOND_MILLIS;
     boolean offline = shown.report().isEmpty();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes receive reports on nodes that they cannot reach. */
 @Shows("X-45")
-class FarNodeMonitorTest {
+class RelayedNodeMonitorTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
 

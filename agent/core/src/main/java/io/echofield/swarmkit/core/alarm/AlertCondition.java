@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param fault the reading of a {@link Kind#CRITICAL} one
  * @param stalled the task of a {@link Kind#STUCK} one, or the stalled repair of its reading
  */
-record Trouble(
+record AlertCondition(
     PeerView view,
     Kind kind,
     long sinceMillis,

@@ -14,23 +14,23 @@ import org.slf4j.LoggerFactory;
  *
  * @param port where the agent listened last; 0 if it never did
  */
-public record SavedPageLink(ReaderKey key, int port) {
-  private static final Logger LOG = LoggerFactory.getLogger(SavedPageLink.class);
+public record SavedDashboardLink(ReaderKey key, int port) {
+  private static final Logger LOG = LoggerFactory.getLogger(SavedDashboardLink.class);
   private static final String FILE = "page";
   private static final int FILE_BYTES_MAX = 256;
 
   /** A new key if there is none, or none that can be read. */
-  public static SavedPageLink read(Path dataDir) {
+  public static SavedDashboardLink read(Path dataDir) {
     try {
       List<String> lines = PrivateText.read(dataDir.resolve(FILE), FILE_BYTES_MAX).lines().toList();
       if (lines.size() == 2 && ReaderKey.isLegal(lines.get(0))) {
-        return new SavedPageLink(ReaderKey.of(lines.get(0)), port(lines.get(1)));
+        return new SavedDashboardLink(ReaderKey.of(lines.get(0)), port(lines.get(1)));
       }
     } catch (IOException e) {
       // The first start of this node, or a file that was damaged: then the dashboard has a new
       // link.
     }
-    return new SavedPageLink(ReaderKey.random(new SecureRandom()), 0);
+    return new SavedDashboardLink(ReaderKey.random(new SecureRandom()), 0);
   }
 
   private static int port(String text) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * programs cannot read ({@link ReadableFrom}), so they can open it until then. Version 1 was never
  * released.
  */
-public final class FormatMark {
+public final class FormatFile {
   static final int FIRST = 2;
 
   /** The roster may have no live list; see {@link RosterEntries#LISTED_MAX}. */
@@ -30,7 +30,7 @@ public final class FormatMark {
   public static final int NEWEST = 3;
   private static final Pattern LINE = Pattern.compile("echofield-store ([0-9]{1,6})\n(?s:.*)");
 
-  private FormatMark() {}
+  private FormatFile() {}
 
   /** Whether the folder has a mark; a new one has none. */
   public static boolean isSet(StoreFolder folder) {

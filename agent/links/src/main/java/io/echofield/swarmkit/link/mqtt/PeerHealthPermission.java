@@ -5,7 +5,7 @@ package io.echofield.swarmkit.link.mqtt;
  * people, so the link gives up early, until the agent restarts: some brokers close the connection
  * instead of denying the topic. Any thread.
  */
-final class PeerHealthRight {
+final class PeerHealthPermission {
   /** Connections in a row that ended while such a document was the oldest in flight. */
   static final int SUSPICIONS_MAX = 3;
 

@@ -12,5 +12,5 @@ import java.util.Optional;
  * @param report empty: the node is offline
  * @param version of its program; may be empty
  */
-public record FarNode(
+public record RelayedNode(
     NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {}

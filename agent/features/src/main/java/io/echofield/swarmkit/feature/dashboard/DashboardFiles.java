@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the files of the page from the program's jar. They contain nothing secret. */
-final class PageFiles {
+final class DashboardFiles {
   private static final String ROOT = "/io/echofield/swarmkit/page";
 
   /** Only one dot, before the ending, so that no other file can be reached. */
@@ -22,7 +22,7 @@ final class PageFiles {
           "svg", "image/svg+xml",
           "txt", "text/plain; charset=utf-8");
 
-  private PageFiles() {}
+  private DashboardFiles() {}
 
   /** A file and its media type. */
   record Found(Bytes content, String type) {}
@@ -35,7 +35,7 @@ final class PageFiles {
     if (type == null) {
       return Optional.empty();
     }
-    try (InputStream in = PageFiles.class.getResourceAsStream(ROOT + name)) {
+    try (InputStream in = DashboardFiles.class.getResourceAsStream(ROOT + name)) {
       return in == null
           ? Optional.empty()
           : Optional.of(new Found(Bytes.copyOf(in.readAllBytes()), type));

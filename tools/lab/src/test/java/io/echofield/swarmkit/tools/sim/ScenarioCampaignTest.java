@@ -10,14 +10,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @io.echofield.swarmkit.testing.Campaign
-class StoryCampaignTest {
+class ScenarioCampaignTest {
   private static final long FIRST = Sizes.firstSeed();
 
   @Test
   void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
     int schedules = Sizes.of("healing.schedules", 2, 25);
-    StoryCampaign.Summary summary =
-        StoryCampaign.run(
+    ScenarioCampaign.Summary summary =
+        ScenarioCampaign.run(
             HealingSchedule::run,
             FIRST,
             FIRST + schedules - 1,
@@ -32,8 +32,8 @@ class StoryCampaignTest {
   @Test
   void eachLastingSilenceIsReportedOnceAndNothingElseIs() throws Exception {
     int schedules = Sizes.of("alarm.schedules", 1, 12);
-    StoryCampaign.Summary summary =
-        StoryCampaign.run(
+    ScenarioCampaign.Summary summary =
+        ScenarioCampaign.run(
             AlarmSchedule::run,
             FIRST,
             FIRST + schedules - 1,
@@ -48,8 +48,8 @@ class StoryCampaignTest {
   @Test
   void noAnyNodeTaskRunsTwiceAndEachRuns() throws Exception {
     int schedules = Sizes.of("claim.schedules", 6, 300);
-    StoryCampaign.Summary summary =
-        StoryCampaign.run(
+    ScenarioCampaign.Summary summary =
+        ScenarioCampaign.run(
             ClaimSchedule::run,
             FIRST,
             FIRST + schedules - 1,

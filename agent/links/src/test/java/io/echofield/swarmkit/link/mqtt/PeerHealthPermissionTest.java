@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when a gateway may publish the health of other nodes. */
-class PeerHealthRightTest {
-  private final PeerHealthRight places = new PeerHealthRight();
+class PeerHealthPermissionTest {
+  private final PeerHealthPermission places = new PeerHealthPermission();
 
   @Test
   void aBrokerThatRefusesIsNotAskedAgain() {

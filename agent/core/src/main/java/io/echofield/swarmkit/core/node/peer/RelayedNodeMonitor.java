@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * omits what another member has already reported there. A node with one link reports nothing. One
  * thread.
  */
-public final class FarNodeMonitor {
+public final class RelayedNodeMonitor {
   /**
    * An unchanged report is repeated after this part of the maximum age. Each node on the way can
    * add as much to its age.
@@ -104,7 +104,7 @@ public final class FarNodeMonitor {
     }
   }
 
-  public FarNodeMonitor(
+  public RelayedNodeMonitor(
       NodeSettings settings, HealthBoard board, SyncEngine engine, FeedSummary feeds) {
     this.settings = settings;
     this.board = board;
