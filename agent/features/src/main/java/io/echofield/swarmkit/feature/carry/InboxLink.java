@@ -59,6 +59,7 @@ public final class InboxLink extends RecordingLink {
   private final Function<Path, CarriedMedium> opener;
   private final StallTimer silence = new StallTimer();
   private final Semaphore wake = new Semaphore(0);
+  private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Queue<CompletableFuture<Void>> questions = new ConcurrentLinkedQueue<>();
 
@@ -117,6 +118,7 @@ public final class InboxLink extends RecordingLink {
     Thread made = Daemons.thread("link-" + name, this::run);
     thread = made;
     made.start();
+    started.countDown();
     Daemons.start("watch-" + name, () -> StallTimer.watch(stopped, this::reportSilence));
   }
 
@@ -147,10 +149,16 @@ public final class InboxLink extends RecordingLink {
 
   /**
    * Writes the missing entries to a stick, if one is there, and ends, while the node still answers.
-   * Waits no longer than this.
+   * Waits no longer than this for the link to start, and again for the writing.
    */
   public void finish(long graceMillis) {
     finishing = true;
+    try {
+      // The node's thread starts a link a moment after it was added.
+      boolean unused = started.await(graceMillis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     end(graceMillis);
   }
 
