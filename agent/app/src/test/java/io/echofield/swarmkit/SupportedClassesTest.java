@@ -19,6 +19,7 @@ import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
@@ -85,6 +86,7 @@ class SupportedClassesTest {
           HttpServers.class,
           InaccessibleService.class,
           SettingValues.class,
+          TailFilter.class,
           Entry.class);
 
   @BeforeAll
