@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -28,6 +29,7 @@ import io.echofield.swarmkit.tools.show.StatusFormatter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -115,8 +117,10 @@ final class AgentProcess {
   }
 
   private synchronized Agent start() {
-    // Opening a store may take the most heap. A folder without one may be a bare mount point.
-    if (Files.isDirectory(new NodeFolders(loaded.settings().dataDir()).store())) {
+    // Opening a store may take the most heap. Nothing may be written below a bare mount point.
+    Path data = loaded.settings().dataDir();
+    if (Files.isDirectory(new NodeFolders(data).store())
+        && new FolderDisk(data).missing().isEmpty()) {
       lastRun.begin(System.currentTimeMillis());
     }
     try {
