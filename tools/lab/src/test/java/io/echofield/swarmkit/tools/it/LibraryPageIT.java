@@ -107,7 +107,7 @@ class LibraryPageIT {
     String version = version(lab.home().resolve("lib"));
     put(group, "echofield-parent", version, pom(checkout), "pom");
     for (String name :
-        List.of("proto", "core", "runtime", "store", "links", "host", "api", "app")) {
+        List.of("proto", "core", "runtime", "store", "links", "host", "api", "features", "app")) {
       String module = name.equals("proto") ? name : "agent/" + name;
       String artifact = "echofield-" + (name.equals("app") ? "agent" : name);
       Path jar = lab.home().resolve("lib/" + artifact + "-" + version + ".jar");
