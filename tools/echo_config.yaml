@@ -77,6 +77,8 @@ health:
     load: {degraded: 2, critical: 6}            # load of one minute, per core
     temperature: {degraded: 80, critical: 95, ignore: []}  # degrees Celsius; ignore: [SENSOR...]
     battery: {degraded: 25, critical: 10}       # per cent, while not charging
+#    cpu: {degraded: 90, critical: 99}           # per cent of all CPUs; not judged without this line
+#    swap: {degraded: 50, critical: 90}          # per cent in use; not judged without this line
     # Checks of your own: NAME gives the reading NAME_up, 1 or 0. Add further disks above: disk: {video: /srv/video}
 #    service: {web: "http://127.0.0.1:8080/health", rtl433: /data/rtl433.log within 10m, gpsd: running}
 #    reach: {wan: [1.1.1.1, 8.8.8.8], lte: 1.1.1.1 via wwan0, cam: "tcp://192.0.2.4:554", dns: name example.org}

@@ -8,6 +8,8 @@ const NAMES = {
   disk_pct: 'disk in use',
   disk_inodes_free_pct: 'inodes free',
   mem_pct: 'memory in use',
+  cpu_pct: 'CPU in use',
+  swap_pct: 'swap in use',
   load1: 'load per core',
   temp_c: 'temperature',
   battery_pct: 'battery',

@@ -13,6 +13,8 @@ public enum ProblemCode implements ProblemKind {
   INODES_LOW(ON_SITE),
   DISK_MISSING(ON_SITE),
   MEMORY_HIGH(ON_SITE),
+  CPU_HIGH(ON_SITE),
+  SWAP_HIGH(ON_SITE),
   LOAD_HIGH(ON_SITE),
   TOO_HOT(ON_SITE),
   BATTERY_LOW(ON_SITE),

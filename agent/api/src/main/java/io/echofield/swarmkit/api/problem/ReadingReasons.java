@@ -25,6 +25,8 @@ public final class ReadingReasons {
           case "disk_inodes_free_pct" -> ProblemCode.INODES_LOW;
           case "disk_up" -> ProblemCode.DISK_MISSING;
           case "mem_pct" -> ProblemCode.MEMORY_HIGH;
+          case "cpu_pct" -> ProblemCode.CPU_HIGH;
+          case "swap_pct" -> ProblemCode.SWAP_HIGH;
           case "load1" -> ProblemCode.LOAD_HIGH;
           case "temp_c" -> ProblemCode.TOO_HOT;
           case "battery_pct" -> ProblemCode.BATTERY_LOW;

@@ -204,7 +204,7 @@ public final class CallRouter implements AgentCalls {
   private static void addLimits(AgentNode node, Map<String, Object> health) {
     if (node.settings().nodeId().text().equals(health.get("node"))
         && health.containsKey("faults")) {
-      health.putAll(ReadingLimits.in(health, node.settings().checks().thresholds()));
+      health.putAll(ReadingLimits.in(health, node.settings().checks()));
     }
   }
 

@@ -5,7 +5,6 @@ import com.google.inject.Provider;
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import java.util.Set;
@@ -26,7 +25,7 @@ final class CheckModule extends AbstractModule {
     Provider<Set<ExecutionHook>> hooks = getProvider(NodeComposition.HOOKS);
     Set<String> named =
         settings.checks().named().stream().map(NamedCheck::name).collect(Collectors.toSet());
-    HostChecks.all(settings.dataDir(), settings.checks())
+    LocalChecks.configured(settings.dataDir(), settings)
         .forEach(
             (name, check) -> {
               Provider<HealthCheck> hooked =

@@ -10,10 +10,12 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.check.host.HostChecks;
+import io.echofield.swarmkit.check.host.ResourceUsage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,7 +31,7 @@ public final class LocalChecks {
    * @param folder on the disk of the node's data
    */
   public static SortedMap<String, HealthCheck> all(Path folder, Settings settings) {
-    SortedMap<String, HealthCheck> own = HostChecks.all(folder, settings.checks());
+    SortedMap<String, HealthCheck> own = configured(folder, settings);
     Plugins plugins = Plugins.find();
     if (!plugins.any()) {
       return own;
@@ -47,6 +49,24 @@ public final class LocalChecks {
             more -> injector(Stage.TOOL, machine, more),
             more -> injector(Stage.DEVELOPMENT, machine, more).getInstance(CHECKS));
     return new TreeMap<>(all);
+  }
+
+  /** Those of the machine itself and of the configuration, and those that only rules ask for. */
+  static SortedMap<String, HealthCheck> configured(Path folder, Settings settings) {
+    SortedMap<String, HealthCheck> checks = HostChecks.all(folder, settings.checks());
+    for (ResourceUsage.Resource resource : ResourceUsage.Resource.values()) {
+      boolean isRead =
+          settings.remediation().rules().stream()
+              .flatMap(rule -> rule.terms().stream())
+              .anyMatch(term -> term.reading().equals(resource.reading()));
+      if (isRead && !checks.containsKey(resource.key())) {
+        // Not by the key, which the check of a plugin may have.
+        checks.put(
+            resource.reading(),
+            new ResourceUsage(resource, Optional.empty()).check(resource.key()));
+      }
+    }
+    return checks;
   }
 
   private static Injector injector(Stage stage, Module machine, List<Module> more) {

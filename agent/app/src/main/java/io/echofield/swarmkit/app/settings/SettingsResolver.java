@@ -22,6 +22,7 @@ import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.check.host.CheckSettings;
+import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -376,10 +377,7 @@ public final class SettingsResolver {
     List<NamedCheck> named = new ArrayList<>();
     for (SourcedValue<NamedCheck> check : listed(SettingKey.CHECKS_NAMED)) {
       named.add(check.value());
-      note(
-          "health.checks." + check.value().subject().kind() + "." + check.value().name(),
-          check.value().text(),
-          check.origin());
+      note(HostChecks.keyOf(check.value()), check.value().text(), check.origin());
     }
     return new CheckSettings(thresholds, ignored, named, cycleMillis);
   }

@@ -45,6 +45,8 @@ public final class ReadingText {
   private static final List<Form> FORMS =
       List.of(
           new Form("mem_pct", "memory use", "is at # %"),
+          new Form("cpu_pct", "CPU usage", "is at # %"),
+          new Form("swap_pct", "swap usage", "is at # %"),
           new Form("load1", "the load", "is #"),
           new Form("temp_c", "the temperature", "is # °C"),
           new Form("battery_pct", "the battery", "is at # %"),

@@ -27,6 +27,8 @@ final class ReadingSensor {
           "disk_free_pct", "Disk free",
           "disk_free_mb", "Disk space free",
           "mem_pct", "Memory used",
+          "cpu_pct", "CPU used",
+          "swap_pct", "Swap used",
           "load1", "Load",
           "temp_c", "Temperature",
           "battery_pct", "Battery");

@@ -65,4 +65,10 @@ public final class HostChecks {
     checks.putAll(named);
     return checks;
   }
+
+  /** Returns the key of a named check, as {@code config show} and {@code keep} have it. */
+  public static String keyOf(NamedCheck check) {
+    String kind = check.subject() instanceof ResourceUsage ? "" : check.subject().kind() + ".";
+    return "health.checks." + kind + check.name();
+  }
 }

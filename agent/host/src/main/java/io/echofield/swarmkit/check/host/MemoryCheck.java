@@ -72,7 +72,7 @@ final class MemoryCheck implements DetailedCheck {
     return OptionalLong.of(sum);
   }
 
-  private static OptionalLong bytes(String text, String name) {
+  static OptionalLong bytes(String text, String name) {
     Matcher line = Pattern.compile("(?m)^" + name + ":\\s+([0-9]{1,15}) kB$").matcher(text);
     return line.find()
         ? OptionalLong.of(Long.parseLong(line.group(1)) * 1_024)

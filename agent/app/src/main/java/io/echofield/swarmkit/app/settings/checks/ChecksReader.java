@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;
+import io.echofield.swarmkit.check.host.ResourceUsage;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.setting.ValueReader;
@@ -59,6 +60,9 @@ public final class ChecksReader {
       layer.put(SettingKey.CHECK_DISK, diskFree, disk.get().at());
     }
     NamedChecksReader named = new NamedChecksReader(new SubjectForms(paths, diskFree));
+    for (ResourceUsage.Resource resource : ResourceUsage.Resource.values()) {
+      checks.section(resource.key()).ifPresent(check -> usage(resource, check, named));
+    }
     disk.ifPresent(below -> named.read(SubjectForms.Kind.DISK, below, HALVES));
     for (SubjectForms.Kind kind : SubjectForms.Kind.values()) {
       if (kind != SubjectForms.Kind.DISK) {
@@ -77,6 +81,13 @@ public final class ChecksReader {
       layer.put(key, limit(section.get(), usual, scale), section.get().at());
       section.get().finish();
     }
+  }
+
+  private static void usage(
+      ResourceUsage.Resource resource, Section check, NamedChecksReader named) {
+    Limit limit = limit(check, resource.defaultLimit(), PER_CENT);
+    named.add(resource.key(), new ResourceUsage(resource, Optional.of(limit)), check.at());
+    check.finish();
   }
 
   private static void temperature(Section check, Layer layer) {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.settings.checks;
 
+import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
@@ -62,6 +63,21 @@ final class NamedChecksReader {
     }
   }
 
+  /** Adds a check whose name is given by its key. */
+  void add(String name, NamedCheck.Subject subject, Origin at) {
+    checks.put(name, new SourcedValue<>(plain(name, subject), at));
+  }
+
+  private static NamedCheck plain(String name, NamedCheck.Subject subject) {
+    return new NamedCheck(
+        name,
+        subject,
+        OptionalLong.empty(),
+        OptionalLong.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
   /** What to do about a check that looks at nothing, or about the rest of the value before it. */
   private static String missing(SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
     boolean isName = NAME.matcher(entry.key()).matches();
@@ -104,17 +120,7 @@ final class NamedChecksReader {
   private Optional<NamedCheck> read(SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
     String key = section.name(entry.key());
     if (!(entry.value() instanceof Yaml.Mapping)) {
-      return forms
-          .brief(kind, section, entry)
-          .map(
-              subject ->
-                  new NamedCheck(
-                      nameOf(entry.key()),
-                      subject,
-                      OptionalLong.empty(),
-                      OptionalLong.empty(),
-                      Optional.empty(),
-                      Optional.empty()));
+      return forms.brief(kind, section, entry).map(subject -> plain(nameOf(entry.key()), subject));
     }
     Section terms = section.section(key, entry.value()).orElseThrow();
     OptionalLong interval =

@@ -78,7 +78,7 @@ final class RuleWarnings {
 
   private String next(String name) {
     if (name.equals("cpu")) {
-      return "the load of the processors is `load1`";
+      return "CPU usage is `cpu_pct`";
     }
     String nearest =
         Wording.misspelt(name, names).map(near -> "the nearest is `" + near + "`").orElse("");

@@ -29,12 +29,22 @@ final class ShortNames {
   /** Readings in per cent by their short names; {@link #DISK} depends on the comparison. */
   private static final Map<String, String> IN_PER_CENT =
       Map.of(
-          "battery", "battery_pct",
-          "disk_free", "disk_free_pct",
-          "disk_used", "disk_pct",
-          "mem", "mem_pct",
-          "memory", "mem_pct",
-          "ram", "mem_pct");
+          "battery",
+          "battery_pct",
+          "cpu",
+          "cpu_pct",
+          "disk_free",
+          "disk_free_pct",
+          "disk_used",
+          "disk_pct",
+          "mem",
+          "mem_pct",
+          "memory",
+          "mem_pct",
+          "ram",
+          "mem_pct",
+          "swap",
+          "swap_pct");
 
   private static final Map<String, String> OTHERS =
       Map.of("load", "load1", "temp", "temp_c", "temperature", "temp_c");
@@ -44,14 +54,15 @@ final class ShortNames {
   /** A comparison with a per cent sign, which is group 3. Group 1 is the name. */
   private static final Pattern PER_CENT =
       Pattern.compile(
-          "(?<![\\w.-])([\\w.-]+[._-]pct|disk[._-]free|disk[._-]used|disk|battery|mem|memory|ram)"
+          "(?<![\\w.-])([\\w.-]+[._-]pct|disk[._-]free|disk[._-]used|disk"
+              + "|battery|cpu|mem|memory|ram|swap)"
               + COMPARED
               + "("
               + ValueReader.PER_CENT
               + ")");
 
   private static final Pattern LOAD_IN_PER_CENT =
-      Pattern.compile("(?<![\\w.-])(?:cpu|load|load1)" + COMPARED + ValueReader.PER_CENT);
+      Pattern.compile("(?<![\\w.-])(?:load|load1)" + COMPARED + ValueReader.PER_CENT);
 
   private ShortNames() {}
 

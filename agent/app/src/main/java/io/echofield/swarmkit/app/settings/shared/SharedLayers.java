@@ -17,6 +17,7 @@ import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.check.host.CheckSettings;
+import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
@@ -247,7 +248,7 @@ public final class SharedLayers {
 
   private void check(SourcedValue<NamedCheck> given) {
     NamedCheck check = given.value();
-    String before = key(checks.getOrDefault(check.name(), check));
+    String before = HostChecks.keyOf(checks.getOrDefault(check.name(), check));
     if (isKept(before, CHECKS + check.name())) {
       return;
     } else if (check.subject() instanceof Plugin && !sharing.programs()) {
@@ -256,11 +257,7 @@ public final class SharedLayers {
     }
     chosen.remove(before);
     checks.put(check.name(), check);
-    note(key(check), check.text(), given.origin());
-  }
-
-  private static String key(NamedCheck check) {
-    return CHECKS + check.subject().kind() + "." + check.name();
+    note(HostChecks.keyOf(check), check.text(), given.origin());
   }
 
   /** Returns the checks, each behind the one that it comes after. */

@@ -51,7 +51,8 @@ class ShortNamesTest {
     "temperature > 80, temp_c > 80 for 3 cycles",
     "disk down, disk down for 3 cycles",
     "web_mem > 90, web_mem > 90 for 3 cycles",
-    "cpu > 90, cpu > 90 for 3 cycles"
+    "cpu > 90, cpu_pct > 90 for 3 cycles",
+    "swap > 50, swap_pct > 50 for 3 cycles"
   })
   void namesWithoutAPercentSignAreUnderstoodToo(String typed, String meant) {
     assertThat(read(typed)).isEqualTo(meant);
@@ -61,13 +62,15 @@ class ShortNamesTest {
   void aPluginMayHaveAReadingWithAShortName() {
     assertThat(read("load > 4 and mem > 90%", true))
         .isEqualTo("load > 4 for 3 cycles and mem_pct > 90");
+    assertThat(read("swap > 4 and cpu > 90%", true))
+        .isEqualTo("swap > 4 for 3 cycles and cpu_pct > 90");
   }
 
   @Test
   void aLoadInPercentIsRefusedWithTheLoadThatIsMeant() {
     int processors = Runtime.getRuntime().availableProcessors();
     String half = processors % 2 == 0 ? "" + processors / 2 : processors / 2 + ".5";
-    for (String name : List.of("cpu", "load", "load1")) {
+    for (String name : List.of("load", "load1")) {
       assertThat(read("web down and " + name + " > 50%"))
           .isEqualTo(
               "column 14: the load is no percentage, it counts busy processors; this machine has "

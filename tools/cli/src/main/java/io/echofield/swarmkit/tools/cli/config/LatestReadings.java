@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.node.LocalChecks;
 import io.echofield.swarmkit.app.settings.explain.RuleEvaluation;
+import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -182,7 +183,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     }
     SortedMap<String, String> given = given(loaded);
     for (NamedCheck check : loaded.settings().checks().named()) {
-      String key = "health.checks." + check.subject().kind() + "." + check.name();
+      String key = HostChecks.keyOf(check);
       if (!String.valueOf(given.get(key)).equals(used.get(key))) {
         silent.put(check.name(), "is new or changed; --now runs it");
       }

@@ -1,0 +1,102 @@
+package io.echofield.swarmkit.check.host;
+
+import io.echofield.swarmkit.check.CheckException;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Measures {@code cpu_pct} from {@code /proc/stat}, or {@code swap_pct} from {@code /proc/meminfo}.
+ *
+ * <p>CPU usage is the time since the check before in which the machine's CPUs were neither idle nor
+ * waiting for a disk; all CPUs together are 100 %. Fields as in proc_stat(5).
+ */
+final class UsageCheck implements DetailedCheck {
+  /**
+   * User, nice, system, idle, iowait, irq, softirq, steal. The times of guests are part of user.
+   */
+  private static final Pattern TIMES = Pattern.compile("cpu +" + "([0-9]{1,17})\\s".repeat(8));
+
+  private static final int IDLE = 4;
+  private static final int IOWAIT = 5;
+
+  /** The first check has none before it, so it measures for this long. */
+  private static final long FIRST_SAMPLE_MILLIS = 300;
+
+  private record Ticks(long busy, long all) {}
+
+  private final Path proc;
+  private final ResourceUsage.Resource resource;
+  private final Optional<Hysteresis> judge;
+
+  // Calls follow each other, but on different threads.
+  private volatile Optional<Ticks> before = Optional.empty();
+
+  UsageCheck(Path proc, ResourceUsage usage) {
+    this.proc = proc;
+    this.resource = usage.resource();
+    this.judge = usage.limit().map(Hysteresis::high);
+  }
+
+  @Override
+  public Findings look(long deadlineNanos) throws CheckException {
+    boolean isCpu = resource == ResourceUsage.Resource.CPU;
+    // The first sample is short, and shows mostly the start of the agent.
+    boolean isJudged = judge.isPresent() && !(isCpu && before.isEmpty());
+    long percent = isCpu ? cpu() : swap();
+    HealthState state = isJudged ? judge.orElseThrow().judge(percent) : HealthState.OK;
+    Reading reading = new Reading(resource.reading(), percent, state);
+    return judge.isPresent() ? NamedFindings.of(reading, "") : NamedFindings.detail(reading, "");
+  }
+
+  private long cpu() throws CheckException {
+    if (before.isEmpty()) {
+      before = Optional.of(ticks());
+      try {
+        Thread.sleep(FIRST_SAMPLE_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CheckException("was interrupted", e);
+      }
+    }
+    Ticks last = before.orElseThrow();
+    Ticks now = ticks();
+    before = Optional.of(now);
+    // The kernel's count of iowait can go back.
+    return percent(now.busy() - last.busy(), now.all() - last.all());
+  }
+
+  private Ticks ticks() throws CheckException {
+    Path file = proc.resolve("stat");
+    Matcher times = TIMES.matcher(read(file));
+    if (!times.lookingAt()) {
+      throw new CheckException(file + " does not begin with the times of the CPUs");
+    }
+    long all = 0;
+    for (int field = 1; field <= times.groupCount(); field++) {
+      all += Long.parseLong(times.group(field));
+    }
+    long idle = Long.parseLong(times.group(IDLE)) + Long.parseLong(times.group(IOWAIT));
+    return new Ticks(all - idle, all);
+  }
+
+  /** A machine without swap space uses none. */
+  private long swap() throws CheckException {
+    String text = read(proc.resolve("meminfo"));
+    long total = MemoryCheck.bytes(text, "SwapTotal").orElse(0);
+    return percent(total - MemoryCheck.bytes(text, "SwapFree").orElse(total), total);
+  }
+
+  private static long percent(long part, long whole) {
+    return whole <= 0 ? 0 : ReadingMath.percentMilli(Math.max(0, Math.min(part, whole)), whole);
+  }
+
+  private static String read(Path file) throws CheckException {
+    return KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
+  }
+}
