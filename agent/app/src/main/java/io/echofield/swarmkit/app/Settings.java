@@ -309,6 +309,16 @@ public record Settings(
 
   /** These settings with other checks and rules. */
   public Settings with(CheckSettings otherChecks, RemediationSetting otherRemediation) {
+    return with(otherChecks, otherRemediation, features);
+  }
+
+  /** These settings with other values for features. */
+  public Settings with(SettingValues otherFeatures) {
+    return with(checks, remediation, otherFeatures);
+  }
+
+  private Settings with(
+      CheckSettings otherChecks, RemediationSetting otherRemediation, SettingValues otherFeatures) {
     return new Settings(
         nodeId,
         dataDir,
@@ -332,7 +342,7 @@ public record Settings(
         notices,
         proxy,
         logLevel,
-        features);
+        otherFeatures);
   }
 
   /** Returns the settings of the machine itself, without those that operators have shared. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.setting;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.time.Spans;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -39,6 +40,12 @@ public record Setting<T>(
       String name, long defaultMillis, long minMillis, long maxMillis) {
     return new Setting<>(
         name, defaultMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
+  }
+
+  /** Declares a list that is empty by default, and that a reader of its own fills. */
+  public static <T> Setting<List<T>> list(String name) {
+    return new Setting<>(
+        name, List.of(), text -> ValueReader.refused("a list", "write [a, b]"), List::toString);
   }
 
   /** Declares a string; {@link ValueReader} has parsers. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.links.LinkListReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
@@ -74,6 +75,7 @@ final class FileReader {
     section("remediation")
         .ifPresent(remediation -> RemediationReader.read(remediation, this::path, layer));
     section("notices").ifPresent(notices -> NoticeReader.read(notices, this::path, layer));
+    ScheduleReader.read(root, layer);
     KeepReader.read(root, layer);
     refuseKeysOfOtherVersions();
     sections.values().forEach(section -> section.ifPresent(Section::finish));

@@ -16,6 +16,8 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.ToolSetting;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
@@ -35,6 +37,8 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.schedules.ScheduledAction;
+import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
@@ -95,6 +99,12 @@ public final class SettingsResolver {
   }
 
   public Settings settings() {
+    Settings settings = resolved();
+    ScheduleCheck.refuseOverLimit(settings, listed(SettingKey.SCHEDULES), faults);
+    return settings;
+  }
+
+  private Settings resolved() {
     NodeAndFolder.Found place = NodeAndFolder.find(flags, file, surroundings, faults, notices);
     NodeId node = noted(SettingKey.NODE_ID, place.node());
     Path dataDir = noted(SettingKey.DATA_DIR, place.folder());
@@ -154,7 +164,11 @@ public final class SettingsResolver {
     for (SettingKey.Declared<?> declared : SettingKey.ofFeatures()) {
       values = withChosen(values, declared);
     }
-    return values;
+    List<SourcedValue<ScheduledAction>> schedules = listed(SettingKey.SCHEDULES);
+    schedules.forEach(
+        each -> note(ScheduleReader.key(each.value()), each.value().text(), each.origin()));
+    return values.with(
+        SchedulesModule.SCHEDULES, schedules.stream().map(SourcedValue::value).toList());
   }
 
   private <T> SettingValues withChosen(SettingValues values, SettingKey.Declared<T> declared) {

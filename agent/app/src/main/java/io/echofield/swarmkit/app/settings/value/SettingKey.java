@@ -20,6 +20,8 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
+import io.echofield.swarmkit.feature.schedules.ScheduledAction;
+import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.FromMembers;
@@ -133,6 +135,10 @@ public class SettingKey<T> {
 
   // found by OwnOrders
   public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
+
+  // read by ScheduleReader
+  public static final SettingKey<List<SourcedValue<ScheduledAction>>> SCHEDULES =
+      new SettingKey<>(SchedulesModule.SCHEDULES.name());
 
   // read by KeepReader
   public static final SettingKey<List<String>> KEEP = new SettingKey<>("keep");

@@ -1,0 +1,190 @@
+package io.echofield.swarmkit.app.settings.schedules;
+
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.OrderSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.orders.OrderRegistry;
+import io.echofield.swarmkit.app.root.RootActions;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.schedules.ScheduledAction;
+import io.echofield.swarmkit.feature.schedules.SchedulesModule;
+import io.echofield.swarmkit.feature.schedules.Timetable;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.PrecautionPolicy;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.setting.Wording;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Finds the schedules that a machine would not run as written.
+ *
+ * <p>Scripts and consent change while a node runs, so they never keep it from starting: {@code
+ * config check} reports them, and otherwise the run fails.
+ */
+public final class ScheduleCheck {
+  private final Settings settings;
+  private final ActionCatalog catalog;
+
+  private ScheduleCheck(Settings settings, Orders orders) {
+    this.settings = settings;
+    this.catalog = new ActionCatalog(settings.remediation().actions(), () -> orders);
+  }
+
+  /** Knows the scripts that the machine has now. */
+  public static ScheduleCheck withScripts(Settings settings) {
+    return new ScheduleCheck(settings, OrderRegistry.read(settings));
+  }
+
+  /** Adds the schedules that the file's own limits would refuse, whatever scripts there are. */
+  public static void refuseOverLimit(
+      Settings settings, List<SourcedValue<ScheduledAction>> written, Faults faults) {
+    OrderSetting orders = settings.remediation().orders();
+    ScheduleCheck check =
+        new ScheduleCheck(
+            settings, new Orders(orders.accepted(), orders.actions(), new TreeMap<>()));
+    for (SourcedValue<ScheduledAction> each : written) {
+      check
+          .overLimit(each.value(), of(settings))
+          .ifPresent(
+              why -> faults.add(each.origin(), ScheduleReader.key(each.value()) + ": " + why));
+    }
+  }
+
+  static List<ScheduledAction> of(Settings settings) {
+    return settings.features().get(SchedulesModule.SCHEDULES);
+  }
+
+  /** Returns a fault for each schedule that the machine would refuse. */
+  public List<Fault> faults(Map<String, EffectiveSetting> chosen) {
+    List<Fault> faults = new ArrayList<>();
+    for (ScheduledAction schedule : of(settings)) {
+      String key = ScheduleReader.key(schedule);
+      refusal(schedule, of(settings))
+          .ifPresent(why -> faults.add(new Fault(chosen.get(key).origin(), key + ": " + why)));
+    }
+    return faults;
+  }
+
+  /** Returns why runs of a schedule would be refused. {@code all} includes it. */
+  Optional<String> refusal(ScheduledAction schedule, List<ScheduledAction> all) {
+    Optional<Action> action = catalog.action(schedule.action());
+    if (action.isEmpty()) {
+      return Orders.isBuiltIn(schedule.action().text())
+          ? Optional.of(
+              catalog.orders().accepted()
+                  ? "this machine's own file names no service; check it under health.checks.service"
+                  : schedule.action() + " is an order, which needs " + Orders.SETTING + ": true")
+          : Optional.empty();
+    }
+    return schedule
+        .forbidden(action.get())
+        .or(
+            () ->
+                ActionCatalog.check(action.get(), schedule.parameters())
+                    .fold(good -> Optional.empty(), Optional::of))
+        .or(() -> overLimit(schedule, all));
+  }
+
+  /** Only what needs root has limits as an order. All schedules of one action count together. */
+  private Optional<String> overLimit(ScheduledAction schedule, List<ScheduledAction> all) {
+    Optional<Action> action = catalog.action(schedule.action()).filter(RootActions::needsRoot);
+    if (action.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Timetable> same =
+        all.stream()
+            .filter(other -> other.action().equals(schedule.action()))
+            .map(ScheduledAction::when)
+            .toList();
+    PrecautionPolicy policy = new PrecautionPolicy(settings.own().remediation().repairs().limits());
+    for (Allowance limit : policy.precautions(action.get()).limits()) {
+      long starts = Timetable.startsMax(same, limit.millis(), settings.nodeId());
+      if (starts > limit.times()) {
+        String key =
+            action.get().handler().equals(Orders.SCRIPT) ? Orders.SCRIPT : schedule.action().text();
+        return Optional.of(
+            Texts.format(
+                "%s would start up to %d times in %s, but its limit is %d; run it less often, or write remediation.limits: {%s: %d in %s}",
+                schedule.action(),
+                starts,
+                Spans.text(limit.millis()),
+                limit.times(),
+                key,
+                starts,
+                Spans.text(limit.millis())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns why schedules will not work as things are now, each after its place in the file. */
+  public List<String> warnings(Map<String, EffectiveSetting> chosen) {
+    List<String> lines = new ArrayList<>();
+    for (ScheduledAction schedule : of(settings)) {
+      String place = chosen.get(ScheduleReader.key(schedule)).origin().text();
+      warning(schedule)
+          .ifPresent(why -> lines.add(place + ": the schedule " + schedule.name() + " " + why));
+    }
+    return lines;
+  }
+
+  private Optional<String> warning(ScheduledAction schedule) {
+    Optional<Action> action = catalog.action(schedule.action());
+    RemedyMode mode = settings.remediation().mode();
+    if (action.isEmpty()) {
+      List<String> known = catalog.actions().stream().map(each -> each.name().text()).toList();
+      Path folder = settings.remediation().orders().scripts(settings.dataDir());
+      return Optional.of(
+          "will fail: this machine has no script or action "
+              + schedule.action()
+              + "; "
+              + Wording.misspelt(schedule.action().text(), known)
+                  .map(name -> "the nearest is " + name)
+                  .orElse("put the script into " + folder));
+    } else if (mode == RemedyMode.OFF) {
+      return Optional.of("will not run: remediation.mode is off");
+    }
+    boolean isDryRun =
+        mode == RemedyMode.DRY_RUN
+            && action.get().risk() != RiskClass.R0
+            && !catalog.isOrder(schedule.action());
+    return isDryRun
+        ? Optional.of(
+            "will only make dry runs, which count as failed; write remediation.mode: auto")
+        : Optional.empty();
+  }
+
+  /** Returns one sentence for each schedule. */
+  public List<String> sentences() {
+    return of(settings).stream().map(this::sentence).toList();
+  }
+
+  private String sentence(ScheduledAction schedule) {
+    long delayMillis = schedule.when().delayMillis(settings.nodeId());
+    String text = "Runs " + schedule.text();
+    if (schedule.when().at().isEmpty()) {
+      return text + ".";
+    }
+    text += " (" + ZoneId.systemDefault() + ")";
+    return delayMillis == 0
+        ? text + "."
+        : text
+            + ", "
+            + Spans.about(delayMillis)
+            + " later on this machine to spread the starts of a fleet.";
+  }
+}

@@ -1,0 +1,81 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.core.health.ScheduleReading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.ProgramHandler;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * An action that a machine starts at set times.
+ *
+ * @param name unique on its machine; see {@link #among}
+ * @param shared whether it comes from shared settings
+ */
+public record ScheduledAction(
+    String name,
+    ActionName action,
+    SortedMap<String, String> parameters,
+    Timetable when,
+    boolean shared) {
+  /** Most schedules of one machine. */
+  public static final int COUNT_MAX = 16;
+
+  public ScheduledAction {
+    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /**
+   * Returns a schedule that is named after its action and service, such as {@code restart-web},
+   * with a number if one of the others has that name.
+   */
+  public static ScheduledAction among(
+      List<ScheduledAction> others,
+      ActionName action,
+      SortedMap<String, String> parameters,
+      Timetable when,
+      boolean shared) {
+    String words = action + " " + parameters.getOrDefault("service", "");
+    String base =
+        words
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9]+", "-")
+            .replaceFirst("^(?=[0-9])", "run-");
+    List<String> taken = others.stream().map(ScheduledAction::name).toList();
+    for (int number = 1; ; number++) {
+      String end = number == 1 ? "" : "-" + number;
+      int length = Math.min(base.length(), ScheduleReading.NAME_CHARACTERS_MAX - end.length());
+      String name = base.substring(0, length).replaceFirst("-$", "") + end;
+      if (!taken.contains(name)) {
+        return new ScheduledAction(name, action, parameters, when, shared);
+      }
+    }
+  }
+
+  /** Whether both run the same action with the same parameters. */
+  public boolean doesSameAs(ScheduledAction other) {
+    return action.equals(other.action) && parameters.equals(other.parameters);
+  }
+
+  /** Returns why it must not run an action that has its action's name. */
+  public Optional<String> forbidden(Action found) {
+    if (shared && ProgramHandler.isAsRoot(found.fixed())) {
+      return Optional.of(action + " runs as root, which only the machine's own file may schedule");
+    }
+    return shared && found.ownRulesOnly()
+        ? Optional.of(action + " is only for this machine's own rules")
+        : Optional.empty();
+  }
+
+  /** Returns {@code restart service=web at 03:00 on sun}. */
+  public String text() {
+    StringBuilder text = new StringBuilder(action.text());
+    parameters.forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
+    return text + " " + when.text();
+  }
+}
