@@ -4,10 +4,19 @@ import io.echofield.swarmkit.core.id.ActionName;
 import java.util.List;
 
 /**
- * The finished tasks in which nodes store alerts, absences and shared settings. Lists for people
- * hide them.
+ * The finished tasks in which nodes store alerts, absences, pauses, groups of tasks and shared
+ * settings. Lists for people hide them.
  */
 public final class InternalTasks {
+  /** Names the tasks of one command for several machines. */
+  public static final ActionName GROUP = new ActionName("swarm-group");
+
+  /** Continues a group that does not fit into one entry. */
+  public static final ActionName GROUP_PART = new ActionName("swarm-group-part");
+
+  /** An operator's request to pause or resume machines. */
+  public static final ActionName PAUSE = new ActionName("swarm-pause");
+
   private static final String NOTIFY = "swarm-notify";
 
   /**
@@ -20,6 +29,9 @@ public final class InternalTasks {
           "swarm-notices",
           NOTIFY,
           "swarm-presence",
+          GROUP.text(),
+          GROUP_PART.text(),
+          PAUSE.text(),
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());
 
@@ -32,7 +44,9 @@ public final class InternalTasks {
 
   /** Returns whether tasks with this action record a state, which applies however old they are. */
   static boolean isRecord(ActionName action) {
-    return ACTIONS.contains(action.text()) && !action.text().equals(NOTIFY);
+    return ACTIONS.contains(action.text())
+        && !action.text().equals(NOTIFY)
+        && !action.equals(GROUP_PART);
   }
 
   public static boolean has(TaskView task) {

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
 import io.echofield.swarmkit.core.text.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -50,6 +51,26 @@ final class CommandHandler implements Command.Visitor {
   @Override
   public Reply.Result addTask(Command.AddTask add) {
     return fit(add, () -> Optional.of(writer.addTask(add)));
+  }
+
+  @Override
+  public Reply.Result addTasks(Command.AddTasks add) {
+    Optional<TaskView> list = node.ledger.task(add.listedOn());
+    if (list.isEmpty()) {
+      return unknown(add.listedOn());
+    }
+    for (Command.AddTask task : add.tasks()) {
+      if (checkTask(new Command.CheckTask(task)) instanceof Reply.Refused refused) {
+        return refused;
+      }
+    }
+    return write(
+        () -> {
+          List<TaskKey> keys = new ArrayList<>();
+          add.tasks().forEach(task -> keys.add(writer.addTask(task).key()));
+          writer.writeOwn(add.listedOn().bytes(), new Body.Note(add.note().apply(keys)));
+          return Optional.of(list.get().id());
+        });
   }
 
   @Override

@@ -22,7 +22,8 @@ public record RuleNotification(String text, String via) {
   /** No alert is longer. */
   private static final int TEXT_BYTES_MAX = 400;
 
-  Command.RecordTask record() {
+  /** Returns the command that writes it. */
+  public Command.RecordTask record() {
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("text", Utf8.clip(text, TEXT_BYTES_MAX));
     facts.put("via", via);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A command of an operator or a program at this node. */
 public sealed interface Command {
@@ -24,6 +25,8 @@ public sealed interface Command {
   /** One method for each kind. */
   interface Visitor {
     Reply.Result addTask(AddTask addTask);
+
+    Reply.Result addTasks(AddTasks addTasks);
 
     Reply.Result checkTask(CheckTask checkTask);
 
@@ -93,6 +96,24 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.addTask(this);
+    }
+  }
+
+  /**
+   * Add several tasks and a note that lists them, all or nothing.
+   *
+   * @param listedOn the task that gets the note
+   * @param note returns its text for the keys of the new tasks
+   */
+  record AddTasks(List<AddTask> tasks, TaskKey listedOn, Function<List<TaskKey>, String> note)
+      implements Command {
+    public AddTasks {
+      tasks = List.copyOf(tasks);
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.addTasks(this);
     }
   }
 
