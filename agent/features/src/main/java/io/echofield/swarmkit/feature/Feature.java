@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A part of a node beside its core. A {@link FeatureModule} binds it. It lives as long as the node:
@@ -30,6 +32,16 @@ public interface Feature extends AutoCloseable {
    */
   default List<Reason> problems() {
     return List.of();
+  }
+
+  /**
+   * Answers one of the core's calls in its place, for arguments that only this feature understands.
+   *
+   * @return empty if the core is to answer
+   * @throws CallRefusal with an exit code and the next step
+   */
+  default Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+    return Optional.empty();
   }
 
   /** Adds fields to the successful answer of one of the core's calls, such as {@code status}. */

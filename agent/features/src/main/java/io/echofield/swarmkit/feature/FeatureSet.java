@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Collection;
@@ -47,6 +48,13 @@ public final class FeatureSet {
 
   public List<Reason> problems() {
     return features.stream().flatMap(feature -> feature.problems().stream()).toList();
+  }
+
+  /** See {@link Feature#answer}. */
+  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+    return features.stream()
+        .flatMap(feature -> feature.answer(call, arguments).stream())
+        .findFirst();
   }
 
   /** See {@link Feature#describe}. */

@@ -117,6 +117,20 @@ public record CallSignature(String name, List<Argument> arguments, String answer
     return new CallSignature(name, arguments, answer, what);
   }
 
+  /** Adds the arguments of a {@code MachineChoice}. */
+  public CallSignature forMachines() {
+    Stream<Argument> choice =
+        Stream.of(
+            Argument.flag("all"), Argument.text("on"), Argument.of("labels", JsonType.TEXTS, ""));
+    return new CallSignature(
+        name, Stream.concat(arguments.stream(), choice).toList(), answer, deed);
+  }
+
+  /** Whether it has the arguments of {@link #forMachines}. */
+  public boolean takesMachines() {
+    return argument("all").isPresent() && argument("on").isPresent();
+  }
+
   Optional<Argument> argument(String key) {
     return arguments.stream().filter(one -> one.name().equals(key)).findFirst();
   }

@@ -198,9 +198,19 @@ public final class CheckedCall {
     } else if (type == JsonType.TEXT || (type == JsonType.TEXTS && value instanceof Map<?, ?>)) {
       used.put(name, value);
       warnings.add("`" + name + "` was converted; it should be " + type.word() + ".");
+    } else if (form.takesMachines() && isChoice(name, value)) {
+      throw new CallRefusal(
+          Exit.USAGE, "`" + name + "` must be " + type.word(), "nothing was changed");
     } else {
       ignore(name, "it must be " + type.word() + ".");
     }
+  }
+
+  /** Without such an argument, a call would change other machines than were meant. */
+  private boolean isChoice(String name, Object value) {
+    boolean narrows =
+        name.equals("labels") && (form.argument("any").isEmpty() || given.containsKey("all"));
+    return !isEmpty(value) && (name.equals("all") || narrows);
   }
 
   /** Any spelling applies: ignoring one would do what its sender wanted to avoid. */

@@ -26,9 +26,13 @@ final class CommandCalls {
           CallSignature.of("metrics"),
           CallSignature.of("stop").changing("stop the agent"),
           CallSignature.of("ack", NODE, text("about"), UNTIL, REASON, flag("undo"))
+              .forMachines()
               .changing("change which problems are known"),
-          CallSignature.of("node.away", NODE, UNTIL).changing("declare the node away"),
-          CallSignature.of("node.back", NODE).changing("declare the node back"),
+          CallSignature.of("node.away", NODE, UNTIL)
+              .forMachines()
+              .changing("declare the node away"),
+          CallSignature.of("node.back", NODE).forMachines().changing("declare the node back"),
+          CallSignature.of("node.match").forMachines(),
           CallSignature.of("node.forget", NODE).changing("forget the node"),
           CallSignature.of("link.show", LINK),
           CallSignature.of("link.remove", NAME).changing("remove the link"),

@@ -21,6 +21,7 @@ public final class IdempotentCalls {
           "log.list",
           "metrics",
           "node.list",
+          "node.match",
           "notices.list",
           "outbox.list",
           "outbox.show",

@@ -7,9 +7,11 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
 import io.echofield.swarmkit.core.alarm.Announcement.State;
@@ -17,6 +19,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,17 +46,40 @@ final class AbsenceCalls {
     }
     // The ledger has whole seconds.
     long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);
-    return declare(arguments.text("node"), State.AWAY, seconds * 1_000);
+    return declare(arguments, State.AWAY, seconds * 1_000);
   }
 
   ApiAnswer back(Arguments arguments) {
-    return declare(arguments.text("node"), State.HERE, 0);
+    return declare(arguments, State.HERE, 0);
   }
 
-  private ApiAnswer declare(String typed, State state, long untilMillis) {
+  private ApiAnswer declare(Arguments arguments, State state, long untilMillis) {
     client.untilTrue(alarmIndex::follow);
-    Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
-    client.run(node -> requireRight(node, machine, "when %s is away"));
+    MachineChoice choice = MachineChoice.of(arguments);
+    if (choice.isOne() || choice.isEmpty()) {
+      String typed = arguments.optionalText("on").orElseGet(() -> arguments.text("node"));
+      Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
+      client.run(node -> requireRight(node, machine, "when %s is away"));
+      return declare(machine, state, untilMillis);
+    }
+    List<Author> machines = client.ask(choice::among).machines();
+    client.run(node -> machines.forEach(machine -> requireRight(node, machine, "when %s is away")));
+    Row all = new Row();
+    List<String> changed = new ArrayList<>();
+    for (Author machine : machines) {
+      ApiAnswer one = declare(machine, state, untilMillis);
+      if (one.isError()) {
+        return one;
+      } else if (Boolean.TRUE.equals(one.document().get("changed"))) {
+        changed.add(one.text("node"));
+      }
+      all.putAll(one.document());
+    }
+    all.keySet().retainAll(List.of("schema", "until"));
+    return all.with("nodes", changed).with("changed", !changed.isEmpty()).ok();
+  }
+
+  private ApiAnswer declare(Author machine, State state, long untilMillis) {
     String call = state == State.AWAY ? "node.away" : "node.back";
     boolean changes =
         state == State.AWAY

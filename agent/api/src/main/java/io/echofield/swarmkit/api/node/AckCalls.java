@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
@@ -24,9 +25,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Answers {@code ack}, which records that problems are {@link Acknowledgement}, and ends such
@@ -119,14 +122,15 @@ final class AckCalls {
 
   private static Plan plan(
       NodeSnapshot snapshot, List<Problem> all, Arguments arguments, long untilMillis) {
-    Problem.Machine machine = machine(snapshot, arguments.text("node"));
+    List<Problem.Machine> machines = machines(snapshot, arguments);
+    Set<Author> ids = machines.stream().map(Problem.Machine::id).collect(Collectors.toSet());
     Optional<String> about = arguments.optionalText("about");
     String note = arguments.optionalText("reason").orElse("");
     List<Command> records = new ArrayList<>();
     List<Problem> chosen = new ArrayList<>();
     SortedSet<String> left = new TreeSet<>();
     for (Problem problem : all) {
-      boolean its = problem.machines.stream().anyMatch(one -> one.id().equals(machine.id()));
+      boolean its = problem.machines.stream().anyMatch(one -> ids.contains(one.id()));
       for (Mark mark : its ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
         if (about.filter(word -> !mark.isCalled(word)).isPresent()) {
           left.add(mark.about());
@@ -140,13 +144,18 @@ final class AckCalls {
       }
     }
     if (records.isEmpty()) {
-      return new Plan(records, nothing(snapshot, machine, about, List.copyOf(left), untilMillis));
+      return new Plan(records, nothing(snapshot, machines, about, List.copyOf(left), untilMillis));
     }
-    Row document = Documents.of("ack").with("node", machine.name());
+    Row document = Documents.of("ack");
+    if (machines.size() == 1) {
+      document.put("node", machines.get(0).name());
+    } else {
+      document.put("nodes", machines.stream().map(Problem.Machine::name).toList());
+    }
     if (untilMillis > 0) {
       document.put("until", Documents.time(untilMillis));
       String named = about.map(" "::concat).orElse("");
-      document.put("undo", "echofield ack " + machine.typed() + named + " --undo");
+      document.put("undo", "echofield ack " + typed(machines) + named + " --undo");
     }
     document.put("left_out", List.copyOf(left));
     document.put(
@@ -170,6 +179,18 @@ final class AckCalls {
     return marks;
   }
 
+  private static List<Problem.Machine> machines(NodeSnapshot snapshot, Arguments arguments) {
+    MachineChoice choice = MachineChoice.of(arguments);
+    return choice.isOne() || choice.isEmpty()
+        ? List.of(
+            machine(snapshot, arguments.optionalText("on").orElseGet(() -> arguments.text("node"))))
+        : choice.among(snapshot.node()).machines().stream().map(snapshot::machine).toList();
+  }
+
+  private static String typed(List<Problem.Machine> machines) {
+    return machines.stream().map(Problem.Machine::typed).collect(Collectors.joining(","));
+  }
+
   /** A node that only the configuration names has no key to look up. */
   private static Problem.Machine machine(NodeSnapshot snapshot, String typed) {
     return snapshot.peers().stream()
@@ -183,7 +204,7 @@ final class AckCalls {
 
   private static ApiAnswer nothing(
       NodeSnapshot snapshot,
-      Problem.Machine machine,
+      List<Problem.Machine> machines,
       Optional<String> about,
       List<String> others,
       long untilMillis) {
@@ -195,13 +216,14 @@ final class AckCalls {
     }
     return ApiAnswer.error(
         Exit.FAILED,
-        machine.name()
-            + " has no problem"
+        MessageCatalog.names(machines.stream().map(Problem.Machine::name).toList())
+            + (machines.size() == 1 ? " has" : " have")
+            + " no problem"
             + about.map(word -> " \"" + word + "\"").orElse("")
             + (untilMillis > 0 ? " that needs a person" : " that is known"),
         others.isEmpty()
             ? "see all problems: echofield status; for a long absence: echofield node away "
-                + machine.typed()
+                + (machines.size() == 1 ? typed(machines) : "NODE")
             : "it has " + MessageCatalog.names(others));
   }
 }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.CheckedCall;
 import io.echofield.swarmkit.api.problem.FleetHistory;
@@ -58,6 +59,7 @@ public final class AgentApi implements AgentCalls {
 
   private final NodeClient client;
   private final AckCalls known;
+  private final TaskCalls tasks;
   private final AgentInfo info;
   private final Runnable stop;
   private final FleetHistory memory = new FleetHistory();
@@ -79,6 +81,7 @@ public final class AgentApi implements AgentCalls {
     handlers.put("status", a -> status(a.flag("removed_links")));
     handlers.put("node.list", a -> folded(this::nodeList));
     handlers.put("node.forget", this::nodeForget);
+    handlers.put("node.match", a -> ask(node -> nodeMatch(node, MachineChoice.of(a))));
     handlers.put("overview", this::overview);
     handlers.put("link.list", a -> nodes(docs -> docs.links().list()));
     handlers.put("link.show", a -> links(docs -> docs.show(a.optionalText("link"))));
@@ -90,7 +93,8 @@ public final class AgentApi implements AgentCalls {
     handlers.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
     handlers.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
     handlers.put("ledger.compact", a -> ledgerCompact());
-    handlers.putAll(new TaskCalls(client, info, actions, memory.alarmIndex()).handlers());
+    this.tasks = new TaskCalls(client, info, actions, memory.alarmIndex());
+    handlers.putAll(tasks.handlers());
     AbsenceCalls absences = new AbsenceCalls(client, info, memory.alarmIndex());
     handlers.put("node.away", absences::away);
     handlers.put("node.back", absences::back);
@@ -114,6 +118,11 @@ public final class AgentApi implements AgentCalls {
     } catch (StoreRefusedException e) {
       return NodeClient.refused(e);
     }
+  }
+
+  /** Returns the steps of the calls about tasks, for features that build on them. */
+  public TaskCalls tasks() {
+    return tasks;
   }
 
   @Override
@@ -290,6 +299,14 @@ public final class AgentApi implements AgentCalls {
   private ApiAnswer nodeList() {
     client.untilTrue(memory.alarmIndex()::follow);
     return nodes(NodeDocuments::nodes);
+  }
+
+  private static ApiAnswer nodeMatch(SwarmNode node, MachineChoice choice) {
+    MachineChoice.Matched matched = choice.among(node);
+    return Documents.of("node.match")
+        .with("nodes", matched.machines().stream().map(node::nameOf).toList())
+        .with("notice", matched.notice())
+        .ok();
   }
 
   private ApiAnswer nodeForget(Arguments arguments) {

@@ -57,6 +57,13 @@ final class StoredTexts {
           creator + ("yes".equals(facts.get("sends")) ? " sends alerts" : " sends no alerts");
       case "swarm-notify" -> "alert of a rule" + after(": ", facts, "text");
       case "swarm-presence" -> presence(facts, nowMillis) + after(": ", facts, "reason");
+      case "swarm-group" -> "tasks for several machines" + after(": ", facts, "action");
+      case "swarm-group-part" -> "a part of a list of machines";
+      case "swarm-pause" ->
+          creator
+              + ("yes".equals(facts.get("paused")) ? " paused " : " resumed ")
+              + named(facts.getOrDefault("machines", "machines"))
+              + after(": ", facts, "reason");
       case "swarm-settings" ->
           (facts.containsKey("text")
                   ? "shared settings" + after(" ", facts, "number") + after(" from ", facts, "file")

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CheckedCall;
@@ -24,6 +26,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.driver.StoreRefusedException;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
@@ -118,8 +121,18 @@ public final class CallRouter implements AgentCalls {
               .map(Call::dryRunFlag)
               .filter(flag -> !flag.isEmpty())
               .map(flag -> route(call, with(arguments, flag)))
-              .orElseGet(would::ok);
+              .orElseGet(() -> withMachines(would, form, arguments));
     };
+  }
+
+  /** Lists the machines of a dry run, if the call names several. */
+  private ApiAnswer withMachines(Row would, CallSignature form, Map<String, Object> arguments) {
+    MachineChoice choice = MachineChoice.of(new Arguments(arguments));
+    if (!form.takesMachines() || choice.isEmpty() || choice.isOne()) {
+      return would.ok();
+    }
+    ApiAnswer matched = route("node.match", arguments);
+    return matched.isError() ? matched : would.with("nodes", matched.document().get("nodes")).ok();
   }
 
   private static Map<String, Object> with(Map<String, Object> arguments, String flag) {
@@ -170,6 +183,7 @@ public final class CallRouter implements AgentCalls {
     ApiAnswer answer =
         routing
             .refusal(call)
+            .or(() -> askFeatures(node, call, arguments))
             .orElseGet(() -> node.api().call(call, routing.resolved(call, arguments)));
     if (answer.isError()) {
       return answer;
@@ -184,6 +198,21 @@ public final class CallRouter implements AgentCalls {
     node.features().describe(call, document);
     ApiAnswer complete = new ApiAnswer(answer.exit(), document);
     return NAME_THE_NODE.contains(call) ? forThisNode(complete) : complete;
+  }
+
+  private static Optional<ApiAnswer> askFeatures(
+      AgentNode node, String call, Map<String, Object> arguments) {
+    try {
+      return node.features()
+          .answer(call, new Arguments(arguments))
+          .map(document -> new ApiAnswer(Exit.OK, document));
+    } catch (CallRefusal e) {
+      return Optional.of(e.answer());
+    } catch (IllegalArgumentException e) {
+      return Optional.of(ApiAnswer.error(Exit.USAGE, e.getMessage(), ""));
+    } catch (StoreRefusedException e) {
+      return Optional.of(NodeClient.refused(e));
+    }
   }
 
   /** Adds what the node knows as a member of its swarm to its status. */

@@ -17,6 +17,10 @@ public record AgentRequirement(Duration timeout, boolean makesNode, boolean only
   public static final AgentRequirement RUNNING =
       new AgentRequirement(Duration.ofSeconds(10), false, true);
 
+  /** For calls that sign an entry for each of up to thousands of machines. */
+  public static final AgentRequirement MANY_MACHINES =
+      new AgentRequirement(Duration.ofSeconds(60), false);
+
   /** For calls after which the agent closes its node and broker, and may open them again. */
   public static final AgentRequirement RESTART =
       new AgentRequirement(Duration.ofSeconds(45), false);

@@ -2,18 +2,36 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.JsonText;
+import io.echofield.swarmkit.tools.show.Table;
 import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
 
 /** Prints what a command would do, for {@code --dry-run}. */
 public final class DryRun {
   private DryRun() {}
 
   public static int say(Globals globals, String deed) {
+    return say(globals, deed, List.of());
+  }
+
+  /** Returns {@code 3 machines}. */
+  public static String counted(List<String> machines) {
+    return machines.size() + (machines.size() == 1 ? " machine" : " machines");
+  }
+
+  /** Also lists the machines, one on each line. */
+  public static int say(Globals globals, String deed, List<String> machines) {
     PrintStream out = globals.terminal().out();
     if (globals.format() == Format.TABLE) {
       out.println("would " + deed + "; nothing was changed");
+      machines.forEach(machine -> out.println("  " + Table.printable(machine)));
     } else {
-      out.println(JsonText.of(AnswerPrinter.document("dry-run").with("would", deed)));
+      out.println(
+          JsonText.of(
+              AnswerPrinter.document("dry-run")
+                  .with("would", deed)
+                  .with("nodes", Optional.of(machines).filter(any -> !any.isEmpty()))));
     }
     return Exit.OK;
   }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
 
@@ -12,6 +13,19 @@ public final class HintPrinter {
     if (!globals.isQuiet() && globals.format() == Format.TABLE) {
       lines.forEach(line -> globals.terminal().err().println(Table.printable(line)));
       globals.terminal().err().flush();
+    }
+  }
+
+  /**
+   * Prints the {@code notice} of an answer to standard error, unless the user chose {@code
+   * --quiet}.
+   */
+  public static void notice(Globals globals, AnswerFields answer) {
+    if (!globals.isQuiet()) {
+      answer
+          .text("notice")
+          .lines()
+          .forEach(line -> globals.terminal().err().println("echofield: " + Table.printable(line)));
     }
   }
 }

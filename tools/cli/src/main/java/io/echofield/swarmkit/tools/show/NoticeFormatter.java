@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
@@ -91,7 +92,6 @@ public final class NoticeFormatter {
 
   /** Says until when a machine is away. */
   public static List<String> away(AnswerFields answer, Colours colours, Instant now) {
-    String node = Table.printable(answer.text("node"));
     Optional<Instant> until = time(answer, "until");
     String time =
         until
@@ -104,9 +104,23 @@ public final class NoticeFormatter {
             .orElse(answer.text("until"));
     return Paragraph.fit(
         List.of(
-            node + " is away until " + time + "; nobody is told if it is silent until then",
-            "when it is back earlier: echofield node back " + ShellWord.of(answer.text("node"))),
+            answer.has("nodes")
+                ? are(answer) + " away until " + time + "; until then silence is no alarm"
+                : are(answer)
+                    + " away until "
+                    + time
+                    + "; nobody is told if it is silent until then",
+            answer.has("nodes")
+                ? "when one is back earlier: echofield node back NODE"
+                : "when it is back earlier: echofield node back "
+                    + ShellWord.of(answer.text("node"))),
         colours);
+  }
+
+  /** Returns {@code van-1 is} or {@code van-1 and van-2 are}. */
+  private static String are(AnswerFields answer) {
+    List<String> nodes = answer.has("nodes") ? answer.texts("nodes") : List.of(answer.text("node"));
+    return Table.printable(MessageCatalog.names(nodes)) + (nodes.size() == 1 ? " is" : " are");
   }
 
   /** Says which problems are known now, or are not any more. */
@@ -129,6 +143,10 @@ public final class NoticeFormatter {
 
   /** Says that a machine is not away any more. */
   public static List<String> back(AnswerFields answer) {
+    if (answer.has("nodes")) {
+      return List.of(
+          answer.flag("changed") ? are(answer) + " not away any more" : "none of them was away");
+    }
     String node = Table.printable(answer.text("node"));
     return List.of(
         answer.flag("changed")

@@ -3,7 +3,10 @@ package io.echofield.swarmkit.tools.cli.swarm;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.PointInTime;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.NoticeFormatter;
 import java.time.Duration;
@@ -11,6 +14,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,6 +26,38 @@ public final class AbsenceCommands {
   private static final Duration LONGEST = Duration.ofDays(3_653);
 
   private AbsenceCommands() {}
+
+  /** For one machine it begins the call that every released agent knows. */
+  private static AgentRequest begin(Subcommand command, MachineOptions machines, String call) {
+    return command.request(call).withIf(machines.isOne(), "node", machines.names());
+  }
+
+  private static int send(
+      Subcommand command,
+      MachineOptions machines,
+      AgentRequest request,
+      String intent,
+      String listField,
+      AnswerFormatter page) {
+    return machines.isOne()
+        ? request.intent(intent.replace("%s", machines.names())).print(listField, page)
+        : machines.print(command.globals, request, intent, listField, page);
+  }
+
+  /**
+   * Adds the parameter NODE, which may be null, and returns the machines as a command names them.
+   */
+  private static String named(MachineOptions machines, String node) {
+    if (node != null) {
+      machines.add(node);
+    } else if (!machines.isGiven()) {
+      throw new Failure(
+          Exit.USAGE,
+          "name a machine, or use --all, --on or --label",
+          "see their names: echofield node list");
+    }
+    return machines.isOne() ? machines.names() : "NODE";
+  }
 
   /** {@code text}: null for the usual time. {@code ending}: how to end it now. */
   private static Instant time(String text, String node, String ending) {
@@ -51,7 +87,7 @@ public final class AbsenceCommands {
   }
 
   @Command(
-      customSynopsis = "echofield node away NODE [--until TIME] [-o json]",
+      customSynopsis = "echofield node away NODE | --all | --label KEY=VALUE [--until TIME]",
       description = {
         "Declares a machine away, so that its silence is no alarm.",
         "If it is not back at that time, people are told. In a closed swarm, only the machine",
@@ -62,12 +98,18 @@ public final class AbsenceCommands {
       footer = {
         "  echofield node away van-2                       for 7 days",
         "  echofield node away van-2 --until monday",
+        "  echofield node away 'van-*' --until monday",
         "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
         "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
       })
   public static final class Away extends Subcommand {
-    @Parameters(paramLabel = "NODE", description = "a name from node list")
+    @Parameters(
+        paramLabel = "NODE",
+        arity = "0..1",
+        description = "a name from node list; short for --on NODE")
     private String node;
+
+    @Mixin private MachineOptions machines;
 
     @Option(
         names = "--until",
@@ -77,36 +119,44 @@ public final class AbsenceCommands {
 
     @Override
     public Integer call() {
-      Instant time = time(until, node, "if " + node + " is back: echofield node back " + node);
-      return request("node.away")
-          .with("node", node)
-          .with("until", time.toString())
-          .intent(
-              "declare "
-                  + node
-                  + " away until "
-                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault()))
-          .print(NoticeFormatter::away);
+      String name = named(machines, node);
+      Instant time = time(until, name, "if " + name + " is back: echofield node back " + name);
+      return send(
+          this,
+          machines,
+          begin(this, machines, "node.away").with("until", time.toString()),
+          "declare %s away until " + ReturnTimeFormat.exact(time, ZoneId.systemDefault()),
+          "",
+          NoticeFormatter::away);
     }
   }
 
   @Command(
-      customSynopsis = "echofield node back NODE [-o json]",
+      customSynopsis = "echofield node back NODE | --all | --label KEY=VALUE",
       description = {
         "Ends the absence of a machine: its silence is an alarm again.",
         "Type it when a machine is back before the time that was given to \"node away\"."
       },
       footer = "  echofield node back van-2")
   public static final class Back extends Subcommand {
-    @Parameters(paramLabel = "NODE", description = "a name from node list")
+    @Parameters(
+        paramLabel = "NODE",
+        arity = "0..1",
+        description = "a name from node list; short for --on NODE")
     private String node;
+
+    @Mixin private MachineOptions machines;
 
     @Override
     public Integer call() {
-      return request("node.back")
-          .with("node", node)
-          .intent("end the absence of " + node)
-          .print((doc, colours, now) -> NoticeFormatter.back(doc));
+      String unused = named(machines, node);
+      return send(
+          this,
+          machines,
+          begin(this, machines, "node.back"),
+          "end the absence of %s",
+          "",
+          (doc, colours, now) -> NoticeFormatter.back(doc));
     }
   }
 
@@ -121,11 +171,18 @@ public final class AbsenceCommands {
       footer = {
         "  echofield ack van-2 --until friday        all that is wrong with van-2 now",
         "  echofield ack van-2 battery_pct --reason \"new battery is ordered\"",
+        "  echofield ack --all disk_pct              the same problem of all machines",
         "  echofield ack van-2 --undo                it needs a person again"
       })
   public static final class Ack extends Subcommand {
-    @Parameters(index = "0", paramLabel = "NODE", description = "a name from node list")
+    @Parameters(
+        index = "0",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "a name from node list; none with --all, --on or --label")
     private String node;
+
+    @Mixin private MachineOptions machines;
 
     @Parameters(
         index = "1",
@@ -151,8 +208,11 @@ public final class AbsenceCommands {
       if (undo && (until != null || reason != null)) {
         throw new Failure(Exit.USAGE, "--undo takes no time and no reason", "leave them out");
       }
-      Instant time = time(until, node, "to take it back: echofield ack " + node + " --undo");
-      String what = (about == null ? "the problems" : about) + " of " + node;
+      boolean onlyProblem = machines.isGiven() && about == null;
+      String problem = onlyProblem ? node : about;
+      String name = named(machines, onlyProblem ? null : node);
+      Instant time = time(until, name, "to take it back: echofield ack " + name + " --undo");
+      String what = (problem == null ? "the problems" : problem) + " of %s";
       String intent =
           undo
               ? "let " + what + " need a person again"
@@ -160,14 +220,19 @@ public final class AbsenceCommands {
                   + what
                   + " known until "
                   + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
-      return request("ack")
-          .with("node", node)
-          .with("until", time.toString())
-          .with("undo", undo)
-          .with("about", about)
-          .with("reason", reason)
-          .intent(intent)
-          .print("problems", (doc, colours, now) -> NoticeFormatter.known(doc, colours));
+      AgentRequest request =
+          begin(this, machines, "ack")
+              .with("until", time.toString())
+              .with("undo", undo)
+              .with("about", problem)
+              .with("reason", reason);
+      return send(
+          this,
+          machines,
+          request,
+          intent,
+          "problems",
+          (doc, colours, now) -> NoticeFormatter.known(doc, colours));
     }
   }
 }

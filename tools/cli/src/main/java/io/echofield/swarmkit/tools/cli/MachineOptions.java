@@ -1,0 +1,111 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options with which every command names machines. */
+public final class MachineOptions {
+  @Option(names = "--all", description = "all machines of the swarm")
+  private boolean all;
+
+  @Option(
+      names = "--on",
+      paramLabel = "NODE",
+      description = "this machine, or several: van-1,van-2 or 'van-*'; '!van-3' leaves one out")
+  private List<String> on = new ArrayList<>();
+
+  @Option(
+      names = "--label",
+      paramLabel = "KEY=VALUE",
+      description = "only machines with this label; may be repeated")
+  private Map<String, String> labels = new LinkedHashMap<>();
+
+  /** Adds the machines that a command takes as its parameter. */
+  public void add(String names) {
+    on.add(names);
+  }
+
+  /** Whether any of the options was typed. */
+  public boolean isGiven() {
+    return hasNames() || !labels.isEmpty();
+  }
+
+  /** Whether {@code --all} or {@code --on} was typed. */
+  public boolean hasNames() {
+    return all || !on.isEmpty();
+  }
+
+  /** Whether {@code --all}, a list or a pattern was typed. */
+  public boolean isSeveral() {
+    return hasNames() && MachineChoice.isSeveral(names());
+  }
+
+  /** Whether one name was typed, and nothing else. */
+  public boolean isOne() {
+    return hasNames() && !isSeveral() && labels.isEmpty();
+  }
+
+  public Map<String, String> labels() {
+    return labels;
+  }
+
+  /**
+   * Returns the value of the argument {@code on}. All are {@code *}: an older agent refuses that,
+   * but would ignore {@code all} and act on its own machine.
+   */
+  public String names() {
+    String typed = String.join(",", on);
+    if (all
+        && !on.isEmpty()
+        && Stream.of(typed.split(",", -1)).anyMatch(name -> !name.startsWith("!"))) {
+      throw new Failure(Exit.USAGE, "name the machines in one way", "use either --all or --on");
+    }
+    return on.isEmpty() ? "*" : typed;
+  }
+
+  /** Adds the arguments {@code on} and {@code labels}, as far as their options were typed. */
+  public AgentRequest addTo(AgentRequest request) {
+    return request
+        .with("on", hasNames() ? names() : null)
+        .withIf(!labels.isEmpty(), "labels", labels);
+  }
+
+  /**
+   * Returns the names of the machines, and prints which were left out.
+   *
+   * @throws Failure if none matches, or the agent is too old for these options
+   */
+  public List<String> match(Globals globals) {
+    try (AgentCalls agent = globals.agent()) {
+      AnswerFields matched =
+          AnswerPrinter.check(addTo(new AgentRequest(globals, "node.match")).send(agent));
+      HintPrinter.notice(globals, matched);
+      return matched.texts("nodes");
+    }
+  }
+
+  /**
+   * Makes a request for the machines and prints its answer. With {@code --dry-run} it lists them.
+   *
+   * @param intent what the request does, with {@code %s} for the machines
+   */
+  public int print(
+      Globals globals,
+      AgentRequest request,
+      String intent,
+      String listField,
+      AnswerFormatter page) {
+    List<String> machines = match(globals);
+    return globals.isDryRun()
+        ? DryRun.say(globals, intent.replace("%s", DryRun.counted(machines)), machines)
+        : addTo(request).effort(AgentRequirement.MANY_MACHINES).print(listField, page);
+  }
+}
