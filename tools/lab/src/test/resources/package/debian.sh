@@ -338,7 +338,15 @@ sync: {interval: 1s}
 health: {checks: {service: {web: running}}}
 accept: {orders: true}
 YAML
+cp /etc/echofield/service.yaml /tmp/orders.yaml
+echo 'node_id: station' >/etc/echofield/service.yaml
 systemctl restart echofield
+agent=$(systemctl show -P MainPID echofield)
+echo 'lables: {}' >>/etc/echofield/service.yaml
+if systemctl reload echofield 2>/dev/null; then fail 'a file with an error was reloaded'; fi
+cp /tmp/orders.yaml /etc/echofield/service.yaml
+systemctl reload echofield || fail "the reload failed: $(journalctl -u echofield -n 10)"
+[[ $(systemctl show -P MainPID echofield) == "$agent" ]] || fail 'a reload ended the agent'
 as ada echofield agent run -n base --sync-path /srv/swarm --sync-interval 1s >/tmp/base.log 2>&1 &
 base() { as ada echofield "$@" -n base; }
 await grep -q 'base is running' /tmp/base.log

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.app.agents.InaccessibleService;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.node.SettingsSource;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.sync.TailFilter;
@@ -86,6 +87,7 @@ class SupportedClassesTest {
           HttpServers.class,
           InaccessibleService.class,
           SettingValues.class,
+          SettingsSource.class,
           TailFilter.class,
           Entry.class);
 

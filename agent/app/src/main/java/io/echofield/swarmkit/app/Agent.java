@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.membership.calls.SwarmMove;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.HttpServers;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.node.SettingsSource;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -64,7 +65,6 @@ public final class Agent implements NodeHost, AutoCloseable {
   private static final long ROUND_POLL_MILLIS = 50;
 
   // fixed
-  private final Settings settings;
   private final Optional<BrokerFactory> brokers;
   private final boolean live;
   private final List<FeatureModule> features = Features.modules();
@@ -83,7 +83,12 @@ public final class Agent implements NodeHost, AutoCloseable {
   private Optional<AgentRegistration> registration = Optional.empty();
 
   /** Where the settings come from; empty if a program made them. */
-  private Optional<SettingsResult.Loaded> loaded = Optional.empty();
+  private volatile Optional<SettingsResult.Loaded> loaded = Optional.empty();
+
+  private volatile Optional<SettingsSource> source = Optional.empty();
+
+  /** A reload replaces them. */
+  private volatile Settings settings;
 
   // while it lives: another one once the node changes its swarm
   private volatile AgentNode node;
@@ -140,6 +145,11 @@ public final class Agent implements NodeHost, AutoCloseable {
     Agent agent = new Agent(loaded.settings(), brokers, true);
     agent.loaded = Optional.of(loaded);
     return start(agent, Optional.of(known));
+  }
+
+  /** Tells the agent where {@code agent reload} gets its settings. */
+  public void reloadFrom(SettingsSource files) {
+    source = Optional.of(files);
   }
 
   private static Agent start(Agent agent, Optional<RunningAgents> known) throws AgentException {
@@ -227,6 +237,29 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   @Override
+  public Optional<SettingsSource> settingsSource() {
+    return source;
+  }
+
+  @Override
+  public void restartWith(AgentNode from, SettingsResult.Loaded next) throws AgentException {
+    AgentNode unused = change(from, () -> openWith(next));
+  }
+
+  private AgentNode openWith(SettingsResult.Loaded next) throws AgentException {
+    Settings before = settings;
+    settings = next.settings();
+    try {
+      open();
+    } catch (AgentException | RuntimeException e) {
+      settings = before;
+      throw e;
+    }
+    loaded = Optional.of(next);
+    return node;
+  }
+
+  @Override
   public <T> T withoutCalls(Change<T> steps) throws AgentException {
     gate.restart().lock();
     try {
@@ -239,7 +272,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private synchronized <T> T restart(AgentNode from, Change<T> change) throws AgentException {
     if (node != from) {
       throw new AgentException(
-          Exit.UNAVAILABLE, "this node changed its swarm meanwhile", "echofield status");
+          Exit.UNAVAILABLE, "this node was restarted meanwhile", "echofield status");
     }
     changing = true;
     try {
@@ -247,7 +280,9 @@ public final class Agent implements NodeHost, AutoCloseable {
       try {
         return change.make();
       } finally {
-        reopen();
+        if (node == from) {
+          reopen();
+        }
       }
     } finally {
       changing = false;

@@ -25,6 +25,7 @@ final class CommandCalls {
           CallSignature.of("health.run").changing("run the health checks"),
           CallSignature.of("metrics"),
           CallSignature.of("stop").changing("stop the agent"),
+          CallSignature.of("agent.reload", flag("check")).changing("reload the configuration"),
           CallSignature.of("ack", NODE, text("about"), UNTIL, REASON, flag("undo"))
               .forMachines()
               .changing("change which problems are known"),

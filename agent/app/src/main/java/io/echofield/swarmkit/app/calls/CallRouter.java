@@ -80,6 +80,7 @@ public final class CallRouter implements AgentCalls {
     SwarmRecovery recovery = new SwarmRecovery(agent);
     own.put("swarm.backup", recovery::backup);
     own.put("swarm.recover", recovery::recover);
+    own.put("agent.reload", new AgentReload(agent)::reload);
     own.put("link.remove", this::removeLink);
     own.put("config.show", this::config);
     BrokerCalls broker = new BrokerCalls(agent);
@@ -107,6 +108,7 @@ public final class CallRouter implements AgentCalls {
     return switch (call) {
       case "task.add" -> route("task.check", arguments);
       case "swarm.create", "swarm.leave" -> route(call, with(arguments, "dry_run"));
+      case "agent.reload" -> route(call, with(arguments, "check"));
       case "task.approve", "task.cancel", "task.reopen", "task.retry" -> {
         ApiAnswer shown = route("task.show", arguments);
         yield shown.isError()

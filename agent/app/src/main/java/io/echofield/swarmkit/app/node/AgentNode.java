@@ -91,6 +91,8 @@ public final class AgentNode implements AutoCloseable {
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private boolean running;
 
+  private volatile boolean holdsActions;
+
   // changed by shared settings
   private volatile List<SharedText> sharedTexts;
   private volatile Settings settings;
@@ -231,6 +233,30 @@ public final class AgentNode implements AutoCloseable {
       catalog = reloader.orElseThrow().catalog();
     }
     return used;
+  }
+
+  /**
+   * Starts no more actions, so that the node can be restarted without ending one.
+   *
+   * @return false, with nothing changed, if an action runs
+   */
+  public boolean holdActions() {
+    if (acts()) {
+      return false;
+    }
+    holdsActions = true;
+    // One may have started in between.
+    holdsActions = !acts();
+    return holdsActions;
+  }
+
+  /** A node whose store is down runs no action. */
+  private boolean acts() {
+    return driver.acts().exceptionally(refused -> false).join();
+  }
+
+  boolean holdsActions() {
+    return holdsActions;
   }
 
   /** Returns the shared settings with which the node runs or would start, the last on top. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -14,6 +15,7 @@ import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
@@ -31,6 +33,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -50,6 +53,16 @@ final class FeaturePorts extends AbstractModule {
   @Singleton
   FeatureContext context() {
     return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook reloadHold() {
+    return new ExecutionHook() {
+      @Override
+      public Optional<String> pause() {
+        return node.holdsActions() ? Optional.of("it reloads its settings") : Optional.empty();
+      }
+    };
   }
 
   @Provides

@@ -24,6 +24,16 @@ public interface NodeHost {
    */
   <T> T change(AgentNode from, Change<T> change) throws AgentException;
 
+  /** Returns what reads options and files again; empty if a program made the settings. */
+  Optional<SettingsSource> settingsSource();
+
+  /**
+   * Restarts the node with other settings, as {@link #change} does.
+   *
+   * @throws AgentException if it cannot start with them; it runs with the old ones then
+   */
+  void restartWith(AgentNode from, SettingsResult.Loaded next) throws AgentException;
+
   /** Lets calls wait until some steps are done, so that none of them changes a task in between. */
   <T> T withoutCalls(Change<T> steps) throws AgentException;
 

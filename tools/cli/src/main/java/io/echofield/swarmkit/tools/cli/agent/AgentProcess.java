@@ -45,6 +45,7 @@ final class AgentProcess {
   private static final Duration ROUND_MAX = Duration.ofSeconds(30);
 
   private final Globals globals;
+  private final AgentFlags flags;
   private final SettingsResult.Loaded loaded;
   private final Optional<ServiceNotices> manager;
   private final LastRun lastRun;
@@ -54,6 +55,7 @@ final class AgentProcess {
 
   AgentProcess(Globals globals, AgentFlags flags) {
     this.globals = globals;
+    this.flags = flags;
     this.loaded = RequiredSettings.load(flags);
     Settings settings = loaded.settings();
     OwnerProcess.enter(settings.dataDir());
@@ -129,6 +131,7 @@ final class AgentProcess {
               loaded,
               RunningAgents.of(Surroundings.ofThisProcess()),
               Optional.of(ChildBroker::new));
+      agent.reloadFrom(() -> RequiredSettings.read(flags));
       lastRun.begin(System.currentTimeMillis());
       String status = agent.name() + " accepts commands";
       manager.ifPresent(service -> service.ready(status, agent::alive));

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.tools.cli.VersionCommand;
 import io.echofield.swarmkit.tools.cli.agent.AgentCommands;
 import io.echofield.swarmkit.tools.cli.agent.DoctorCommand;
 import io.echofield.swarmkit.tools.cli.agent.PauseCommands;
+import io.echofield.swarmkit.tools.cli.agent.ReloadCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCheckCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCommands;
 import io.echofield.swarmkit.tools.cli.config.ShareCommands;
@@ -65,11 +66,12 @@ final class CommandTree {
           CommandEntry.of("demo", DemoCommand::new),
           CommandEntry.group(
               "agent",
-              "agent run|once|stop|pause|resume",
+              "agent run|once|stop|reload|pause|resume",
               "Runs, pauses and stops a node on this machine.",
               CommandEntry.of("run", AgentCommands.Run::new),
               CommandEntry.of("once", AgentCommands.Once::new),
               CommandEntry.of("stop", AgentCommands.Stop::new),
+              CommandEntry.of("reload", ReloadCommand::new),
               CommandEntry.of("pause", PauseCommands.OfAgent::new),
               CommandEntry.of("resume", PauseCommands.ResumeAgent::new)),
           CommandEntry.of("status", NodeStatusCommand::new),

@@ -1,0 +1,196 @@
+package io.echofield.swarmkit.app.calls;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.node.SettingsSource;
+import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.Daemons;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers {@code agent.reload}: reads the configuration again, and restarts the node with it inside
+ * the running process. A reload never ends an action; it waits for it. Any thread.
+ */
+final class AgentReload {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentReload.class);
+
+  /** How long the caller waits for an action, which may be the script that asks for the reload. */
+  private static final long ANSWER_MILLIS = 3_000;
+
+  private static final long POLL_MILLIS = 250;
+
+  /** Settings of the process rather than of its node. */
+  private static final List<SettingKey<?>> NEED_RESTART =
+      List.of(
+          SettingKey.NODE_ID,
+          SettingKey.DATA_DIR,
+          SettingKey.HTTP_BIND,
+          SettingKey.HTTP_PORT,
+          SettingKey.HTTP_PAGE,
+          SettingKey.HTTP_METRICS,
+          SettingKey.LOG_LEVEL);
+
+  private final NodeHost agent;
+
+  /** The settings that wait for the end of an action. Guarded by this object's monitor. */
+  private Optional<SettingsResult.Loaded> waiting = Optional.empty();
+
+  AgentReload(NodeHost agent) {
+    this.agent = agent;
+  }
+
+  synchronized Map<String, Object> reload(Arguments arguments) throws AgentException {
+    SettingsResult.Loaded next = read();
+    SettingsResult.Loaded now = agent.loaded().orElseThrow();
+    List<String> changed = changed(now, next);
+    requireSameProcess(changed, now.settings(), next.settings());
+    Row answer =
+        Documents.of("agent.reload")
+            .with("node", agent.name().text())
+            .with("file", next.file().map(Path::toString).orElse(""))
+            .with("changed", changed)
+            .with(
+                "notices",
+                Stream.concat(next.notices().stream(), next.obstacles().stream()).toList());
+    if (arguments.flag("check")) {
+      return answer.with("state", "valid");
+    }
+    boolean wasWaiting = waiting.isPresent();
+    waiting = Optional.empty();
+    for (long waited = 0; waited < ANSWER_MILLIS; waited += POLL_MILLIS) {
+      if (apply(next)) {
+        return answer.with("state", "applied");
+      }
+      pause();
+    }
+    waiting = Optional.of(next);
+    if (!wasWaiting) {
+      Daemons.start("reload", this::applyLater);
+    }
+    return answer.with("state", "waiting");
+  }
+
+  private SettingsResult.Loaded read() throws AgentException {
+    SettingsResult result =
+        agent
+            .settingsSource()
+            .map(SettingsSource::read)
+            .orElseThrow(
+                () ->
+                    new AgentException(
+                        Exit.FAILED,
+                        "another program started this node, so it cannot read its settings again",
+                        "restart that program"));
+    if (result instanceof SettingsResult.Faulty faulty) {
+      throw refusal(faulty.faults());
+    }
+    SettingsResult.Loaded loaded = (SettingsResult.Loaded) result;
+    List<Fault> keys = ClientKeyFaults.of(loaded.settings(), loaded.chosen());
+    if (!keys.isEmpty()) {
+      throw refusal(keys);
+    }
+    return loaded;
+  }
+
+  private AgentException refusal(List<Fault> faults) {
+    String file =
+        agent
+            .loaded()
+            .flatMap(SettingsResult.Loaded::file)
+            .map(at -> " " + ShellWord.of(at))
+            .orElse("");
+    LOG.warn("reload=refused reason=\"{}\"", faults.get(0).line());
+    return new AgentException(
+        Exit.CONFIG,
+        faults.get(0).line(),
+        "the node keeps its settings; list all errors: echofield config check" + file);
+  }
+
+  private static List<String> changed(SettingsResult.Loaded now, SettingsResult.Loaded next) {
+    return Stream.concat(next.chosen().keySet().stream(), now.chosen().keySet().stream())
+        .distinct()
+        .filter(key -> !value(now, key).equals(value(next, key)))
+        .toList();
+  }
+
+  private static Optional<String> value(SettingsResult.Loaded loaded, String key) {
+    return Optional.ofNullable(loaded.chosen().get(key)).map(EffectiveSetting::value);
+  }
+
+  private static void requireSameProcess(List<String> changed, Settings now, Settings next)
+      throws AgentException {
+    List<String> keys = new ArrayList<>(NEED_RESTART.stream().map(SettingKey::name).toList());
+    if (now.tools().page().isPresent() && now.tools().pageTls() != next.tools().pageTls()) {
+      keys.add(SettingKey.HTTP_INSECURE.name());
+    }
+    keys.retainAll(changed);
+    if (!keys.isEmpty()) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "a reload cannot change " + String.join(", ", keys) + ", so the node keeps all settings",
+          "restart the agent; the service: sudo systemctl restart echofield");
+    }
+  }
+
+  /** Returns false, and changes nothing, while an action runs. */
+  private boolean apply(SettingsResult.Loaded next) throws AgentException {
+    AgentNode node = agent.node();
+    if (!node.holdActions()) {
+      return false;
+    }
+    try {
+      agent.restartWith(node, next);
+    } catch (AgentException e) {
+      throw new AgentException(
+          e.exit(), "the node keeps its earlier settings: " + e.getMessage(), e.next(), e);
+    }
+    LOG.info("reload=applied file={}", next.file().map(Path::toString).orElse("none"));
+    return true;
+  }
+
+  private void applyLater() {
+    try {
+      while (!agent.isClosed() && isWaiting()) {
+        pause();
+      }
+    } catch (AgentException e) {
+      LOG.warn("reload=failed reason=\"{}\"", e.getMessage());
+    }
+  }
+
+  private synchronized boolean isWaiting() throws AgentException {
+    Optional<SettingsResult.Loaded> next = waiting;
+    waiting = Optional.empty();
+    if (next.isPresent() && !apply(next.get())) {
+      waiting = next;
+    }
+    return waiting.isPresent();
+  }
+
+  private static void pause() throws AgentException {
+    try {
+      Thread.sleep(POLL_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AgentException(Exit.UNAVAILABLE, "the agent is stopping", "start it again", e);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.echofield.swarmkit.app;
+
+import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.node.AgentNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A running agent applies its changed file, or refuses it and keeps running. */
+class ReloadIT {
+  @TempDir Path folder;
+  private Agent agent;
+
+  private void write(String yaml) throws IOException {
+    Files.writeString(
+        folder.resolve("config.yaml"),
+        "node_id: van\ndata_dir: " + folder.resolve("data") + "\nhealth: {interval: 1s}\n" + yaml);
+  }
+
+  @BeforeEach
+  void start() throws Exception {
+    write("");
+    Surroundings here =
+        new Surroundings(
+            Map.of(), folder, folder.resolve("home"), "host", folder.resolve("none.yaml"));
+    AgentFlags flags = AgentFlags.none().with(AgentFlags.Flag.CONFIG, "config.yaml");
+    SettingsLoader loader = new SettingsLoader(here);
+    SettingsResult.Loaded loaded = (SettingsResult.Loaded) loader.load(flags);
+    agent = Agent.start(loaded, RunningAgents.of(here), Optional.empty());
+    agent.reloadFrom(() -> loader.load(flags));
+  }
+
+  @AfterEach
+  void stop() {
+    agent.close();
+  }
+
+  private ApiAnswer reload(String yaml) throws IOException {
+    write(yaml);
+    return agent.api().call("agent.reload", Map.of());
+  }
+
+  @Test
+  void rulesLabelsAndLinksApply() throws Exception {
+    Files.createDirectory(folder.resolve("drop"));
+    ApiAnswer answer =
+        reload(
+            """
+            labels: {site: north}
+            links: [{name: folder, files: DROP}]
+            remediation:
+              rules:
+                - {when: cpu >= 0% and swap >= 0% for 1 cycle, do: {notify: measured}}
+            """
+                .replace("DROP", folder.resolve("drop").toString()));
+    assertThat(answer.isError()).as("%s", answer).isFalse();
+    assertThat(answer.text("state")).isEqualTo("applied");
+    assertThat(answer.document().get("changed").toString()).contains("labels");
+    assertThat(agent.node().settings().labels()).containsEntry("site", "north");
+    await("the link writes").until(() -> Files.isDirectory(folder.resolve("drop/swarm/van")));
+    await("the rule fires")
+        .until(() -> ok(agent, "task.list", Map.of()).document().toString().contains("notify"));
+    assertThat(ok(agent, "config.show", Map.of()).document().toString()).contains("north");
+  }
+
+  @Test
+  void aFileWithAnErrorOrAnotherPortIsRefused() throws Exception {
+    AgentNode before = agent.node();
+    ApiAnswer faulty = reload("lables: {site: north}\n");
+    assertThat(faulty.exit()).isEqualTo(Exit.CONFIG);
+    assertThat(faulty.toString()).contains("config.yaml:4", "labels");
+    ApiAnswer port = reload("http: {port: 1}\n");
+    assertThat(port.exit()).isEqualTo(Exit.CONFIG);
+    assertThat(port.toString()).contains("cannot change http.port");
+    write("labels: {site: north}\n");
+    assertThat(ok(agent, "agent.reload", Map.of("dry_run", true)).text("state")).isEqualTo("valid");
+    assertThat(agent.node()).isSameAs(before);
+  }
+
+  @Test
+  void aNodeThatCannotStartWithTheFileRunsAsBefore() throws Exception {
+    // This program has no broker.
+    ApiAnswer answer = reload("labels: {site: north}\nbroker: {enabled: true}\n");
+    assertThat(answer.toString()).contains("keeps its earlier settings");
+    assertThat(agent.ended()).isNotDone();
+    assertThat(agent.node().settings().labels()).doesNotContainKey("site");
+    String id = ok(agent, "task.add", Map.of("action", "collect-diagnostics")).text("id");
+    await("tasks run").until(() -> status(id).equals("done"));
+  }
+
+  @Test
+  void aRunningActionEndsFirstAndTheNewestFileWins() throws Exception {
+    Path script = Files.createDirectories(folder.resolve("data/actions.d")).resolve("slow");
+    Files.writeString(
+        script, "#!/bin/sh\ncd '" + folder + "'; : >began; until [ -e go ]; do sleep 0.1; done\n");
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    await("the node knows the script")
+        .until(() -> !agent.api().call("task.check", Map.of("action", "slow")).isError());
+    String id = ok(agent, "task.add", Map.of("action", "slow")).text("id");
+    await("the script runs").until(() -> Files.exists(folder.resolve("began")));
+    assertThat(reload("labels: {site: south}\n").text("state")).isEqualTo("waiting");
+    assertThat(reload("labels: {site: north}\n").text("state")).isEqualTo("waiting");
+    Files.createFile(folder.resolve("go"));
+    await("the file applies")
+        .until(() -> "north".equals(agent.node().settings().labels().get("site")));
+    assertThat(status(id)).isEqualTo("done");
+  }
+
+  private String status(String id) {
+    return ok(agent, "task.show", Map.of("id", id)).text("task", "status");
+  }
+}
