@@ -171,7 +171,7 @@ final class HealthReporter {
     }
   }
 
-  /** Renews the documents that show another ledger hash, except on metered links. */
+  /** Renews the documents that show another ledger hash, on the links where that is cheap. */
   private void followLedger(Now now) {
     long mono = now.monoMillis();
     long changedMono = mono - node.engine.quietMillis(mono);
@@ -196,7 +196,7 @@ final class HealthReporter {
     for (LinkView link : node.engine.views()) {
       Published last = published.get(link.name());
       boolean same = last != null && last.report().ledgerPrefix() == newest.ledgerPrefix();
-      if (link.up() && !same && !node.engine.isMetered(link.name())) {
+      if (link.up() && !same && node.engine.documentsFollowLedger(link.name())) {
         publish(link.name(), Optional.of(newest), nowMono);
       }
     }

@@ -57,6 +57,22 @@ class HealthDocumentTest {
   }
 
   @Test
+  void amongFiveNodesTheLedgerHashWaitsForTheNextRenewal() {
+    for (int i = 0; i < 4; i++) {
+      VirtualNode unused = swarm.node("other-" + i, cell);
+    }
+    begin();
+    long before = documents();
+    assertThat(base.add(base, "noop")).isPresent();
+    swarm.run(5 * MINUTE);
+    assertThat(documents()).isEqualTo(before);
+    swarm.run(5 * MINUTE + CHECK_MILLIS);
+    for (VirtualNode node : swarm.nodes()) {
+      assertThat(shown(node).ledgerPrefix()).isEqualTo(node.core().ledger().hash().longAt(0));
+    }
+  }
+
+  @Test
   void onRequestEachCheckPublishesIt() {
     base.everyDocument = true;
     begin();

@@ -50,6 +50,9 @@ final class BeaconTimes {
   /** Shortest time between two digests in the feed. */
   static final long FEED_CHANGE_MILLIS = 10_000;
 
+  /** All nodes receive each other's documents, so a renewal by all costs the square of them. */
+  private static final int LEDGER_DOCUMENT_PEERS_MAX = 3;
+
   private final LinkSession link;
 
   BeaconTimes(LinkSession link) {
@@ -107,6 +110,15 @@ final class BeaconTimes {
       case LAN ->
           news || settings().everyDocument() ? 0 : Math.min(2 * COMPLETE_MILLIS, age * 2 / 3);
       case FOLDER, RADIO -> 0;
+    };
+  }
+
+  /** Returns whether a new ledger hash alone renews the health document. */
+  boolean documentsFollowLedger() {
+    return switch (link.limits.medium()) {
+      case METERED -> false;
+      case LAN -> settings().everyDocument() || link.peers.count() <= LEDGER_DOCUMENT_PEERS_MAX;
+      case FOLDER, RADIO -> true;
     };
   }
 

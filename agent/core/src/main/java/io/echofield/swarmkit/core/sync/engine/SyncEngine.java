@@ -587,6 +587,12 @@ public final class SyncEngine {
     return link == null ? 0 : link.beacon.documentMillis(news);
   }
 
+  /** Returns whether a new ledger hash alone renews the health document on a link. */
+  public boolean documentsFollowLedger(LinkName name) {
+    LinkSession link = links.get(name);
+    return link != null && new BeaconTimes(link).documentsFollowLedger();
+  }
+
   /** Returns the longest pause between two beacons of a reachable peer. */
   public long pauseMillisMax() {
     return up().filter(link -> !link.limits.radio())
