@@ -91,6 +91,11 @@ accept:
   orders: false
   # Whether checks and rules that operators share ("echofield config share") may run programs and delete files here.
   shared_programs: false
+  # true: operators may share scripts and schedules, which never run as root.
+  scripts: false
+  # Services that shared rules restart also in dry-run mode, like [nginx, gpsd].
+  repairs: []
+  # "echofield config accept" shows what "echofield join --accept" has added to these.
 
 # Settings of this file that shared ones do not change.
 #keep: [health.checks.memory, remediation.limits]

@@ -32,7 +32,7 @@ public final class SettingsLoader {
     Layer written =
         file.flatMap(found -> found.read(surroundings, faults, notices)).orElseGet(Layer::new);
     SettingsResolver choice = new SettingsResolver(typed, written, surroundings, faults, notices);
-    Settings settings = choice.settings();
+    Settings settings = choice.settings(file.map(ConfigFile::path));
     return faults.isEmpty()
         ? new SettingsResult.Loaded(settings, notices, choice.chosen(), file.map(ConfigFile::path))
         : new SettingsResult.Faulty(faults.inOrder());

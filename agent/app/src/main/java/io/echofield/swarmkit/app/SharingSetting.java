@@ -9,8 +9,15 @@ import java.util.Optional;
  * @param programs whether they may run programs and delete files here
  * @param keep keys as {@code config show} has them, or their beginnings, that they do not change
  * @param own the settings of the machine without shared ones; empty if none were added
+ * @param scripts whether they may bring scripts and schedules
+ * @param repairs the services that their rules restart also in the mode dry-run
  */
-public record SharingSetting(boolean programs, List<String> keep, Optional<Settings> own) {
+public record SharingSetting(
+    boolean programs,
+    List<String> keep,
+    Optional<Settings> own,
+    boolean scripts,
+    List<String> repairs) {
   /** Name of the setting that allows programs and deletion. */
   public static final String PROGRAMS = "accept.shared_programs";
 
@@ -18,6 +25,12 @@ public record SharingSetting(boolean programs, List<String> keep, Optional<Setti
 
   public SharingSetting {
     keep = List.copyOf(keep);
+    repairs = List.copyOf(repairs);
+  }
+
+  /** Accepts no scripts and no repairs. */
+  public SharingSetting(boolean programs, List<String> keep, Optional<Settings> own) {
+    this(programs, keep, own, false, List.of());
   }
 
   /** Whether the machine keeps its own value of a key. */

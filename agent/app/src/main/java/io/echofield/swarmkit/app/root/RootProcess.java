@@ -138,7 +138,8 @@ public final class RootProcess {
     Settings settings = settings();
     RootRequest request = accepted(asked);
     RemedyMode mode = settings.remediation().mode();
-    if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !request.order())) {
+    boolean actsInDryRun = request.order() || isAcceptedRepair(request.action(), settings);
+    if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !actsInDryRun)) {
       throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
     }
     Action action = action(request, settings);
@@ -161,6 +162,12 @@ public final class RootProcess {
     }
     count(action, precautions);
     return handler(action, settings).run(parameters, false, deadline);
+  }
+
+  private static boolean isAcceptedRepair(ActionName name, Settings settings) {
+    return OwnServices.withRestarts(settings).stream()
+        .anyMatch(
+            action -> action.name().equals(name) && OwnServices.isAcceptedRepair(action, settings));
   }
 
   /** Finds the action. For an order, that checks who can change the scripts. */

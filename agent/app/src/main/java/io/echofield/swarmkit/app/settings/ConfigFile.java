@@ -79,8 +79,7 @@ public record ConfigFile(String label, Path path) {
     return text.flatMap(yaml -> YamlReader.read(label, yaml, faults))
         .map(
             content ->
-                FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults))
-        .map(own -> OwnOrders.addTo(own, path));
+                FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults));
   }
 
   private Optional<String> text(Faults faults) {

@@ -59,11 +59,24 @@ final class FileReader {
     return reader.layer;
   }
 
+  /** Reads a {@link ConsentFile}, which has only a few of the keys. */
+  static Layer readConsent(Yaml.Mapping file, Faults faults) {
+    Path none = Path.of("/");
+    FileReader reader = new FileReader(new Section("", file, faults), none, none, faults);
+    reader.value(SettingKey.ACCEPT_ORDERS);
+    reader.value(SettingKey.ACCEPT_SCRIPTS);
+    reader.repairs();
+    reader.labels();
+    reader.finish();
+    return reader.layer;
+  }
+
   private void read() {
     SettingKey.values().forEach(this::value);
     flat(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
     flat(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
     flat(SettingKey.MAX_AGE, "max_sync_age_seconds");
+    repairs();
     labels();
     peers();
     ProxyReader.exceptions(root, layer);
@@ -78,7 +91,18 @@ final class FileReader {
     ScheduleReader.read(root, layer);
     KeepReader.read(root, layer);
     refuseKeysOfOtherVersions();
+    finish();
+  }
+
+  private void finish() {
     sections.values().forEach(section -> section.ifPresent(Section::finish));
+  }
+
+  private void repairs() {
+    layer.put(
+        SettingKey.ACCEPT_REPAIRS,
+        section("accept")
+            .flatMap(accept -> accept.texts("repairs", Consent.REPAIRS_MAX, Consent::readService)));
   }
 
   private <T> void value(SettingKey.Value<T> setting) {
@@ -152,6 +176,10 @@ final class FileReader {
           section.get().at(), "labels: more than " + Bounds.LABELS_MAX + " labels; remove some");
     }
     layer.put(SettingKey.LABELS, labels, section.get().at());
+  }
+
+  static boolean isLabel(String name, String value) {
+    return LABEL.matcher(name).matches() && label(value) instanceof Decoded.Accepted<String>;
   }
 
   private static Decoded<String> label(String text) {

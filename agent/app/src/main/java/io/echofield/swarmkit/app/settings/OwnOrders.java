@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,23 +31,24 @@ final class OwnOrders {
     this.own = own;
   }
 
-  /** Adds {@link SettingKey#ORDERS} to what was read from this file, and returns that. */
-  static Layer addTo(Layer own, Path file) {
+  /** Adds {@link SettingKey#ORDERS} to what was read from this file and the {@link ConsentFile}. */
+  static void addTo(Layer own, Optional<Path> file) {
     boolean accepted = own.get(SettingKey.ACCEPT_ORDERS).map(SourcedValue::value).orElse(false);
     List<Action> actions = accepted ? new OwnOrders(own).orders() : List.of();
-    boolean installed = Path.of(Orders.FOLDER).getParent().equals(file.normalize().getParent());
+    boolean installed =
+        file.map(path -> path.normalize().getParent())
+            .equals(Optional.of(Path.of(Orders.FOLDER).getParent()));
     own.put(SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
-    return own;
   }
 
   private List<Action> orders() {
     List<Action> orders = new ArrayList<>();
     order(Orders.REBOOT, List.of()).ifPresent(orders::add);
-    List<String> services =
-        List.copyOf(
-            OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList()));
+    Set<String> services =
+        OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList());
+    own.get(SettingKey.ACCEPT_REPAIRS).ifPresent(repairs -> services.addAll(repairs.value()));
     if (!services.isEmpty()) {
-      Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(services));
+      Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(List.copyOf(services)));
       order(Orders.RESTART, List.of(service)).ifPresent(orders::add);
     }
     return orders;

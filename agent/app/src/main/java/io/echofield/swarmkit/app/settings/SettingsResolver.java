@@ -98,16 +98,19 @@ public final class SettingsResolver {
     return chosen;
   }
 
-  public Settings settings() {
-    Settings settings = resolved();
+  /** {@code config}: the file that was read. */
+  public Settings settings(Optional<Path> config) {
+    Settings settings = resolved(config);
     ScheduleCheck.refuseOverLimit(settings, listed(SettingKey.SCHEDULES), faults);
     return settings;
   }
 
-  private Settings resolved() {
+  private Settings resolved(Optional<Path> config) {
     NodeAndFolder.Found place = NodeAndFolder.find(flags, file, surroundings, faults, notices);
     NodeId node = noted(SettingKey.NODE_ID, place.node());
     Path dataDir = noted(SettingKey.DATA_DIR, place.folder());
+    ConsentFile.of(config, dataDir).addTo(file, notices);
+    OwnOrders.addTo(file, config);
     boolean unprotected = choose(SettingKey.UNPROTECTED_DATA);
     SortedMap<String, String> labels = labels();
     String topicRoot = choose(SettingKey.TOPIC_ROOT);
@@ -480,7 +483,10 @@ public final class SettingsResolver {
     flags
         .get(SettingKey.HEALTH_INTERVAL)
         .ifPresent(any -> keep.add(SettingKey.HEALTH_INTERVAL.name()));
-    return new SharingSetting(programs, keep, Optional.empty());
+    boolean scripts = choose(SettingKey.ACCEPT_SCRIPTS);
+    List<String> repairs =
+        choose(SettingKey.ACCEPT_REPAIRS, List.<String>of(), names -> String.join(", ", names));
+    return new SharingSetting(programs, keep, Optional.empty(), scripts, repairs);
   }
 
   /** Checked here because the swarm's name may come from an option. */

@@ -42,11 +42,18 @@ public final class OwnerProcess {
 
     private final transient List<String> prefix;
     private final boolean ofService;
+    private transient Runnable undo = () -> {};
 
     private Needed(List<String> prefix, boolean ofService) {
       super("continues as the owner of the data folder", null, false, false);
       this.prefix = prefix;
       this.ofService = ofService;
+    }
+
+    /** Adds what root does if the other process fails, and returns this. */
+    Needed ifItFails(Runnable steps) {
+      undo = steps;
+      return this;
     }
 
     /**
@@ -74,7 +81,11 @@ public final class OwnerProcess {
       // Also runs after a normal end, where it has no effect.
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(end(process)), "stop"));
-      return process.waitFor();
+      int exit = process.waitFor();
+      if (exit != Exit.OK) {
+        undo.run();
+      }
+      return exit;
     }
 
     private static int end(Process process) {

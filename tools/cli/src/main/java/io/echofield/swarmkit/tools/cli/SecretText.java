@@ -15,6 +15,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads a secret that the user gives as a word, in a file or on standard input. */
 public final class SecretText {
@@ -28,6 +29,9 @@ public final class SecretText {
   public static final String ROSTER_MARK = "#roster ";
 
   private static final String STANDARD_INPUT = "-";
+
+  /** What follows the code in the line of an invitation. */
+  private static final Pattern OPTIONS = Pattern.compile("(?s)\\s--(?:accept|label)\\s.*");
 
   private SecretText() {}
 
@@ -88,8 +92,10 @@ public final class SecretText {
   /**
    * Returns the code of an invitation: the word itself, the content of the file with this name, or
    * standard input. Without a word it asks at the terminal. Returns a membership unchanged.
+   *
+   * @param hasConsent whether the command has {@code --accept} or {@code --label}
    */
-  public static Secret code(Globals globals, Optional<String> given) {
+  public static Secret code(Globals globals, Optional<String> given, boolean hasConsent) {
     Secret secret;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
       secret = new Secret(Prompt.line(globals, "Paste the code of the invitation: "));
@@ -104,6 +110,12 @@ public final class SecretText {
       return secret;
     }
     secret.close();
+    if (!hasConsent && OPTIONS.matcher(secret.text()).find()) {
+      throw new Failure(
+          Exit.USAGE,
+          "--accept and --label apply only as options of this command, not beside the code",
+          "type them after echofield join, or give the code alone");
+    }
     String code = bare(secret.text());
     if (code.isEmpty()) {
       throw new Failure(
@@ -116,7 +128,10 @@ public final class SecretText {
 
   /** Returns the bare code. Users paste the whole command, and mail programs break the line. */
   public static String bare(String text) {
-    return text.replaceFirst("(?s)^.*\\bjoin[\\s\\p{Zs}]", "")
+    return OPTIONS
+        .matcher(text)
+        .replaceFirst("")
+        .replaceFirst("(?s)^.*\\bjoin[\\s\\p{Zs}]", "")
         .replaceAll("[\\s\\p{Zs}\\uFEFF]+", "");
   }
 

@@ -101,6 +101,9 @@ public final class SwarmFormatter {
             answer.fill(
                 "{node} is a member: the line gives that machine one more link to this one."),
             answer.fill("For another machine in its place: echofield swarm replace {node} {node}"))
+        .addIf(
+            answer.text("command").startsWith("sudo "),
+            "Leave out sudo if the node there is not the installed service.")
         .add("It is valid " + valid + ". Keep it secret until then.")
         .all(reach(answer))
         .list();
@@ -194,6 +197,13 @@ public final class SwarmFormatter {
               .findFirst();
       String address = link.startsWith("file:") ? link : link.replaceFirst("[?].*", "");
       lines.add("It keeps the link " + address + unreached.orElse("") + ".");
+    }
+    if (!answer.texts("accepts").isEmpty()) {
+      lines.all(
+          Paragraph.lines(
+              "It accepts from operators: "
+                  + String.join(", ", answer.texts("accepts"))
+                  + ". To change that: echofield config accept"));
     }
     String next =
         start

@@ -90,6 +90,31 @@ class FleetCommandsTest {
   }
 
   @Test
+  void consentIsInThePrintedLineAndNeverInTheInvitation() throws IOException {
+    agent.answers("swarm.invite", INVITED.formatted(Instant.now().plus(Duration.ofHours(24))));
+    assertThat(agent.run("swarm", "invite", "--accept", "everything")).isEqualTo(64);
+
+    assertThat(
+            agent.run("swarm", "invite", "--accept", "orders,scripts", "--label", "site=far north"))
+        .isZero();
+
+    assertThat(agent.out())
+        .isEqualTo(
+            "sudo echofield join " + CODE + " --accept orders,scripts --label 'site=far north'\n");
+    assertThat(agent.asked).containsExactly("swarm.invite {}");
+  }
+
+  @Test
+  void consentBesideACodeOnStandardInputIsNotTaken() throws IOException {
+    agent.typed = "sudo echofield join " + CODE + " --accept scripts\n";
+
+    assertThat(agent.run("join", "-")).isEqualTo(64);
+
+    assertThat(agent.err()).contains("only as options of this command");
+    assertThat(agent.asked).isEmpty();
+  }
+
+  @Test
   void anInvitationIsASingleLineOnStandardOutput() throws IOException {
     agent.answers("swarm.invite", INVITED.formatted(Instant.now().plus(Duration.ofHours(24))));
     assertThat(agent.run("swarm", "invite", "van-2")).isZero();

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.membership.keys.InviteCode;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -61,7 +62,14 @@ public final class SwarmJoin {
     return Documents.of("join.progress").with("links", links);
   }
 
+  /** Joins. The answer names what the machine accepts, since that now applies to this swarm. */
   public Map<String, Object> join(Arguments arguments) throws AgentException, KeyException {
+    Map<String, Object> document = enter(arguments);
+    document.put("accepts", Consent.of(agent.configured()).words());
+    return document;
+  }
+
+  private Map<String, Object> enter(Arguments arguments) throws AgentException, KeyException {
     Optional<String> membership = arguments.optionalText("membership");
     if (membership.isPresent()) {
       return new MembershipFile(agent)

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings.rules;
 
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -23,9 +24,22 @@ public final class OwnServices {
 
   private OwnServices() {}
 
-  /** Returns those that the file checks or restarts, whatever shared settings add. */
+  /** Returns those that the machine checks, restarts or lets operators repair. */
   public static NavigableSet<String> names(Settings settings) {
-    return names(settings.own().checks().named(), settings.own().remediation().actions());
+    RemediationSetting own = settings.own().remediation();
+    NavigableSet<String> names = names(settings.own().checks().named(), own.actions());
+    names.addAll(own.sharing().repairs());
+    return names;
+  }
+
+  /** Whether an action only restarts a service of {@code accept.repairs}, for a shared rule. */
+  public static boolean isAcceptedRepair(Action action, Settings settings) {
+    SharingSetting sharing = settings.own().remediation().sharing();
+    return action.handler().equals(RestartHandler.NAME)
+        && action.variable().isEmpty()
+        && !sharing.keeps(SettingKey.RULES.name())
+        && sharing.repairs().stream()
+            .anyMatch(name -> action.fixed().equals(Map.of(SERVICE, name)));
   }
 
   /** Returns those that these checks look at or these actions restart. */

@@ -30,6 +30,7 @@ import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
@@ -164,7 +165,12 @@ public final class SharedLayers {
             actions,
             rules,
             new RepairSetting(verifyMillis, cappedLimits(), before.repairs().hold(), modes),
-            new SharingSetting(sharing.programs(), sharing.keep(), Optional.of(own))));
+            new SharingSetting(
+                sharing.programs(),
+                sharing.keep(),
+                Optional.of(own),
+                sharing.scripts(),
+                sharing.repairs())));
   }
 
   /** Returns what the operator should know about a text on this machine, in phrases. */
@@ -417,13 +423,11 @@ public final class SharedLayers {
       }
     }
     RemedyMode machine = own.remediation().mode();
+    RemedyMode usual =
+        machine == RemedyMode.DRY_RUN && isAcceptedRepair(rule, read) ? RemedyMode.AUTO : machine;
     RemedyMode wanted =
-        layer
-            .get(SettingKey.RULE_MODES)
-            .orElseThrow()
-            .value()
-            .getOrDefault(written.name(), machine);
-    RemedyMode mode = wanted.moreCareful(boldest(rule));
+        layer.get(SettingKey.RULE_MODES).orElseThrow().value().getOrDefault(written.name(), usual);
+    RemedyMode mode = wanted.moreCareful(boldest(rule, usual));
     if (mode != machine) {
       modes.put(name, mode);
     }
@@ -432,14 +436,24 @@ public final class SharedLayers {
     }
   }
 
-  /** Returns the machine's mode, or a more careful one of its own rules like this one. */
-  private RemedyMode boldest(Rule rule) {
-    RemedyMode machine = own.remediation().mode();
+  /** Whether all that a rule changes is to restart services of {@code accept.repairs}. */
+  private boolean isAcceptedRepair(Rule rule, SharedReader.Read read) {
+    List<Action> changes =
+        rule.steps().stream()
+            .map(step -> read.actions().get(step.text()).orElseThrow())
+            .filter(action -> action.risk() != RiskClass.R0)
+            .toList();
+    return !changes.isEmpty()
+        && changes.stream().allMatch(action -> OwnServices.isAcceptedRepair(action, own));
+  }
+
+  /** Returns the usual mode, or a more careful one of the machine's own rules like this one. */
+  private RemedyMode boldest(Rule rule, RemedyMode usual) {
     return own.remediation().rules().stream()
         .filter(
             other -> isAboutSame(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
-        .map(other -> own.remediation().repairs().modes().getOrDefault(other.name(), machine))
-        .reduce(machine, RemedyMode::moreCareful);
+        .map(other -> own.remediation().repairs().modes().getOrDefault(other.name(), usual))
+        .reduce(usual, RemedyMode::moreCareful);
   }
 
   private void limits(SourcedValue<SortedMap<String, List<Allowance>>> given) {

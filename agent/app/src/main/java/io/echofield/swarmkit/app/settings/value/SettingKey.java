@@ -91,6 +91,7 @@ public class SettingKey<T> {
   public static final Value<FromMembers> FROM_MEMBERS =
       word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
   public static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
+  public static final Value<Boolean> ACCEPT_SCRIPTS = truth("accept.scripts", false);
   public static final Value<RemedyMode> REMEDY_MODE =
       word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
   public static final Value<Long> VERIFY =
@@ -132,6 +133,9 @@ public class SettingKey<T> {
       new SettingKey<>("labels");
   public static final SettingKey<List<NodeId>> PEERS = new SettingKey<>("peers");
   public static final SettingKey<List<SourcedValue<LinkSetting>>> LINKS = new SettingKey<>("links");
+
+  // read by FileReader
+  public static final SettingKey<List<String>> ACCEPT_REPAIRS = new SettingKey<>("accept.repairs");
 
   // found by OwnOrders
   public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");

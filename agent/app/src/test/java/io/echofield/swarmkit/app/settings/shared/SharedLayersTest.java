@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,51 @@ class SharedLayersTest {
 
     String shared = merged.rules().get(merged.rules().size() - 1).name();
     assertThat(merged.repairs().modes()).containsEntry(shared, RemedyMode.APPROVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "dry-run | nginx down | {restart: nginx} | auto",
+        "dry-run | nginx down | [{notify: down}, {restart: nginx}] | auto",
+        "dry-run | web down | {restart: nginx} | auto",
+        "dry-run | nginx down | {restart: nginx}, mode: approve | approve",
+        "dry-run | nginx down | {restart: web} | dry-run",
+        "dry-run | nginx down | [{restart: nginx}, clean-own-temp] | dry-run",
+        "dry-run | db down | {restart: nginx} | off",
+        "approve | nginx down | {restart: nginx} | approve",
+        "off | nginx down | {restart: nginx} | off"
+      })
+  void acceptedRepairsEndOnlyTheDryRunOfSharedRulesThatRestartThoseServices(
+      String machine, String when, String steps, String mode) throws IOException {
+    String own =
+        """
+        accept: {repairs: [nginx]}
+        remediation:
+          mode: %s
+          rules:
+            - {when: web down, do: {restart: web}}
+            - {when: db down, do: {notify: db}, mode: off}
+            - {when: mem > 99, do: {restart: nginx}}
+        """
+            .formatted(machine);
+
+    RemediationSetting merged =
+        over(own, "remediation: {rules: [{when: " + when + ", do: " + steps + "}]}")
+            .settings()
+            .remediation();
+
+    Map<String, RemedyMode> modes = new TreeMap<>();
+    merged
+        .rules()
+        .forEach(
+            rule ->
+                modes.put(
+                    rule.trouble().reading().replaceFirst("_.*", ""),
+                    merged.repairs().modes().getOrDefault(rule.name(), merged.mode())));
+    assertThat(modes.get(when.replace(" down", "")).word()).isEqualTo(mode);
+    assertThat(modes.get("mem").word()).as("an own rule").isEqualTo(machine);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.ConsentOptions;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,6 +34,7 @@ public final class InviteCommands {
   @Command(
       customSynopsis = {
         "echofield swarm invite [NODE] [--uses N] [--file FILE] [-o json]",
+        "                       [--accept WHAT] [--label KEY=VALUE]",
         "echofield swarm invite NODE --file FILE --offline"
       },
       description = {
@@ -39,11 +42,13 @@ public final class InviteCommands {
         "The line is valid for 24 hours and one machine. Keep it secret until then: anyone who",
         "has it can join. The command prints the validity to standard error, so $$(...) gets the",
         "line alone. With --offline, the file contains the membership itself, for a machine",
-        "without any link: whoever has the file can act as NODE."
+        "without any link: whoever has the file can act as NODE. --accept and --label only add",
+        "these options to the line: the owner of the machine decides by pasting it."
       },
       footer = {
         "  echofield swarm invite van-2              for the machine that shall be van-2",
         "  echofield swarm invite --uses 10          for ten machines and their names",
+        "  echofield swarm invite --accept orders,scripts --accept repairs=nginx,gpsd",
         "  ssh van-2 \"$$(echofield swarm invite van-2)\"",
         "  echofield swarm invite van-2 --file stick/van-2.code",
         "  echofield swarm invite van-2 --file stick/van-2.key --offline"
@@ -73,8 +78,11 @@ public final class InviteCommands {
         description = "make NODE a member now, so that join FILE needs no network")
     private boolean offline;
 
+    @Mixin private ConsentOptions consent = new ConsentOptions();
+
     @Override
     public Integer call() {
+      consent.check();
       if (globals.isDryRun()) {
         return DryRun.say(globals, "invite " + (node == null ? "a machine" : node));
       }
@@ -85,9 +93,10 @@ public final class InviteCommands {
               "--offline makes a file for one named machine",
               "echofield swarm invite van-2 --file van-2.key --offline");
         }
-        return membership(globals, node, file);
+        return membership(globals, node, file, consent);
       }
-      return printed(globals, request("swarm.invite").with("node", node).with("uses", uses), file);
+      return printed(
+          globals, request("swarm.invite").with("node", node).with("uses", uses), file, consent);
     }
   }
 
@@ -128,7 +137,10 @@ public final class InviteCommands {
   }
 
   @Command(
-      customSynopsis = "echofield swarm replace OLD NEW [--file FILE] [-o json]",
+      customSynopsis = {
+        "echofield swarm replace OLD NEW [--file FILE] [-o json]",
+        "                        [--accept WHAT] [--label KEY=VALUE]"
+      },
       description = {
         "Removes a machine and prints the line with which another one replaces it.",
         "Open tasks for the old machine go to the new one. The line is valid once, within 24",
@@ -155,18 +167,22 @@ public final class InviteCommands {
         description = "write the code to a new file that only its owner can read")
     private Path file;
 
+    @Mixin private ConsentOptions consent = new ConsentOptions();
+
     @Override
     public Integer call() {
+      consent.check();
       if (globals.isDryRun()) {
         return DryRun.say(globals, "remove " + old + " and invite " + next);
       }
 
-      return printed(globals, request("swarm.replace").with("old", old).with("new", next), file);
+      return printed(
+          globals, request("swarm.replace").with("old", old).with("new", next), file, consent);
     }
   }
 
   /** Writes a membership file, with which a machine joins without any connection. */
-  private static int membership(Globals globals, String node, Path file) {
+  private static int membership(Globals globals, String node, Path file, ConsentOptions consent) {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART);
         NewFile target = NewFile.at(file, SecretText.MEMBERSHIP_BYTES_MAX)) {
       ApiAnswer answer = agent.call("swarm.invite", Map.of("node", node, "offline", true));
@@ -177,17 +193,19 @@ public final class InviteCommands {
         String undo = "then undo it: echofield swarm remove " + node;
         throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
       }
-      ApiAnswer shown = written(RosterPages.write(agent, answer, target), "membership", file);
+      ApiAnswer shown =
+          with(consent, written(RosterPages.write(agent, answer, target), "membership", file));
       return AnswerPrinter.print(
           globals, shown, "", (doc, colours, now) -> SwarmFormatter.membershipWritten(doc));
     }
   }
 
   /** Prints the invitation that the request makes. {@code file}: for its code, or null. */
-  private static int printed(Globals globals, AgentRequest request, Path file) {
+  private static int printed(
+      Globals globals, AgentRequest request, Path file, ConsentOptions consent) {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       if (file == null) {
-        ApiAnswer answer = request.doing("inviting").send(agent);
+        ApiAnswer answer = with(consent, request.doing("inviting").send(agent));
         int exit =
             AnswerPrinter.print(
                 globals, answer, "", (doc, colours, now) -> List.of(doc.text("command")));
@@ -199,11 +217,17 @@ public final class InviteCommands {
         ApiAnswer answer = request.doing("inviting").send(agent);
         AnswerPrinter.check(answer);
         target.write(answer.document().get("code") + "\n");
-        ApiAnswer shown = written(answer, "code", file);
+        ApiAnswer shown = with(consent, written(answer, "code", file));
         return AnswerPrinter.print(
             globals, shown, "", (doc, colours, now) -> SwarmFormatter.invitedByFile(doc, now));
       }
     }
+  }
+
+  private static ApiAnswer with(ConsentOptions consent, ApiAnswer answer) {
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.computeIfPresent("command", (field, command) -> consent.addTo(command.toString()));
+    return new ApiAnswer(answer.exit(), document);
   }
 
   /** Replaces a secret by the name of its file, so that it does not appear on a screen too. */

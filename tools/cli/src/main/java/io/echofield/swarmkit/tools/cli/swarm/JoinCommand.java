@@ -6,10 +6,12 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.ConsentOptions;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.SecretText;
+import io.echofield.swarmkit.tools.cli.StoredConsent;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.ProgressLine;
@@ -26,22 +28,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    customSynopsis = {"echofield join [CODE|FILE|-] [--link URI] [--sync-path DIR] [--leave]"},
+    customSynopsis = {
+      "echofield join [CODE|FILE|-] [--link URI] [--sync-path DIR] [--leave]",
+      "               [--accept WHAT] [--label KEY=VALUE]"
+    },
     description = {
       "Makes this machine a member of a closed swarm, with an invitation.",
       "Run \"swarm invite\" on a member to get the code. Without CODE, the command asks for it",
       "or reads standard input. Keep the code secret until it is used. The node keeps its open",
       "tasks, and remembers its link to the swarm. If the node is a member already, it only",
       "gets another link. A file from \"swarm invite --offline\" needs no network; if the file",
-      "names another node than this one, add --yes."
+      "names another node than this one, add --yes. \"config accept --help\" explains --accept."
     },
     footerHeading = "%nIt waits up to 30 s for a connection and 90 s for an answer.%n%nExamples%n",
     footer = {
       "  echofield join CODE",
+      "  sudo echofield join CODE --accept orders,scripts --label site=north",
       "  echofield join /media/stick/van-2.code",
       "  echofield join /media/stick/van-2.key                  without any network",
       "  echofield join CODE --sync-path /srv/swarm_sync        over a shared folder",
@@ -82,13 +89,26 @@ public final class JoinCommand extends Subcommand {
   @Option(names = "--leave", description = "leave the node's present closed swarm")
   private boolean leave;
 
+  @Mixin private ConsentOptions consent = new ConsentOptions();
+
   @Override
   public Integer call() {
+    consent.check();
     if (globals.isDryRun()) {
       return DryRun.say(globals, "join the swarm of the invitation");
     }
+    if (consent.isEmpty()) {
+      return join();
+    }
+    // First, because orders may be waiting for this machine in the swarm.
+    StoredConsent stored = new StoredConsent(globals);
+    return stored.during(consent.over(stored.before()), this::join);
+  }
+
+  private int join() {
     try (AgentCalls agent = globals.agent(EFFORT);
-        SecretText.Secret secret = SecretText.code(globals, Optional.ofNullable(code))) {
+        SecretText.Secret secret =
+            SecretText.code(globals, Optional.ofNullable(code), !consent.isEmpty())) {
       Map<String, Object> arguments = new LinkedHashMap<>();
       String text = secret.text();
       arguments.put(MembershipText.isOne(text) ? "membership" : "code", text);

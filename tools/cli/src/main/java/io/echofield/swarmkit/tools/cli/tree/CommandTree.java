@@ -6,6 +6,7 @@ import io.echofield.swarmkit.tools.cli.agent.AgentCommands;
 import io.echofield.swarmkit.tools.cli.agent.DoctorCommand;
 import io.echofield.swarmkit.tools.cli.agent.PauseCommands;
 import io.echofield.swarmkit.tools.cli.agent.ReloadCommand;
+import io.echofield.swarmkit.tools.cli.config.ConfigAcceptCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCheckCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCommands;
 import io.echofield.swarmkit.tools.cli.config.ShareCommands;
@@ -179,11 +180,12 @@ final class CommandTree {
                   CommandEntry.of("remove", AccountCommands.Remove::new))),
           CommandEntry.group(
               "config",
-              "config init|check|show|share|shared",
+              "config init|check|show|accept|share|shared",
               "Writes, checks and shows the configuration; shares it with all machines.",
               CommandEntry.of("init", ConfigCommands.Init::new),
               CommandEntry.of("check", ConfigCheckCommand::new),
               CommandEntry.of("show", ConfigCommands.Show::new),
+              CommandEntry.of("accept", ConfigAcceptCommand::new),
               CommandEntry.of("share", ShareCommands.Share::new),
               CommandEntry.of("shared", ShareCommands.Shared::new)),
           CommandEntry.group(

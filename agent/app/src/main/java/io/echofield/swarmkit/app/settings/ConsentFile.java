@@ -1,0 +1,214 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.machine.RootFiles;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.setting.Wording;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The file in which {@code join} and {@code config accept} store consent and labels. It adds to the
+ * configuration file, which no command rewrites.
+ *
+ * <p>That of the installed service lies beside its configuration, and applies only if nobody but
+ * root can change it. Any other node has one in its data folder: such a node has no rights beyond
+ * those of its user, who owns that folder.
+ *
+ * @param ofRoot whether it is that of the installed service
+ */
+public record ConsentFile(Path path, boolean ofRoot) {
+  private static final String NAME = "accept.yaml";
+
+  /** What the file has. */
+  public record Content(Consent consent, SortedMap<String, String> labels) {
+    public Content {
+      labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    }
+
+    /**
+     * Returns it with these labels, each written as {@code site=north}.
+     *
+     * @throws IllegalArgumentException with the wrong label and what to write
+     */
+    public Content withLabels(List<String> given) {
+      SortedMap<String, String> all = new TreeMap<>(labels);
+      for (String label : given) {
+        String[] parts = label.split("=", 2);
+        if (parts.length < 2 || !FileReader.isLabel(parts[0], parts[1])) {
+          throw new IllegalArgumentException(
+              "a label is written like site=north, not " + Wording.shown(label));
+        }
+        all.put(parts[0], parts[1]);
+      }
+      if (all.size() > Bounds.LABELS_MAX) {
+        throw new IllegalArgumentException("a node has at most " + Bounds.LABELS_MAX + " labels");
+      }
+      return new Content(consent, all);
+    }
+  }
+
+  /** Returns the file of the installed service. */
+  public static ConsentFile ofService() {
+    return new ConsentFile(Path.of(Orders.FOLDER).resolveSibling(NAME), true);
+  }
+
+  /** Returns the file of any other node. */
+  public static ConsentFile in(Path dataDir) {
+    return new ConsentFile(dataDir.resolve(NAME), false);
+  }
+
+  /** Returns the file of the node with this configuration file and data folder. */
+  static ConsentFile of(Optional<Path> config, Path dataDir) {
+    Path service = Path.of(Orders.FOLDER).resolveSibling("service.yaml");
+    return config.map(Path::normalize).equals(Optional.of(service)) ? ofService() : in(dataDir);
+  }
+
+  /** Reads the file; {@code notices} gets what is ignored. */
+  public Content read(List<String> notices) {
+    Layer stored = layer(notices);
+    SortedMap<String, String> labels = new TreeMap<>();
+    labels(stored).forEach((name, label) -> labels.put(name, label.value()));
+    return new Content(
+        new Consent(
+            isTrue(stored, SettingKey.ACCEPT_ORDERS),
+            isTrue(stored, SettingKey.ACCEPT_SCRIPTS),
+            repairs(stored)),
+        labels);
+  }
+
+  /**
+   * Adds the file to what the configuration file has. Of two labels with one name, its own wins.
+   */
+  void addTo(Layer own, List<String> notices) {
+    Layer stored = layer(notices);
+    for (SettingKey<Boolean> key : List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS)) {
+      if (isTrue(stored, key) && !isTrue(own, key)) {
+        own.put(key, stored.get(key));
+      }
+    }
+    SortedSet<String> services = repairs(own);
+    Layer source = services.isEmpty() ? stored : own;
+    services.addAll(repairs(stored));
+    List<String> first = services.stream().limit(Consent.REPAIRS_MAX).toList();
+    source
+        .get(SettingKey.ACCEPT_REPAIRS)
+        .ifPresent(given -> own.put(SettingKey.ACCEPT_REPAIRS, first, given.origin()));
+    SortedMap<String, SourcedValue<String>> labels = labels(own);
+    labels(stored)
+        .forEach(
+            (name, label) -> {
+              if (labels.size() < Bounds.LABELS_MAX || labels.containsKey(name)) {
+                labels.put(name, label);
+                own.put(SettingKey.LABELS, labels, label.origin());
+              } else {
+                notices.add(label.origin().text() + ": ignored, there are too many labels");
+              }
+            });
+  }
+
+  /** A mistake gives less consent, but never keeps an unattended node from starting. */
+  private Layer layer(List<String> notices) {
+    if (!Files.exists(path)) {
+      return new Layer();
+    }
+    Faults faults = new Faults();
+    try {
+      if (ofRoot) {
+        RootFiles.check(path);
+      }
+      return YamlReader.read(path.toString(), FileText.read(path, ConfigFile.BYTES_MAX), faults)
+          .map(content -> FileReader.readConsent(content, faults))
+          .orElseGet(Layer::new);
+    } catch (IOException e) {
+      notices.add(path + " is ignored: " + FileErrors.of(e));
+      return new Layer();
+    } finally {
+      faults.inOrder().forEach(fault -> notices.add("ignored: " + fault.line()));
+    }
+  }
+
+  private static boolean isTrue(Layer layer, SettingKey<Boolean> key) {
+    return layer.get(key).map(SourcedValue::value).orElse(false);
+  }
+
+  private static SortedSet<String> repairs(Layer layer) {
+    return new TreeSet<>(
+        layer.get(SettingKey.ACCEPT_REPAIRS).map(SourcedValue::value).orElse(List.of()));
+  }
+
+  private static SortedMap<String, SourcedValue<String>> labels(Layer layer) {
+    return new TreeMap<>(
+        layer.get(SettingKey.LABELS).map(SourcedValue::value).orElseGet(TreeMap::new));
+  }
+
+  /** Replaces the file atomically and durably; removes it if it would be empty. */
+  public void write(Content content) throws IOException {
+    if (ofRoot) {
+      RootFiles.check(path.getParent());
+    }
+    if (content.consent().equals(Consent.NONE) && content.labels().isEmpty()) {
+      Files.deleteIfExists(path);
+    } else {
+      PrivateText.write(
+          path,
+          temporary -> {
+            // The node may run as another user, who may own the folder and put a link here.
+            if (UnixPermissions.areKnown(temporary)) {
+              Files.getFileAttributeView(
+                      temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                  .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            return text(content);
+          });
+    }
+    FolderSync.force(path.getParent());
+  }
+
+  private static String text(Content content) {
+    return """
+        # What this machine accepts from operators, and its labels, beside its configuration file.
+        # Show and change them with: echofield config accept
+        accept:
+          orders: %s
+          scripts: %s
+          repairs: [%s]
+        labels: {%s}
+        """
+        .formatted(
+            content.consent().orders(),
+            content.consent().scripts(),
+            content.consent().repairs().stream()
+                .map(ConsentFile::quoted)
+                .collect(Collectors.joining(", ")),
+            content.labels().entrySet().stream()
+                .map(label -> quoted(label.getKey()) + ": " + quoted(label.getValue()))
+                .collect(Collectors.joining(", ")));
+  }
+
+  private static String quoted(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
+}

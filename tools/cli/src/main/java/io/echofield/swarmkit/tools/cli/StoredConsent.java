@@ -1,0 +1,128 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.settings.ConsentFile;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
+
+/** Changes the {@link ConsentFile} of the chosen node, and makes its running agent apply it. */
+public final class StoredConsent {
+  private final Globals globals;
+  private final ConsentFile file;
+  private final List<String> notices = new ArrayList<>();
+  private final ConsentFile.Content before;
+
+  /** Reads the file. */
+  public StoredConsent(Globals globals) {
+    this.globals = globals;
+    Path dataDir =
+        AgentChoice.running(globals)
+            .map(RunningAgent::dataDir)
+            .orElseGet(() -> AgentChoice.chosen(globals).settings().dataDir());
+    this.file = ServiceNode.owns(dataDir) ? ConsentFile.ofService() : ConsentFile.in(dataDir);
+    this.before = file.read(notices);
+  }
+
+  public ConsentFile file() {
+    return file;
+  }
+
+  /** Returns what the file had at first. */
+  public ConsentFile.Content before() {
+    return before;
+  }
+
+  /** Returns what was ignored of the file. */
+  public List<String> notices() {
+    return List.copyOf(notices);
+  }
+
+  /**
+   * Makes this the content of the file, also for a running agent.
+   *
+   * @throws Failure if the file cannot be written, or the agent does not apply it
+   */
+  public void store(ConsentFile.Content content) {
+    List<String> faults = new ArrayList<>();
+    if (!file.read(faults).equals(content) || !faults.isEmpty()) {
+      write(content);
+    }
+    // Also if the file is unchanged: an earlier command may have ended between the two steps.
+    AgentChoice.running(globals).ifPresent(this::reload);
+  }
+
+  private void write(ConsentFile.Content content) {
+    if (file.ofRoot() && !ThisUser.isRoot()) {
+      throw new Failure(
+          Exit.DENIED,
+          "only root may change the consent and labels of the service",
+          "type the same with sudo in front");
+    }
+    try {
+      file.write(content);
+    } catch (IOException e) {
+      throw new Failure(
+          Exit.CANNOT_CREATE, "cannot write " + file.path() + ": " + FileErrors.of(e), "", e);
+    }
+  }
+
+  private void reload(RunningAgent running) {
+    try (AgentCalls agent =
+        AgentChoice.calls(running, globals.timeoutMillis(AgentRequirement.RESTART))) {
+      ApiAnswer answer = agent.call("agent.reload", Map.of());
+      if (answer.isError()) {
+        AnswerFields refusal = new AnswerFields(answer.document());
+        throw new Failure(
+            answer.exit(),
+            "the running node cannot apply " + file.path() + ": " + refusal.text("error"),
+            refusal.text("next"));
+      } else if (answer.text("state").equals("waiting")) {
+        HintPrinter.print(
+            globals, List.of("The node applies this when its running action has ended."));
+      }
+    }
+  }
+
+  /**
+   * Runs a command with this content in the file, and restores the file if the command fails.
+   *
+   * @return its exit code
+   */
+  public int during(ConsentFile.Content content, IntSupplier command) {
+    try {
+      if (!file.ofRoot() && Files.notExists(file.path().getParent())) {
+        globals
+            .agent(new AgentRequirement(AgentRequirement.RESTART.timeout(), true))
+            .close(); // creates the node
+      }
+      store(content);
+      return command.getAsInt();
+    } catch (OwnerProcess.Needed e) {
+      throw e.ifItFails(this::restore);
+    } catch (RuntimeException e) {
+      restore();
+      throw e;
+    }
+  }
+
+  private void restore() {
+    if (!file.read(new ArrayList<>()).equals(before)) {
+      try {
+        store(before);
+      } catch (Failure e) {
+        AnswerPrinter.complain(globals, e.what() + "; see: echofield config accept", e);
+      }
+    }
+  }
+}

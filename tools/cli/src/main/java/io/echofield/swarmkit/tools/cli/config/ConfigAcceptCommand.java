@@ -1,0 +1,138 @@
+package io.echofield.swarmkit.tools.cli.config;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.Consent;
+import io.echofield.swarmkit.app.settings.ConsentFile;
+import io.echofield.swarmkit.tools.cli.ActiveSettings;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.StoredConsent;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows and changes what this machine accepts from operators, and its labels. */
+@Command(
+    customSynopsis = {
+      "echofield config accept [WHAT...] [--remove WHAT]",
+      "                        [--label KEY=VALUE] [--remove-label KEY] [-o json]"
+    },
+    description = {
+      "Shows or changes what this machine lets operators do, and its labels.",
+      "A change applies without a restart. For the installed service it needs sudo.",
+      "",
+      "  orders              reboot it, and restart the services that it names",
+      "  scripts             share scripts and schedules, which never run as root",
+      "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode"
+    },
+    footer = {
+      "  echofield config accept",
+      "  sudo echofield config accept scripts repairs=nginx --label site=north",
+      "  sudo echofield config accept --remove scripts --remove repairs"
+    })
+public final class ConfigAcceptCommand extends Subcommand {
+  private static final Pattern KEYS =
+      Pattern.compile("accept\\.(orders|scripts|repairs)|labels\\..*");
+
+  @Parameters(paramLabel = "WHAT", description = "accept this too")
+  private List<String> added = new ArrayList<>();
+
+  @Option(names = "--remove", paramLabel = "WHAT", description = "no longer accept this")
+  private List<String> removed = new ArrayList<>();
+
+  @Option(names = "--label", paramLabel = "KEY=VALUE", description = "set a label")
+  private List<String> labels = new ArrayList<>();
+
+  @Option(names = "--remove-label", paramLabel = "KEY", description = "remove a label")
+  private List<String> removedLabels = new ArrayList<>();
+
+  @Override
+  public Integer call() {
+    StoredConsent stored = new StoredConsent(globals);
+    if (!stored.file().ofRoot() && AgentChoice.running(globals).isEmpty()) {
+      Settings unused = AgentChoice.settingsOfStopped(globals); // refuses a node without data
+    }
+    ConsentFile.Content content = changed(stored.before());
+    boolean changes = !Stream.of(added, removed, labels, removedLabels).allMatch(List::isEmpty);
+    if (changes && globals.isDryRun()) {
+      return DryRun.say(globals, "change " + stored.file().path());
+    } else if (changes) {
+      stored.store(content);
+    }
+    Row document =
+        AnswerPrinter.document("config.accept")
+            .with("file", stored.file().path().toString())
+            .with("accepts", content.consent().words())
+            .with("labels", content.labels())
+            .with("configured", configured(stored.file()))
+            .with("notices", changes ? List.of() : stored.notices());
+    return print(document.ok(), (doc, colours, now) -> lines(content, doc, colours));
+  }
+
+  private ConsentFile.Content changed(ConsentFile.Content before) {
+    SortedMap<String, String> rest = new TreeMap<>(before.labels());
+    removedLabels.forEach(label -> rest.remove(label.replaceFirst("=.*", "")));
+    try {
+      Consent consent = before.consent().minus(removed).plus(Consent.parse(added));
+      return new ConsentFile.Content(consent, rest).withLabels(labels);
+    } catch (IllegalArgumentException e) {
+      throw new Failure(Exit.USAGE, e.getMessage(), "", e);
+    }
+  }
+
+  /** Returns the consent and labels of the configuration file, which this command cannot remove. */
+  private List<Row> configured(ConsentFile file) {
+    Map<String, Object> settings =
+        ActiveSettings.running(globals)
+            .flatMap(running -> ActiveSettings.ofAgent(globals, running, false))
+            .orElseGet(() -> ActiveSettings.ofFiles(AgentChoice.chosen(globals), false));
+    return new AnswerFields(settings)
+        .docs("settings").stream()
+            .filter(one -> KEYS.matcher(one.text("setting")).matches())
+            .filter(one -> !List.of("", "false").contains(one.text("value")))
+            .filter(one -> !one.text("from").startsWith(file.path().toString()))
+            .map(
+                one ->
+                    new Row().with("setting", one.text("setting")).with("from", one.text("from")))
+            .toList();
+  }
+
+  private static List<String> lines(
+      ConsentFile.Content content, AnswerFields doc, Colours colours) {
+    Consent consent = content.consent();
+    Table table = new Table(colours, "WHAT", "ACCEPTED", "OPERATORS MAY");
+    table.row("orders", consent.orders() ? "yes" : "no", "reboot, and restart named services");
+    table.row("scripts", consent.scripts() ? "yes" : "no", "share scripts and schedules");
+    table.row(
+        "repairs",
+        consent.repairs().isEmpty() ? "no" : String.join(",", consent.repairs()),
+        "restart these by shared rules");
+    List<String> lines = new ArrayList<>(table.lines());
+    content
+        .labels()
+        .forEach((name, value) -> lines.add(Table.printable("Label " + name + "=" + value)));
+    for (AnswerFields one : doc.docs("configured")) {
+      lines.addAll(
+          Paragraph.lines(
+              one.text("from") + " also sets " + one.text("setting") + "; change that there."));
+    }
+    doc.texts("notices").forEach(notice -> lines.addAll(Paragraph.lines(notice)));
+    return lines;
+  }
+}
