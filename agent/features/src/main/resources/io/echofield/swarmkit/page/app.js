@@ -39,6 +39,7 @@ const VIEWS = {
   tasks: () => import('./tasks.js'),
   ledger: () => import('./ledger.js'),
   log: () => import('./log.js'),
+  schedules: () => import('./schedules.js'),
   node: () => import('./machine.js'),
 };
 

@@ -29,7 +29,10 @@ export function show(page) {
       ${tally(overview)} ${destinations(overview)}
     </div>
     ${sections}
-    <div class="all" data-key="machines">${machines(page)}</div>
+    <div class="all" data-key="machines">
+      ${machines(page)}
+      ${overview.has_schedules && html`<p class="more"><a href="#schedules">Schedules: last and next runs</a></p>`}
+    </div>
     ${
       aside &&
       html`<div class="side">

@@ -19,6 +19,7 @@ import {
 } from './parts.js';
 import { label, scaled, valued } from './readings.js';
 import { lastRepair, repair } from './repair.js';
+import { isRunTime, scheduleTable } from './schedules.js';
 import { moment, timed, words, age } from './time.js';
 import { number, sentence } from './text.js';
 import { trouble } from './troubles.js';
@@ -42,22 +43,23 @@ export async function load({ item, query }, overview) {
     throw new Refusal(404, 'No machine with this name or key is known.');
   }
   const who = node.self ? undefined : node.key;
-  const [health, list, days] = await Promise.all([
+  const [health, list, days, { schedules = [] }] = await Promise.all([
     node.key ? ask('health.show', { node: who }) : {}, // without a key it has never reported
     ask('task.list', { node: node.node, limit: TASKS_ASKED, hide_internal: 'true' }).catch(() => ({
       tasks: [],
     })),
     daysOf(node),
+    node.key ? ask('schedule.list', { node: node.key }).catch(() => ({})) : {},
   ]);
-  const readings = [...(health.readings || []), ...(health.details || [])].sort(
-    (a, b) => rank(a) - rank(b),
-  );
+  const readings = [...(health.readings || []), ...(health.details || [])]
+    .filter((reading) => !isRunTime(reading))
+    .sort((a, b) => rank(a) - rank(b));
   const [past, repaired] = await Promise.all([
     pastOf(readings, node, days),
     lastRepair(list.tasks, node),
   ]);
   const tasks = list.tasks.slice(0, TASKS_MAX);
-  return { node, health, readings, tasks, past, days, repaired, chosen: query.reading };
+  return { node, health, readings, tasks, past, days, repaired, schedules, chosen: query.reading };
 }
 
 /** The worst first; unknown states count as well. */
@@ -66,10 +68,11 @@ const rank = ({ state }) => STATES.indexOf(STATES.includes(state) ? state : 'ok'
 /** @param {import('./app.js').Page} page */
 export function show(page) {
   const { overview, data, answered, events } = page;
-  const { node, health, readings, tasks, past, days, repaired, chosen } = data;
+  const { node, health, readings, tasks, past, days, repaired, schedules, chosen } = data;
   const stories = events.filter((event) => (event.nodes || []).includes(node.node));
   const problems = overview.problems.filter((problem) => (problem.nodes || []).includes(node.node));
-  const rows = 2 + [repaired, problems.length, node.self, days].filter(Boolean).length;
+  const parts = [repaired, problems.length, node.self, days, schedules.length];
+  const rows = 2 + parts.filter(Boolean).length;
   const about = html`<p class="facts">${facts(node, overview, answered)}</p>`;
   return html`<section class="${stories.length > 0 ? 'two' : ''}" style="--rows:${rows}">
     <div class="head">${faults(node, problems, page)}${problems.length === 0 && about}</div>
@@ -90,6 +93,13 @@ export function show(page) {
       ${readings.length > 0 ? table(readings, past, node, chosen) : html`<p>Unknown.</p>`}
       ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
     </div>
+    ${
+      schedules.length > 0 &&
+      html`<div data-key="schedules">
+        <h2>Schedules <small><a href="#schedules">of all machines</a></small></h2>
+        ${scheduleTable(schedules, overview, false)}
+      </div>`
+    }
     ${node.self && links(overview)}
     <div>
       <h2>Tasks <small>for ${whole(node.node)}, or done by it</small></h2>

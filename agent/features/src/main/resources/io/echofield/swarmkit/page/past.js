@@ -42,7 +42,9 @@ export async function pastOf(readings, node, days) {
     kept.clear();
   }
   const whose = node.self ? { since_s: DAY_SECONDS } : { node: node.key, wait_s: 0 };
-  const asked = readings.filter(({ name }) => !NOT_KEPT.has(name)).slice(0, READINGS_MAX);
+  const asked = readings
+    .filter(({ name }) => !NOT_KEPT.has(name) && !name.endsWith('_bad_runs'))
+    .slice(0, READINGS_MAX);
   const wanted = asked.map(async ({ name }) => {
     if (!kept.has(name) || now() - kept.get(name).at > FRESH_SECONDS) {
       const query = { reading: name, points: POINTS, ...whose };

@@ -92,6 +92,10 @@ public final class SafetyGate implements ExecutionGate {
       this(mode, fromMembers, Optional.empty(), busy, clockTrusted, restarts -> Optional.empty());
     }
 
+    private Situation forAction(boolean order) {
+      return order && mode == RemedyMode.DRY_RUN ? in(RemedyMode.AUTO) : this;
+    }
+
     private Situation in(RemedyMode other) {
       return new Situation(other, fromMembers, paused, busy, clockTrusted, machine);
     }
@@ -136,6 +140,25 @@ public final class SafetyGate implements ExecutionGate {
         roster,
         asked.rule().map(rule -> now.in(mode(rule, now))).orElse(now),
         wallMillis);
+  }
+
+  @Override
+  public Verdict judgeOwn(
+      ActionName name, SortedMap<String, String> parameters, Author self, Roster roster) {
+    Optional<Action> order = orders.get().action(name);
+    Optional<Action> found = order.or(() -> catalog.action(name));
+    if (found.isEmpty()) {
+      return new Refuse(orders.get().refusal(name));
+    }
+    Action action = found.get();
+    Situation now = situation.get().forAction(order.isPresent());
+    Decoded<SortedMap<String, String>> checked = ActionCatalog.check(action, parameters);
+    return checked
+        .fold(good -> forbidden(self, action.risk(), self, roster, now), Optional::of)
+        .<Verdict>map(Refuse::new)
+        .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.paused(), now))
+        .or(() -> machine(action, order.isPresent(), now))
+        .orElseGet(() -> run(checked, action, order.isPresent(), now.mode()));
   }
 
   /** Returns the mode of a rule. A node that is off does nothing, whatever a rule says. */
@@ -202,8 +225,7 @@ public final class SafetyGate implements ExecutionGate {
     if (checked instanceof Decoded.Rejected<SortedMap<String, String>> fault) {
       return new Refuse(fault.reason());
     }
-    Situation situation =
-        order.isPresent() && now.mode() == RemedyMode.DRY_RUN ? now.in(RemedyMode.AUTO) : now;
+    Situation situation = now.forAction(order.isPresent());
     RiskClass risk = action.get().risk();
     Optional<String> forbidden =
         forbidden(task.creator(), risk, self, roster, situation)

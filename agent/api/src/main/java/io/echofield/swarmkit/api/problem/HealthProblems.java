@@ -10,12 +10,14 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.DueRepairs;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
+import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
@@ -124,7 +126,9 @@ final class HealthProblems {
       if (!reading.equals(bad.get(0))) {
         problem.and(ReadingReasons.of(machine.name(), reading));
       }
-      cause(reading).filter(any -> isSelf).ifPresent(problem::and);
+      Optional<StalledTask> failedRun = takeFailedRun(machine.id(), reading);
+      failedRun.ifPresent(task -> withFailedRun(problem, task, reading.equals(bad.get(0))));
+      cause(reading).filter(text -> isSelf && failedRun.isEmpty()).ifPresent(problem::and);
     }
     boolean isDue =
         repair.isEmpty()
@@ -221,6 +225,34 @@ final class HealthProblems {
             .min(Comparator.comparing(StalledTask::kind));
     first.ifPresent(stalledTasks::remove);
     return first;
+  }
+
+  /** Returns the failed task of a schedule's reading, which is then no problem of its own. */
+  private Optional<StalledTask> takeFailedRun(Author author, Reading reading) {
+    Optional<String> schedule = ScheduleReading.FAILURES.schedule(reading);
+    Optional<StalledTask> first =
+        stalledTasks.stream()
+            .filter(stalled -> schedule.isPresent() && stalled.machine().equals(author))
+            .filter(stalled -> stalled.kind() == StalledTask.For.FAILED)
+            .filter(
+                stalled ->
+                    node.ledger()
+                        .task(stalled.task())
+                        .flatMap(ScheduleNote::schedule)
+                        .equals(schedule))
+            .findFirst();
+    first.ifPresent(stalledTasks::remove);
+    return first;
+  }
+
+  private static void withFailedRun(Problem problem, StalledTask task, boolean isWorst) {
+    Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
+    problem.and(reason).about(Acknowledgement.task(task.task()), HealthState.DEGRADED);
+    if (isWorst) {
+      problem
+          .advise(task.mine() ? Responsible.YOU : Responsible.ON_SITE, reason)
+          .stuck(task.kind().word());
+    }
   }
 
   private static void withStalledTask(

@@ -12,6 +12,7 @@ public enum Phrase implements Reason.Code {
   REPAIR_ASKS,
   REPAIR_IN_VAIN,
   REPAIR_FAILED,
+  FIRST_FAILED_RUN,
   SAME_PROBLEM,
   SAME_AGAIN,
   START_UNKNOWN,

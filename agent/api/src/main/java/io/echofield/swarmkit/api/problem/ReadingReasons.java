@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.text.Reason;
 
 /** Says which problem an unwell reading or a pause is. Pure. */
@@ -45,6 +46,11 @@ public final class ReadingReasons {
     String name = reading.name();
     if (code != ProblemCode.READING_BAD) {
       return code.reason();
+    } else if (ScheduleReading.FAILURES.schedule(reading).isPresent()) {
+      return ProblemCode.SCHEDULE_FAILED
+          .reason()
+          .with("action", ScheduleReading.FAILURES.schedule(reading).get())
+          .with("count", reading.milli() / 1_000);
     } else if (name.endsWith("_up")) {
       return ofCheck(
           reading.milli() == 0 ? ProblemCode.SERVICE_DOWN : ProblemCode.CHECK_WARNS, name, "_up");

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.feature.events.EventsModule;
 import io.echofield.swarmkit.feature.history.HistoryModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.pause.PauseModule;
+import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.shared.SharedSettingsModule;
 import io.echofield.swarmkit.feature.traffic.TrafficModule;
 import io.echofield.swarmkit.setting.Setting;
@@ -29,6 +30,8 @@ public final class Features {
         new DashboardModule(),
         new HomeAssistantModule(),
         new AlertsModule(),
+        new SchedulesModule(), // after history, which would record the times of runs as
+        // measurements
         new SharedSettingsModule());
   }
 

@@ -327,6 +327,11 @@ public final class AgentNode implements AutoCloseable {
     return injector.getInstance(type);
   }
 
+  /** Returns the actions and orders that the node has now. */
+  ActionCatalog catalog() {
+    return catalog;
+  }
+
   boolean isLive() {
     return live;
   }

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.feature.alerts.AlertOptions;
 import io.echofield.swarmkit.feature.carry.InboxStore;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
+import io.echofield.swarmkit.feature.schedules.ScheduleSource;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.traffic.Tariffs;
 import io.echofield.swarmkit.link.Tariff;
@@ -93,6 +94,11 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   NodeConfiguration configuration() {
     return new SharedConfiguration(node);
+  }
+
+  @Provides
+  ScheduleSource schedules() {
+    return new NodeSchedules(node);
   }
 
   @Provides

@@ -34,6 +34,7 @@ public final class ReadingText {
         case UP -> milli == 0 ? "is down" : says;
         case LINKS_UP -> milli == 0 ? "has no link up" : says;
         case "undervoltage" -> milli == 0 ? "is normal" : says;
+        case "_bad_runs" -> milli == 1_000 ? "failed" : says;
         case "_procs" -> milli == 1_000 ? "has 1 process" : says;
         case "_starts" -> milli == 1_000 ? "started once in the last hour" : says;
         default -> says;
@@ -68,6 +69,7 @@ public final class ReadingText {
           new Form("_waits", "", "is waiting"),
           new Form("_slow", "", "answers late"),
           new Form("_check_failed", "", "cannot be checked"),
+          new Form("_bad_runs", "", "failed # times in a row"),
           new Form("_procs", "", "has # processes"),
           new Form("_starts", "", "started # times in the last hour"),
           new Form("_inodes_free_pct", "", "has # % of its inodes free"),

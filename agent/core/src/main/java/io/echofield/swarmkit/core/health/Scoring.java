@@ -32,7 +32,8 @@ public record Scoring(HealthState state, int score) {
 
   /**
    * Returns the readings for a report in the order of names: of two with the same name the worse
-   * one, and at most {@link HealthReport#READINGS_MAX}, the worst.
+   * one, and at most {@link HealthReport#READINGS_MAX}, the worst. The times of schedules are left
+   * out first.
    */
   public static List<Reading> forReport(List<Reading> readings) {
     SortedMap<String, Reading> byName = new TreeMap<>();
@@ -40,7 +41,11 @@ public record Scoring(HealthState state, int score) {
       byName.merge(reading.name(), reading, Scoring::worse);
     }
     List<Reading> carried = new ArrayList<>(byName.values());
-    carried.sort(Comparator.comparing(Reading::state).reversed().thenComparing(Reading::name));
+    carried.sort(
+        Comparator.comparing(Reading::state)
+            .reversed()
+            .thenComparing(ScheduleReading::isTime)
+            .thenComparing(Reading::name));
     carried = carried.subList(0, Math.min(carried.size(), HealthReport.READINGS_MAX));
     carried.sort(Comparator.comparing(Reading::name));
     return carried;

@@ -205,6 +205,18 @@ final class CommandHandler implements Command.Visitor {
   }
 
   @Override
+  public Reply.Result startRun(Command.StartRun start) {
+    return writer.runner().startOwn(start)
+        ? new Reply.Accepted(Optional.empty())
+        : new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, start.action() + " cannot start now");
+  }
+
+  @Override
+  public Reply.Result recordRun(Command.RecordRun run) {
+    return write(() -> Optional.of(writer.recordRun(run)));
+  }
+
+  @Override
   public Reply.Result addNote(Command.AddNote note) {
     Optional<TaskView> task = node.ledger.task(note.task());
     String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);

@@ -3,11 +3,9 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Utf8;
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Frame;
@@ -130,30 +128,16 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void remedied(Event.RemedyFinished remedied) {
     if (!node.mode.writable()
-        || !core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())) {
+        || !core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())
+        || remedied.term() == Job.RunRemedy.NO_TASK) {
       return;
     }
     if (core.repairs.ended(remedied, core.writer)) {
       core.reporter.checkSoon(node.now);
       return;
     }
-    Bytes task = remedied.task().bytes();
-    if (remedied.done()) {
-      writeResult(remedied, remedied.text());
-      core.writer.writeOwn(task, TaskSteps.done(remedied.gen(), remedied.term()));
-    } else {
-      String[] reasonAndOutput = remedied.text().split("\n", 2);
-      if (reasonAndOutput.length > 1) {
-        writeResult(remedied, reasonAndOutput[1]);
-      }
-      String reason = Utf8.clip(reasonAndOutput[0], Body.REASON_BYTES_MAX);
-      core.writer.writeOwn(task, TaskSteps.failed(remedied.gen(), remedied.term(), reason));
-    }
-  }
-
-  private void writeResult(Event.RemedyFinished of, String text) {
-    String fitting = Utf8.clip(text, Body.TEXT_BYTES_MAX);
-    core.writer.writeOwn(of.task().bytes(), new Body.Result(of.gen(), of.term(), fitting));
+    core.writer.writeEnd(
+        remedied.task(), remedied.gen(), remedied.term(), remedied.done(), remedied.text());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
@@ -331,6 +332,27 @@ final class LedgerWriter {
     TaskId task = addTask(add);
     writeOwn(task.key().bytes(), TaskSteps.done(0, 1));
     return task;
+  }
+
+  /** Writes a task of this node for a run that has ended. */
+  TaskId recordRun(Command.RecordRun run) {
+    TaskId task =
+        addTask(new Command.AddTask(run.action(), node.self, Spec.of(run.parameters()), false));
+    writeOwn(task.key().bytes(), new Body.Note(run.note()));
+    writeEnd(task.key(), 0, 1, run.done(), run.text());
+    return task;
+  }
+
+  /** Writes how an attempt ended. After a failure, the first line of the text is the reason. */
+  void writeEnd(TaskKey task, int gen, int term, boolean done, String text) {
+    String[] reasonAndOutput = done ? new String[] {"", text} : text.split("\n", 2);
+    if (reasonAndOutput.length > 1) {
+      writeOwn(
+          task.bytes(),
+          new Body.Result(gen, term, Utf8.clip(reasonAndOutput[1], Body.TEXT_BYTES_MAX)));
+    }
+    String reason = Utf8.clip(reasonAndOutput[0], Body.REASON_BYTES_MAX);
+    writeOwn(task.bytes(), done ? TaskSteps.done(gen, term) : TaskSteps.failed(gen, term, reason));
   }
 
   /**

@@ -62,7 +62,8 @@ public record StalledTask(
   /**
    * Returns all stalled tasks. The task list must be up to date.
    *
-   * @param failedAfterMillis tasks that failed earlier are left out: everybody knows them
+   * @param failedAfterMillis tasks that failed earlier are left out: everybody knows them. That of
+   *     a schedule stays while the schedule fails.
    */
   public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
     List<StalledTask> stalled = new ArrayList<>();
@@ -73,7 +74,10 @@ public record StalledTask(
       node.ledger()
           .task(place.task())
           .filter(task -> task.counts() && task.settled())
-          .filter(task -> task.updated().wallMillis() >= failedAfterMillis)
+          .filter(
+              task ->
+                  task.updated().wallMillis() >= failedAfterMillis
+                      || ScheduleNote.isFailing(node, task))
           .flatMap(task -> of(node, For.FAILED, task))
           .ifPresent(stalled::add);
     }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -19,6 +20,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.claim.Labels;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
@@ -42,6 +44,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.ClockStep;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A node of the swarm: a deterministic core that turns each event into an outcome and performs no
@@ -436,6 +439,11 @@ public final class SwarmNode {
         .readOnly()
         .map(mode -> WaitCode.WAIT_READ_ONLY.reason().with("text", mode.reason()))
         .or(() -> core.writer.runner().waitingFor(key));
+  }
+
+  /** Returns whether {@link Command.StartRun} would start an action now, or why not. */
+  public ExecutionGate.Verdict judgeOwn(ActionName action, SortedMap<String, String> parameters) {
+    return core.writer.runner().judgeOwn(action, parameters);
   }
 
   /** Returns the tasks that do not run here for this reason. */

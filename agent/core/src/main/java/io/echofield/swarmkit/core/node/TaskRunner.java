@@ -17,8 +17,10 @@ import io.echofield.swarmkit.core.node.claim.LeaseView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Reason;
@@ -306,7 +308,7 @@ final class TaskRunner {
   boolean ended(TaskKey key, int gen, int term) {
     boolean mine =
         running.removeIf(run -> run.task().equals(key) && run.gen() == gen && run.term() == term);
-    if (mine) {
+    if (mine && term != Job.RunRemedy.NO_TASK) {
       leases.drop(key);
       due.look(key);
       if (!due.contains(key)) {
@@ -576,6 +578,35 @@ final class TaskRunner {
             starts.run().parameters(),
             starts.run().dryRun(),
             order));
+  }
+
+  /** Returns whether an action may start now without a task, as an order of this node would. */
+  ExecutionGate.Verdict judgeOwn(ActionName action, SortedMap<String, String> parameters) {
+    Optional<ReadOnly> readOnly = node.mode.readOnly();
+    if (readOnly.isPresent()) {
+      return new ExecutionGate.Wait(
+          WaitCode.WAIT_READ_ONLY.reason().with("text", readOnly.get().reason()));
+    } else if (!node.ledger.mayWrite(node.self)) {
+      return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
+    }
+    ExecutionGate.Verdict verdict =
+        node.parts.gate().judgeOwn(action, parameters, node.self, node.roster);
+    return verdict instanceof ExecutionGate.Run run && !isFree(run.order())
+        ? new ExecutionGate.Wait(WaitCode.WAIT_OTHER_ACTION.reason())
+        : verdict;
+  }
+
+  /** Starts a run without a task if {@link #judgeOwn} allows it; returns whether it did. */
+  boolean startOwn(Command.StartRun start) {
+    if (!(judgeOwn(start.action(), start.parameters()) instanceof ExecutionGate.Run run)) {
+      return false;
+    }
+    int term = Job.RunRemedy.NO_TASK;
+    running.add(new Run(start.id().key(), 0, term, run.order()));
+    node.out.job(
+        new Job.RunRemedy(
+            start.id(), 0, term, start.action(), run.parameters(), run.dryRun(), run.order()));
+    return true;
   }
 
   /** Call when what this wrote is durable and about to be sent. */

@@ -20,6 +20,7 @@ final class ReadOnlyCalls {
           Map.entry("task.show", Set.of()),
           Map.entry("task.history", Set.of("after", "limit")),
           Map.entry("why.task", Set.of()),
+          Map.entry("schedule.list", Set.of()),
           Map.entry("node.list", Set.of()),
           Map.entry("link.list", Set.of()),
           Map.entry("outbox.list", Set.of()));

@@ -1,11 +1,42 @@
 package io.echofield.swarmkit.feature.schedules;
 
+import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.setting.Setting;
+import jakarta.inject.Singleton;
 import java.util.List;
 
 /** The schedules of a machine. */
 public final class SchedulesModule extends FeatureModule {
   /** The machine's own schedules, then shared ones. */
   public static final Setting<List<ScheduledAction>> SCHEDULES = Setting.list("schedules");
+
+  @Provides
+  @Singleton
+  SchedulesFeature schedules(FeatureContext node, ScheduleSource source) {
+    return new SchedulesFeature(node, source);
+  }
+
+  @ProvidesIntoSet
+  Feature feature(SchedulesFeature schedules) {
+    return schedules;
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook hook(SchedulesFeature schedules) {
+    return schedules;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook noticeSettings(SchedulesFeature schedules) {
+    return (driver, node, now) -> {
+      schedules.followSettings();
+      return Long.MAX_VALUE;
+    };
+  }
 }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.TemperatureCheck;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -100,6 +101,7 @@ public final class Preflight {
       }
     }
     lines.addAll(OrderSentences.obstacles(settings));
+    lines.addAll(ScheduleCheck.withScripts(settings).warnings(chosen));
     NoticePreflight.ofDestinations(settings.notices(), file)
         .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
     NoticePreflight.ofAlive(settings.notices())

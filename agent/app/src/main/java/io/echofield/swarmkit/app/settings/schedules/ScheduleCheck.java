@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.heal.Allowance;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
@@ -145,7 +146,9 @@ public final class ScheduleCheck {
   private Optional<String> warning(ScheduledAction schedule) {
     Optional<Action> action = catalog.action(schedule.action());
     RemedyMode mode = settings.remediation().mode();
-    if (action.isEmpty()) {
+    if (action.isEmpty() && Orders.isBuiltIn(schedule.action().text())) {
+      return refusal(schedule, List.of()).map("will fail: "::concat);
+    } else if (action.isEmpty()) {
       List<String> known = catalog.actions().stream().map(each -> each.name().text()).toList();
       Path folder = settings.remediation().orders().scripts(settings.dataDir());
       return Optional.of(
@@ -169,12 +172,12 @@ public final class ScheduleCheck {
   }
 
   /** Returns one sentence for each schedule. */
-  public List<String> sentences() {
-    return of(settings).stream().map(this::sentence).toList();
+  public static List<String> sentences(Settings settings) {
+    return of(settings).stream().map(schedule -> sentence(schedule, settings.nodeId())).toList();
   }
 
-  private String sentence(ScheduledAction schedule) {
-    long delayMillis = schedule.when().delayMillis(settings.nodeId());
+  private static String sentence(ScheduledAction schedule, NodeId machine) {
+    long delayMillis = schedule.when().delayMillis(machine);
     String text = "Runs " + schedule.text();
     if (schedule.when().at().isEmpty()) {
       return text + ".";

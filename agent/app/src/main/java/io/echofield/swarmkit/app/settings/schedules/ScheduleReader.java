@@ -13,6 +13,7 @@ import io.echofield.swarmkit.feature.schedules.Timetable;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
+import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -31,6 +32,10 @@ public final class ScheduleReader {
   private static final String KEY = SettingKey.SCHEDULES.name();
   private static final int TIMES_MAX = 24;
   private static final int PARAMETERS_MAX = 8;
+
+  /** The task of a failed run must fit into one entry. */
+  private static final int PARAMETER_BYTES_MAX = 600;
+
   private static final long EVERY_MILLIS_MAX = 366 * Timetable.DAY_MILLIS;
   private static final long SPREAD_MILLIS_MAX = Timetable.DAY_MILLIS / 2;
   private static final Pattern TIME = Pattern.compile("([01]?[0-9]|2[0-3]):([0-5][0-9])");
@@ -67,6 +72,14 @@ public final class ScheduleReader {
   private Optional<ScheduledAction> schedule(List<ScheduledAction> others) {
     Optional<ActionName> action = action();
     entry.section("params").ifPresent(this::parameters);
+    if (parameters.toString().getBytes(StandardCharsets.UTF_8).length > PARAMETER_BYTES_MAX) {
+      entry.fault(
+          entry.at(),
+          entry.name("params")
+              + ": more than "
+              + PARAMETER_BYTES_MAX
+              + " bytes in all; shorten them");
+    }
     Optional<Timetable> when = timetable();
     entry.finishWithValues();
     return action.flatMap(

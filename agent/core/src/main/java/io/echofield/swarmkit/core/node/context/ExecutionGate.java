@@ -21,6 +21,15 @@ public interface ExecutionGate {
   Verdict judge(Asked asked, Author self, Roster roster, long wallMillis);
 
   /**
+   * Decides as for a task of this node that has no approval and no expiry, about a run without a
+   * task.
+   */
+  default Verdict judgeOwn(
+      ActionName action, SortedMap<String, String> parameters, Author self, Roster roster) {
+    return new Refuse("this node runs only tasks");
+  }
+
+  /**
    * Whether a task is an order. Orders run one after the other beside all other tasks, so that a
    * long one holds up no repair.
    */

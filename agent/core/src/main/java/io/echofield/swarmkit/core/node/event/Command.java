@@ -40,6 +40,10 @@ public sealed interface Command {
 
     Reply.Result recordTask(RecordTask recordTask);
 
+    Reply.Result startRun(StartRun startRun);
+
+    Reply.Result recordRun(RecordRun recordRun);
+
     Reply.Result addNote(AddNote addNote);
 
     Reply.Result importEntries(ImportEntries importEntries);
@@ -169,6 +173,42 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.recordTask(this);
+    }
+  }
+
+  /**
+   * Start an action without a task, if an order of this node could start now. Writes nothing: the
+   * caller records the start, and takes the result from the job.
+   *
+   * @param id stands for the task in the job
+   */
+  record StartRun(TaskId id, ActionName action, SortedMap<String, String> parameters)
+      implements Command {
+    public StartRun {
+      parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.startRun(this);
+    }
+  }
+
+  /** Write a run that has ended as a task of this node, done or failed, with a note. */
+  record RecordRun(
+      ActionName action,
+      SortedMap<String, String> parameters,
+      String note,
+      boolean done,
+      String text)
+      implements Command {
+    public RecordRun {
+      parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.recordRun(this);
     }
   }
 

@@ -30,6 +30,9 @@ public sealed interface Job {
       boolean order,
       boolean resumed)
       implements Job {
+    /** The term of a run without a task; those of tasks begin with 1. */
+    public static final int NO_TASK = 0;
+
     public RunRemedy {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits.Medium;
@@ -10,6 +12,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.pace.Trickle;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -356,7 +359,15 @@ final class BeaconSender implements MessageSender {
     // A metered link does not show whether there are any.
     boolean earlier = link.peers.anyEarlier() || (link.limits.metered() && !link.isFeed());
     return Gist.of(last, earlier).equals(Gist.of(beacon, earlier))
+        && (link.limits.metered() || runs(last).equals(runs(beacon)))
         && (beacon.card().isEmpty() || beacon.card().equals(last.card()));
+  }
+
+  private static List<Reading> runs(Message.Beacon beacon) {
+    return beacon.health().stream()
+        .flatMap(report -> report.readings().stream())
+        .filter(ScheduleReading::isTime)
+        .toList();
   }
 
   /**

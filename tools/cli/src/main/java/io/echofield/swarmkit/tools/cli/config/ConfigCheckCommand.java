@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.feature.shared.SharedText;
@@ -79,9 +80,10 @@ public final class ConfigCheckCommand extends Subcommand {
 
   private int right(SettingsResult.Loaded own) {
     own.file().ifPresent(OwnerProcess::judge);
-    List<Fault> keys = ClientKeyFaults.of(own.settings(), own.chosen());
-    if (!keys.isEmpty()) {
-      return wrong(new SettingsResult.Faulty(keys));
+    List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(own.settings(), own.chosen()));
+    faults.addAll(ScheduleCheck.withScripts(own.settings()).faults(own.chosen()));
+    if (!faults.isEmpty()) {
+      return wrong(new SettingsResult.Faulty(faults));
     }
     SettingsResult.Loaded loaded = SharedLayers.over(own, shared(own));
     List<String> obstacles = loaded.obstacles();
@@ -95,6 +97,7 @@ public final class ConfigCheckCommand extends Subcommand {
         Paragraph.lines(String.join(" ", NoticeSentences.of(loaded.settings().notices()))));
     lines.addAll(rules.lines());
     OrderSentences.of(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
+    ScheduleCheck.sentences(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
     // The worst comes last, where people look first.
     List<String> warnings = new ArrayList<>(obstacles);
     warnings.addAll(rules.warnings());

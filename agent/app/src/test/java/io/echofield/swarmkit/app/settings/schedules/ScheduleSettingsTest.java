@@ -1,0 +1,195 @@
+package io.echofield.swarmkit.app.settings.schedules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.Fault;
+import io.echofield.swarmkit.app.SettingsLoader;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a file may say about schedules, and what a machine takes of shared ones. */
+class ScheduleSettingsTest {
+  private static final String ORDERS =
+      "accept: {orders: true}\nhealth: {checks: {service: {web: running, db: running}}}\n";
+
+  @TempDir Path folder;
+
+  @Test
+  void readsTimesIntervalsAndWeekdaysAndNamesEachSchedule() throws IOException {
+    SettingsResult.Loaded loaded =
+        loaded(
+            ORDERS
+                + """
+            schedules:
+              - {do: update-maps, at: 3:00}
+              - {do: update-maps, at: ["18:30", "06:00"], weekdays: fri-mon, spread: 0s}
+              - {do: 3d-print-everything-that-waits, every: 15m, weekdays: [Monday, "wed, thu"]}
+              - {do: {restart: web}, at: "04:00", weekdays: sun}
+              - {do: notify, params: {text: alive}, every: 7d}
+            """);
+
+    assertThat(ScheduleCheck.of(loaded.settings()))
+        .extracting(schedule -> schedule.name() + ": " + schedule.text())
+        .containsExactly(
+            "update-maps: update-maps at 03:00",
+            "update-maps-2: update-maps at 06:00, 18:30 on mon, fri, sat, sun",
+            "run-3d-print-everything: 3d-print-everything-that-waits every 15m on mon, wed, thu",
+            "restart-web: restart service=web at 04:00 on sun",
+            "notify: notify text=alive every 7d");
+    assertThat(loaded.chosen().get("schedules.restart-web").origin().line()).isEqualTo(7);
+    assertThat(faults(loaded)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{at: 03:00} | 5",
+        "{do: a} | 5",
+        "{do: a, at: 03:00, every: 1h} | 5",
+        "{do: a.sh, at: 03:00} | 10",
+        "{do: {command: /bin/a}, at: 03:00} | 10",
+        "{do: a, at: 24:00} | 17",
+        "{do: a, at: 3pm} | 17",
+        "{do: a, at: []} | 13",
+        "{do: a, every: 0s} | 20",
+        "{do: a, every: 2d, weekdays: mon} | 20",
+        "{do: a, every: 1h, spread: 1m} | 32",
+        "{do: a, at: 03:00, weekdays: mo-fr} | 34",
+        "{do: a, at: 03:00, weekdays: []} | 24",
+        "{do: a, at: 03:00, weekday: mon} | 24",
+        "{do: a, at: 03:00, params: {A: b}} | 33",
+        "{do: reboot, every: 6h} | 5",
+        "{do: reboot, at: [01:00, 23:00]} | 5",
+        "{do: {restart: web}, every: 1h} | 5"
+      })
+  void refusesWithLineAndColumn(String schedule, int column) throws IOException {
+    SettingsResult result = load(ORDERS + "schedules:\n  - " + schedule);
+
+    assertThat(((SettingsResult.Faulty) result).faults())
+        .extracting(fault -> fault.at().line() + ":" + fault.at().column())
+        .containsExactly("4:" + column);
+  }
+
+  @Test
+  void schedulesOfOneActionShareItsLimitAndTheAdviceLiftsIt() throws IOException {
+    String two =
+        ORDERS
+            + "schedules: [{do: reboot, at: 03:00, weekdays: mon}, {do: reboot, at: 05:00, weekdays: %s}]\n";
+
+    assertThat(load(two.formatted("tue"))).isInstanceOf(SettingsResult.Loaded.class);
+    String message = ((SettingsResult.Faulty) load(two.formatted("mon"))).faults().get(0).message();
+    assertThat(message).endsWith("remediation.limits: {reboot: 2 in 6h}");
+    assertThat(load(two.formatted("mon") + "remediation: {limits: {reboot: 2 in 6h}}"))
+        .isInstanceOf(SettingsResult.Loaded.class);
+  }
+
+  @Test
+  void scriptsAndConsentNeverKeepANodeFromStartingButTheCheckFindsThem() throws IOException {
+    script("plain", "");
+    script("of-root", "# as: root");
+    SettingsResult.Loaded loaded =
+        loaded(
+            """
+            schedules:
+              - {do: plain, every: 1m}
+              - {do: of-root, every: 15m}
+              - {do: reboot, at: 03:00}
+              - {do: notify, every: 1h}
+              - {do: plian, every: 1h}
+              - {do: clean-own-temp, every: 1h}
+            """);
+
+    assertThat(faults(loaded)).extracting(fault -> fault.at().line()).containsExactly(3, 4, 5);
+    assertThat(ScheduleCheck.withScripts(loaded.settings()).warnings(loaded.chosen()))
+        .satisfiesExactly(
+            line -> assertThat(line).contains(":4:5:", "accept.orders"),
+            line -> assertThat(line).contains(":6:5:", "the nearest is plain"),
+            line -> assertThat(line).contains(":7:5:", "dry runs"));
+  }
+
+  @Test
+  void sharedSchedulesReplaceEarlierOnesButNotTheMachinesOwnAndRunNoScriptAsRoot()
+      throws IOException {
+    script("of-root", "# as: root");
+    SettingsResult.Loaded own = loaded(ORDERS + "schedules: [{do: maps, at: 03:00}]");
+    SharedSchedules shared = new SharedSchedules(own.settings(), new TreeMap<>(own.chosen()));
+
+    List<String> first =
+        shared.add(
+            layer(
+                "[{do: maps, every: 1h}, {do: sync, every: 1h}, {do: of-root, at: 01:00}, {do: reboot, every: 1h}]"));
+    List<String> second = shared.add(layer("[{do: sync, every: 2h}, {do: reboot, at: 04:00}]"));
+
+    assertThat(first)
+        .satisfiesExactly(
+            line -> assertThat(line).contains("own file has a schedule for maps"),
+            line -> assertThat(line).contains("runs as root"),
+            line -> assertThat(line).contains("its limit is 1"));
+    assertThat(second).isEmpty();
+    assertThat(ScheduleCheck.of(own.settings().with(shared.values())))
+        .extracting(schedule -> schedule.text() + " " + schedule.shared())
+        .containsExactly("maps at 03:00 false", "sync every 2h true", "reboot at 04:00 true");
+  }
+
+  private static Layer layer(String schedules) {
+    Faults faults = new Faults();
+    Layer layer = new Layer();
+    ScheduleReader.read(
+        new Section(
+            "", YamlReader.read("a.yaml", "schedules: " + schedules, faults).orElseThrow(), faults),
+        layer);
+    assertThat(faults.inOrder()).isEmpty();
+    return layer;
+  }
+
+  private static List<Fault> faults(SettingsResult.Loaded loaded) {
+    return ScheduleCheck.withScripts(loaded.settings()).faults(loaded.chosen());
+  }
+
+  private void script(String name, String header) throws IOException {
+    Path scripts =
+        Files.createDirectories(
+            folder.resolve("van/actions.d"),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.setPosixFilePermissions(
+        Files.writeString(scripts.resolve(name), "#!/bin/sh\n" + header + "\ntrue\n"),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private SettingsResult.Loaded loaded(String config) throws IOException {
+    SettingsResult result = load(config);
+    assertThat(result).isInstanceOf(SettingsResult.Loaded.class);
+    return (SettingsResult.Loaded) result;
+  }
+
+  private SettingsResult load(String config) throws IOException {
+    AgentFlags flags =
+        AgentFlags.none()
+            .with(
+                AgentFlags.Flag.CONFIG,
+                Files.writeString(folder.resolve("van.yaml"), config).toString())
+            .with(AgentFlags.Flag.NODE_ID, "van")
+            .with(AgentFlags.Flag.DATA_DIR, folder.resolve("van").toString());
+    return new SettingsLoader(
+            new Surroundings(
+                Map.of(), folder, folder.resolve("home"), "host", folder.resolve("none.yaml")))
+        .load(flags);
+  }
+}

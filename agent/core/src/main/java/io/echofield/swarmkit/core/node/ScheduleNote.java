@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.ScheduleReading;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes and reads the note by which a task names the schedule that it is a run of. Pure. */
+public final class ScheduleNote {
+  private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
+
+  private ScheduleNote() {}
+
+  /** Returns {@code schedule update-maps: at 03:00}. */
+  public static String text(String schedule, String when) {
+    return "schedule " + schedule + ": " + when;
+  }
+
+  /** Returns the name of a task's schedule; only its creator can give one. */
+  public static Optional<String> schedule(TaskView task) {
+    return task.remarks().stream()
+        .filter(remark -> remark.author().equals(task.creator()))
+        .map(remark -> TEXT.matcher(remark.body() instanceof Body.Note note ? note.text() : ""))
+        .filter(Matcher::matches)
+        .map(found -> found.group(1))
+        .findFirst();
+  }
+
+  /** Whether the machine that wrote a task reports that the task's schedule is failing. */
+  static boolean isFailing(SwarmNode node, TaskView task) {
+    Optional<String> name = schedule(task);
+    Optional<HealthReport> report =
+        task.creator().equals(node.self())
+            ? node.report()
+            : node.board().peer(task.creator()).flatMap(Peer::report);
+    return name.isPresent()
+        && report.stream()
+            .flatMap(one -> one.readings().stream())
+            .map(ScheduleReading.FAILURES::schedule)
+            .anyMatch(name::equals);
+  }
+}

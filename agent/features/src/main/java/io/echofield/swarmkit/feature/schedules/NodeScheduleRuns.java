@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.node.ScheduleNote;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.host.PowerHandler;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** Runs schedules through the node's core, which applies the rules of orders to them. */
+record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements ScheduleRuns {
+  private static final List<String> RESTARTS =
+      List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
+
+  @Override
+  public ExecutionGate.Verdict judge(ScheduledAction schedule) {
+    Optional<String> forbidden = source.action(schedule.action()).flatMap(schedule::forbidden);
+    if (forbidden.isPresent()) {
+      return new ExecutionGate.Refuse(forbidden.get());
+    }
+    ExecutionGate.Verdict verdict =
+        NodeAnswers.await(
+            node.driver().query(core -> core.judgeOwn(schedule.action(), schedule.parameters())));
+    return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
+        ? new ExecutionGate.Refuse("this machine has no script or action " + schedule.action())
+        : verdict;
+  }
+
+  @Override
+  public boolean restarts(ScheduledAction schedule) {
+    return source
+        .action(schedule.action())
+        .map(Action::handler)
+        .filter(RESTARTS::contains)
+        .isPresent();
+  }
+
+  @Override
+  public boolean start(TaskId run, ScheduledAction schedule) {
+    return send(new Command.StartRun(run, schedule.action(), schedule.parameters()))
+        instanceof Reply.Accepted;
+  }
+
+  @Override
+  public RunResult resume(TaskId run) throws InterruptedException {
+    Optional<RunResult> result = source.awaitRoot(run);
+    if (Thread.interrupted()) {
+      throw new InterruptedException("the node stops");
+    }
+    return result.orElse(new RunResult(false, TaskSteps.INTERRUPTED));
+  }
+
+  @Override
+  public Optional<TaskId> ask(ScheduledAction schedule) {
+    Spec spec = Spec.of(schedule.parameters());
+    Optional<TaskId> task =
+        added(new Command.AddTask(schedule.action(), node.signer().author(), spec, false));
+    if (task.isPresent()) {
+      Reply.Result unused = send(new Command.AddNote(task.get().key(), note(schedule)));
+    }
+    return task;
+  }
+
+  @Override
+  public boolean isOpen(TaskId task) {
+    return NodeAnswers.await(
+        node.driver()
+            .query(
+                core ->
+                    core.ledger().task(task.key()).filter(view -> !view.settled()).isPresent()));
+  }
+
+  @Override
+  public Optional<TaskId> record(ScheduledAction schedule, RunResult result) {
+    return added(
+        new Command.RecordRun(
+            schedule.action(),
+            schedule.parameters(),
+            note(schedule),
+            result.done(),
+            result.text()));
+  }
+
+  private static String note(ScheduledAction schedule) {
+    return ScheduleNote.text(schedule.name(), schedule.when().text());
+  }
+
+  private Optional<TaskId> added(Command command) {
+    return send(command) instanceof Reply.Accepted accepted ? accepted.task() : Optional.empty();
+  }
+
+  @Override
+  public boolean cancel(TaskId task, String reason) {
+    // Any other refusal means that the task was retried or cancelled, or is in an earlier swarm.
+    return !(send(new Command.CancelTask(task.key(), reason)) instanceof Reply.Refused refused
+        && (refused.kind() == Reply.Refused.Kind.STORE_FULL
+            || refused.kind() == Reply.Refused.Kind.STORE_FAILED));
+  }
+
+  /** Waits however long the disk takes: after a timeout, the command might still be carried out. */
+  private Reply.Result send(Command command) {
+    try {
+      return node.driver().command(command).join();
+    } catch (CompletionException e) {
+      return new Reply.Refused(Reply.Refused.Kind.STORE_FAILED, String.valueOf(e.getMessage()));
+    }
+  }
+}

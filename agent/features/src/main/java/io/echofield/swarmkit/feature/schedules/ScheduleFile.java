@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores what a machine knows of its schedules: one JSON object, replaced as a whole. */
+final class ScheduleFile implements Scheduler.Store {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduleFile.class);
+  private static final int BYTES_MAX = 1 << 20;
+
+  private final Path file;
+
+  ScheduleFile(Path dataDir) {
+    this.file = dataDir.resolve("schedules.json");
+  }
+
+  /** Without the file all schedules are new, so damage loses at most a run that was missed. */
+  @Override
+  public Map<?, ?> read() {
+    try {
+      return object(JSON.std.anyFrom(PrivateText.read(file, BYTES_MAX)));
+    } catch (NoSuchFileException e) {
+      return Map.of();
+    } catch (IOException e) {
+      LOG.warn("schedules=not-read file={} reason=\"{}\"", file, FileErrors.of(e));
+      return Map.of();
+    }
+  }
+
+  @Override
+  public void write(Map<String, Object> state) throws IOException {
+    PrivateText.write(file, JSON.std.asString(state));
+    FolderSync.force(file.getParent());
+  }
+
+  static Map<?, ?> object(Object stored) {
+    return stored instanceof Map<?, ?> map ? map : Map.of();
+  }
+
+  static long number(Object stored, long otherwise) {
+    return stored instanceof Number number ? number.longValue() : otherwise;
+  }
+}

@@ -1,0 +1,160 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ScheduleReading;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Answers {@value #CALL}: this machine's schedules, and those in the health reports of others. */
+record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
+  static final String CALL = "schedule.list";
+
+  /** Each node with a link has this reading, and a report that was shortened lacks it. */
+  private static final String LINKS = "links";
+
+  /** {@code only}: the name or key of one machine. */
+  Map<String, Object> of(Optional<String> only) {
+    return NodeAnswers.await(node.driver().query(core -> document(core, only)));
+  }
+
+  /** Whether any machine has a schedule. */
+  boolean hasAny() {
+    return !own.isEmpty() || NodeAnswers.await(node.driver().query(ScheduleList::anyReported));
+  }
+
+  private static boolean anyReported(SwarmNode core) {
+    return core.board().peers().stream()
+        .flatMap(peer -> peer.report().stream())
+        .flatMap(report -> report.readings().stream())
+        .anyMatch(ScheduleReading::isTime);
+  }
+
+  private Map<String, Object> document(SwarmNode core, Optional<String> only) {
+    NodeNames names = new NodeNames(core);
+    Predicate<Author> wanted =
+        key ->
+            only.map(name -> name.equals(core.nameOf(key)) || name.equals(key.toString()))
+                .orElse(true);
+    List<Peer> peers =
+        core.board().peers().stream().filter(peer -> wanted.test(peer.author())).toList();
+    List<Row> rows = new ArrayList<>();
+    List<String> incomplete = new ArrayList<>();
+    if (wanted.test(core.self())) {
+      own.forEach(status -> rows.add(row(status)));
+    } else if (peers.isEmpty()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "no node " + only.orElseThrow() + " has reported here",
+          "see which have: echofield node list");
+    }
+    List<Author> present = core.board().present(System.currentTimeMillis());
+    for (Peer peer : peers) {
+      String name = names.field(peer.author());
+      peer.report()
+          .ifPresent(report -> rows.addAll(rows(name, report, present.contains(peer.author()))));
+      if (peer.report().filter(ScheduleList::isComplete).isEmpty()) {
+        incomplete.add(name);
+      }
+    }
+    rows.sort(Comparator.comparing(row -> row.get("node") + " " + row.get("schedule")));
+    return Documents.of(CALL)
+        .with("schedules", rows)
+        .with("incomplete", incomplete.stream().sorted().toList());
+  }
+
+  private static boolean isComplete(HealthReport report) {
+    return report.readings().size() < HealthReport.READINGS_MAX
+        && report.readings().stream().anyMatch(reading -> reading.name().equals(LINKS));
+  }
+
+  private Row row(ScheduleStatus status) {
+    ScheduledAction schedule = status.schedule();
+    String state = ended(status.lastMillis() >= 0, status.failures());
+    if (node.isLive() && (status.running() || status.waits().isPresent())) {
+      state = status.running() ? "running" : "waiting";
+    }
+    return row(
+            node.name().text(),
+            schedule.name(),
+            state,
+            status.lastMillis(),
+            status.nextMillis(),
+            status.failures())
+        .with("present", node.isLive())
+        .with("action", schedule.action().text())
+        .with("when", schedule.when().text())
+        .with("shared", schedule.shared())
+        .withSaid("result", status.result())
+        .with("reason", status.waits().map(MessageCatalog::of));
+  }
+
+  private static List<Row> rows(String machine, HealthReport report, boolean present) {
+    Map<String, Map<ScheduleReading, Long>> found = new TreeMap<>();
+    for (Reading reading : report.readings()) {
+      for (ScheduleReading kind : ScheduleReading.values()) {
+        kind.schedule(reading)
+            .ifPresent(
+                name ->
+                    found.computeIfAbsent(name, any -> new TreeMap<>()).put(kind, reading.milli()));
+      }
+    }
+    long reportedMillis = report.time().wallMillis();
+    List<Row> rows = new ArrayList<>();
+    found.forEach(
+        (name, values) -> {
+          long last = values.getOrDefault(ScheduleReading.LAST_RUN, -1L);
+          long next = values.getOrDefault(ScheduleReading.NEXT_RUN, 0L);
+          long failures = values.getOrDefault(ScheduleReading.FAILURES, 0L) / 1_000;
+          rows.add(
+              row(machine, name, ended(last >= 0, failures), last, next, failures)
+                  .with("present", present)
+                  .with("reported", time(reportedMillis)));
+        });
+    return rows;
+  }
+
+  private static String ended(boolean hasRun, long failures) {
+    return failures > 0 ? "failed" : hasRun ? "done" : "new";
+  }
+
+  private static Row row(
+      String machine,
+      String schedule,
+      String state,
+      long lastMillis,
+      long nextMillis,
+      long failures) {
+    return new Row()
+        .with("node", machine)
+        .with("schedule", schedule)
+        .with("state", state)
+        .with("last_run", time(lastMillis))
+        .with("next_run", time(nextMillis))
+        .with("failures", failures);
+  }
+
+  /** Leaves out the times of a clock that was not set. */
+  private static Optional<String> time(long millis) {
+    return WallTime.isPossible(millis)
+        ? Optional.of(Documents.time(millis - millis % 1_000))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,32 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import java.util.Optional;
+
+/** Port: runs the actions of schedules, and writes their tasks. Methods may block. */
+interface ScheduleRuns {
+  /** Returns whether a schedule may start now, by the rules for orders. */
+  ExecutionGate.Verdict judge(ScheduledAction schedule);
+
+  /** Whether a schedule restarts a service or the machine, or switches it off. */
+  boolean restarts(ScheduledAction schedule);
+
+  /** Starts a run, whose end goes to {@link Scheduler#ended}. False if it may no longer start. */
+  boolean start(TaskId run, ScheduledAction schedule);
+
+  /** Waits for a run that an earlier process started. */
+  RunResult resume(TaskId run) throws InterruptedException;
+
+  /** Adds a task that waits for approval; empty if the ledger takes none. */
+  Optional<TaskId> ask(ScheduledAction schedule);
+
+  /** Whether a task still waits or runs. */
+  boolean isOpen(TaskId task);
+
+  /** Writes a run as a finished task; empty if the ledger takes none. */
+  Optional<TaskId> record(ScheduledAction schedule, RunResult result);
+
+  /** Cancels a failed task, which ends its problem and its alert. False if the store refuses. */
+  boolean cancel(TaskId task, String reason);
+}

@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ScheduleReading;
+import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The state of a schedule on this machine at one moment.
+ *
+ * @param lastMillis when the last run that has ended began; -1 before the first
+ * @param nextMillis 0 while the clock is not set
+ * @param failures runs in a row that have failed
+ * @param waits why a run that is due has not started
+ */
+record ScheduleStatus(
+    ScheduledAction schedule,
+    long lastMillis,
+    long nextMillis,
+    long failures,
+    String result,
+    boolean running,
+    Optional<Reason> waits) {
+
+  /** Returns its part of the health report. */
+  Findings findings() {
+    String name = schedule.name();
+    List<Reading> readings = new ArrayList<>();
+    SortedMap<String, String> reasons = new TreeMap<>();
+    readings.add(ScheduleReading.NEXT_RUN.of(name, nextMillis / 1_000));
+    if (lastMillis >= 0) {
+      readings.add(ScheduleReading.LAST_RUN.of(name, lastMillis / 1_000));
+    }
+    if (failures > 0) {
+      Reading failed = ScheduleReading.FAILURES.of(name, failures);
+      readings.add(failed);
+      reasons.put(failed.name(), result.lines().findFirst().orElse(""));
+    }
+    return new Findings(readings, List.of(), reasons);
+  }
+}

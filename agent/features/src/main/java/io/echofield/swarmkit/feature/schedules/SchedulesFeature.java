@@ -1,0 +1,204 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs the {@link Scheduler} of a node, adds its readings to each health cycle, and gives it the
+ * results of actions. A node without schedules has no thread for it.
+ */
+final class SchedulesFeature implements Feature, ExecutionHook {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final FeatureContext node;
+  private final ScheduleSource source;
+  private final Scheduler scheduler;
+  private final AtomicBoolean hasTimer = new AtomicBoolean();
+  private volatile boolean started;
+  private volatile boolean stopping;
+
+  /** The names of the readings at the last work. */
+  private List<String> reported = List.of();
+
+  SchedulesFeature(FeatureContext node, ScheduleSource source) {
+    this.node = node;
+    this.source = source;
+    this.scheduler =
+        new Scheduler(
+            node.name(),
+            ZoneId.systemDefault(),
+            new ScheduleFile(node.dataDir()),
+            new NodeScheduleRuns(node, source),
+            source.schedules(),
+            now());
+  }
+
+  private static Now now() {
+    return new Now(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  }
+
+  @Override
+  public void start() {
+    reported = readingNames();
+    if (scheduler.hasRemoved()) {
+      startTimer();
+    }
+    started = true;
+    followSettings();
+  }
+
+  /** Starts the timer once the node has a schedule. Any thread; quick. */
+  void followSettings() {
+    if (started && !hasTimer.get() && !source.schedules().isEmpty()) {
+      startTimer();
+    }
+  }
+
+  private void startTimer() {
+    if (!hasTimer.getAndSet(true)) {
+      node.every("schedules", Duration.ZERO, PAUSE, this::work);
+    }
+  }
+
+  private synchronized void work() throws InterruptedException {
+    if (stopping) {
+      return;
+    }
+    scheduler.work(source.schedules(), now());
+    // Not after each run: rules count health cycles.
+    List<String> names = readingNames();
+    if (!names.equals(reported)) {
+      reported = names;
+      Reply.Result unused = NodeAnswers.await(node.driver().command(new Command.CheckNow()));
+    }
+  }
+
+  private List<String> readingNames() {
+    return findings().readings().stream().map(Reading::name).toList();
+  }
+
+  private Findings findings() {
+    return scheduler.statuses().stream()
+        .map(ScheduleStatus::findings)
+        .reduce(Findings.of(List.of()), Findings::and);
+  }
+
+  @Override
+  public Jobs jobs(Jobs jobs) {
+    return new Jobs() {
+      @Override
+      public void start(Job job, Consumer<Function<Now, Event>> ended) {
+        jobs.start(
+            job,
+            event -> {
+              // Here, because a node that stops no longer applies the event.
+              if (job instanceof Job.RunRemedy remedy
+                  && event.apply(now()) instanceof Event.RemedyFinished end) {
+                finished(remedy, end);
+              }
+              ended.accept(time -> withReadings(event.apply(time)));
+            });
+      }
+
+      @Override
+      public void stop(long graceMillis) {
+        jobs.stop(graceMillis);
+      }
+    };
+  }
+
+  private void finished(Job.RunRemedy job, Event.RemedyFinished end) {
+    // A stop only ends the wait for root's process; the next start learns the result.
+    if (end.done() || !stopping) {
+      RunResult result =
+          job.dryRun() && end.done()
+              ? new RunResult(
+                  false, "it was only a dry run; see echofield config check\n" + end.text())
+              : new RunResult(end.done(), end.text());
+      scheduler.ended(new Scheduler.Ended(job.task(), job.action(), job.parameters(), result));
+    }
+  }
+
+  private Event withReadings(Event event) {
+    if (!(event instanceof Event.CheckFinished checked) || scheduler.statuses().isEmpty()) {
+      return event;
+    }
+    Findings own = findings();
+    return new Event.CheckFinished(
+        checked.now(),
+        checked.findings().and(own),
+        checked.late() ? checked.fresh() : checked.fresh().and(own),
+        checked.faults(),
+        checked.late(),
+        checked.begunMono(),
+        checked.complete());
+  }
+
+  @Override
+  public List<Call> calls() {
+    CallSignature list = CallSignature.of(ScheduleList.CALL, CallSignature.Argument.text("node"));
+    return List.of(
+        Call.of(
+                list,
+                given ->
+                    new ScheduleList(node, scheduler.statuses()).of(given.optionalText("node")))
+            .brief());
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("overview") && new ScheduleList(node, scheduler.statuses()).hasAny()) {
+      answer.put("has_schedules", true);
+    }
+  }
+
+  @Override
+  public List<Reason> problems() {
+    List<Reason> problems = new ArrayList<>();
+    scheduler
+        .storeFault()
+        .ifPresent(
+            cause ->
+                problems.add(ScheduleProblem.SCHEDULES_NOT_RECORDED.reason().with("cause", cause)));
+    if (scheduler.statuses().stream()
+        .anyMatch(one -> one.waits().filter(why -> why.is(WaitCode.WAIT_CLOCK)).isPresent())) {
+      problems.add(ScheduleProblem.SCHEDULES_NEED_CLOCK.reason());
+    }
+    return problems;
+  }
+
+  @Override
+  public void stop() {
+    stopping = true;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (node.isLive()) {
+      scheduler.close();
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+
+/** Formats the schedules of all machines. */
+public final class ScheduleFormatter {
+  private ScheduleFormatter() {}
+
+  /** Lists the schedules, and below them the machines whose report may lack some. */
+  public static List<String> list(AnswerFields answer, Colours colours, Instant now) {
+    Table table = new Table(colours, "~NODE", "SCHEDULE", "STATE", "LAST RUN", "NEXT RUN", "NOTE");
+    List<AnswerFields> rows = answer.docs("schedules");
+    for (AnswerFields row : rows) {
+      table.row(
+          row.text("node"),
+          row.text("schedule"),
+          row.text("state"),
+          time(row.text("last_run"), now),
+          time(row.text("next_run"), now),
+          note(row, now));
+    }
+    List<String> incomplete = answer.texts("incomplete");
+    Lines lines = new Lines();
+    if (table.isEmpty()) {
+      lines.add("no schedules; to write one, see: echofield schedule list --help");
+    } else {
+      lines.all(
+          table.keepIf(rows.stream().anyMatch(row -> !note(row, now).isEmpty()), "NOTE").lines());
+    }
+    if (!incomplete.isEmpty()) {
+      lines.add(
+          "",
+          "Only a short health report arrives from "
+              + MessageCatalog.names(incomplete)
+              + ". It shows schedules that fail; to see all, run this command there.");
+    }
+    return lines.fit(colours);
+  }
+
+  private static String time(String text, Instant now) {
+    Instant time = TimeText.parse(text);
+    return time == null ? "-" : ReturnTimeFormat.text(time, now, ZoneId.systemDefault());
+  }
+
+  private static String note(AnswerFields row, Instant now) {
+    Instant next = TimeText.parse(row.text("next_run"));
+    Instant reported = TimeText.parse(row.text("reported"));
+    if (!row.flag("present")) {
+      return row.has("when")
+          ? "no agent runs"
+          : "away" + (reported == null ? "" : "; as of " + time(row.text("reported"), now));
+    } else if (row.has("reason")) {
+      return row.text("reason");
+    } else if (row.number("failures") > 0) {
+      String cause = row.text("result").lines().findFirst().map(": "::concat).orElse("");
+      return row.counted("failures", "failure") + cause;
+    } else if (next == null) {
+      return "its clock is not set";
+    } else if (reported != null && next.isBefore(now)) {
+      return next.isBefore(reported)
+          ? "overdue: it waits"
+          : "as of " + time(row.text("reported"), now);
+    }
+    return "";
+  }
+}
