@@ -27,6 +27,7 @@ import io.echofield.swarmkit.tools.cli.status.HealthRunCommand;
 import io.echofield.swarmkit.tools.cli.status.NodeStatusCommand;
 import io.echofield.swarmkit.tools.cli.status.NoticeCommands;
 import io.echofield.swarmkit.tools.cli.status.OpenCommand;
+import io.echofield.swarmkit.tools.cli.status.ScheduleListCommand;
 import io.echofield.swarmkit.tools.cli.status.WatchCommand;
 import io.echofield.swarmkit.tools.cli.status.WhyCommands;
 import io.echofield.swarmkit.tools.cli.status.WhyNodeCommand;
@@ -139,6 +140,11 @@ final class CommandTree {
               CommandEntry.of("approve", TaskCommands.Approve::new),
               CommandEntry.of("retry", TaskCommands.Retry::new),
               CommandEntry.of("reopen", TaskCommands.Reopen::new)),
+          CommandEntry.group(
+              "schedule",
+              "schedule list",
+              "Shows what machines run at set times.",
+              CommandEntry.of("list", ScheduleListCommand::new)),
           CommandEntry.group(
               "outbox",
               "outbox list|show",
