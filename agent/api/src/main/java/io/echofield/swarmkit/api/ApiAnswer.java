@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,19 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
   public static ApiAnswer error(int exit, String error, String next) {
     return new ApiAnswer(
         exit, new Row().with("schema", ERROR_SCHEMA).with("error", error).withSaid("next", next));
+  }
+
+  /**
+   * Returns this answer.
+   *
+   * @throws CallRefusal if it is an error
+   */
+  @CanIgnoreReturnValue
+  public ApiAnswer orRefuse() {
+    if (isError()) {
+      throw new CallRefusal(exit, text("error"), String.valueOf(document.getOrDefault("next", "")));
+    }
+    return this;
   }
 
   /** Returns whether the agent may have done what was asked, although this is an error. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -23,7 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Pauses and resumes the actions of this node, or of all members of its swarm. */
+/**
+ * Pauses and resumes the actions of this node, of other machines, or of all members of its swarm.
+ */
 final class PauseCalls {
 
   private final FeatureContext node;
@@ -95,6 +98,13 @@ final class PauseCalls {
    */
   Map<String, Object> ofNode(String call, boolean paused, Arguments arguments) throws IOException {
     Optional<String> service = arguments.optionalText("service");
+    MachineChoice choice = MachineChoice.of(arguments);
+    if (!choice.isEmpty() && !(choice.isOne() && choice.names().contains(node.name().text()))) {
+      Optional<Pause> pause = paused ? Optional.of(pause(arguments)) : Optional.empty();
+      Row sent = Documents.of(call).with("paused", paused).with("service", service);
+      pause.ifPresent(given -> put(sent, given));
+      return sent.with("machines", new PauseSender(node).send(choice, service, pause));
+    }
     Row document = Documents.of(call).with("node", node.name().text()).with("paused", paused);
     if (service.isPresent()) {
       String check = check(service.get());
@@ -121,6 +131,32 @@ final class PauseCalls {
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
     // Otherwise a resumed node would do nothing, and nobody would know why.
     return document.with("swarm_paused", isPaused());
+  }
+
+  /**
+   * Carries out an operator's request.
+   *
+   * @throws CallRefusal if it names an unknown check, or the pause was begun on this machine
+   */
+  void apply(PauseRequest request) throws IOException {
+    Optional<String> check = request.service().map(this::check);
+    Optional<Pause> pause = request.pause().filter(one -> !one.isOver(pauses.now()));
+    if (pauses.isLocal(check)) {
+      throw new CallRefusal(Exit.DENIED, "it was paused on the machine itself, and stays so", "");
+    } else if (pause.isPresent()) {
+      pauses.beginRequested(check, pause.get());
+      if (check.isEmpty()) {
+        announce(Announcement.State.PAUSED, pause.get());
+      }
+    } else if (check.isPresent()) {
+      boolean unused = pauses.end(check.get());
+    } else {
+      boolean unused = pauses.end();
+      for (String one : pauses.ofChecks().keySet()) {
+        unused = request.pause().isEmpty() && !pauses.isLocal(Optional.of(one)) && pauses.end(one);
+      }
+    }
+    Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
   }
 
   /** Returns the check with this name or of this service. */

@@ -23,11 +23,15 @@ final class PauseFeature implements Feature {
   private final FeatureContext node;
   private final PauseTargets targets;
   private final Pauses pauses;
+  private final PauseCalls calls;
+  private final PauseReceiver receiver;
 
   PauseFeature(FeatureContext node, PauseTargets targets, Pauses pauses) {
     this.node = node;
     this.targets = targets;
     this.pauses = pauses;
+    this.calls = new PauseCalls(node, targets, pauses);
+    this.receiver = new PauseReceiver(node, calls);
   }
 
   @Override
@@ -35,21 +39,26 @@ final class PauseFeature implements Feature {
     if (node.swarmTitle().isPresent()) {
       node.every("swarm-pause", POLL, POLL, this::endSwarmPause);
     }
+    if (node.isLive() && node.swarmTitle().isPresent()) {
+      receiver.start();
+    }
   }
 
   @Override
   public List<Call> calls() {
-    PauseCalls calls = new PauseCalls(node, targets, pauses);
     Argument service = Argument.text("service");
     Argument until = Argument.time("until");
     Argument reason = Argument.text("reason");
     return List.of(
         Call.of(
             CallSignature.of("agent.pause", service, until, reason)
+                .forMachines()
                 .changing("pause the node or check"),
             given -> calls.ofNode("agent.pause", true, given)),
         Call.of(
-            CallSignature.of("agent.resume", service).changing("resume the node or check"),
+            CallSignature.of("agent.resume", service)
+                .forMachines()
+                .changing("resume the node or check"),
             given -> calls.ofNode("agent.resume", false, given)),
         Call.of(
             CallSignature.of("swarm.pause", until, reason).changing("pause the swarm"),
@@ -62,6 +71,11 @@ final class PauseFeature implements Feature {
   @Override
   public List<Reason> problems() {
     return pauses.problems();
+  }
+
+  @Override
+  public void stop() {
+    receiver.close();
   }
 
   /** Only the node with the authority key can end it: if that is away, the pause lasts. */

@@ -33,6 +33,9 @@ public final class Pauses {
   /** Room for any reason that a call may give. A longer file is a pause without end. */
   private static final int FILE_BYTES_MAX = 4 << 20;
 
+  /** A line in the file of a pause that an operator has requested. */
+  private static final String REQUESTED = "requested\n";
+
   private final Path node;
   private final Path swarm;
   private final InstantSource clock;
@@ -121,17 +124,17 @@ public final class Pauses {
 
   /** Pauses the whole node. */
   public void begin(Pause pause) throws IOException {
-    write(node, pause);
+    write(node, pause.text());
   }
 
   /** Pauses one check, and with it the rules that use its readings. */
   public void begin(String check, Pause pause) throws IOException {
-    write(file(check), pause);
+    write(file(check), pause.text());
   }
 
   /** Notes a pause of the swarm that this node has to end. */
   public void beginOfSwarm(Pause pause) throws IOException {
-    write(swarm, pause);
+    write(swarm, pause.text());
   }
 
   /** Forgets the pause of the swarm. */
@@ -139,11 +142,24 @@ public final class Pauses {
     Files.deleteIfExists(swarm);
   }
 
-  private static void write(Path file, Pause pause) throws IOException {
+  /** Begins the pause of a check, or else of the node, for an operator on another machine. */
+  void beginRequested(Optional<String> check, Pause pause) throws IOException {
+    write(check.map(this::file).orElse(node), REQUESTED + pause.text());
+  }
+
+  /** Whether a check, or else the node, has a pause that was begun on this machine. */
+  boolean isLocal(Optional<String> check) throws IOException {
+    Path file = check.map(this::file).orElse(node);
+    return read(file).isPresent()
+        && !(Files.isReadable(file)
+            && FileText.readLenient(file, FILE_BYTES_MAX).startsWith(REQUESTED));
+  }
+
+  private static void write(Path file, String content) throws IOException {
     // Complete or not at all: half a pause would have no end.
     Path hidden = file.resolveSibling("." + file.getFileName() + ".tmp");
     try (FileChannel channel = FileChannel.open(hidden, CREATE, TRUNCATE_EXISTING, WRITE)) {
-      ByteBuffer text = StandardCharsets.UTF_8.encode(pause.text());
+      ByteBuffer text = StandardCharsets.UTF_8.encode(content);
       while (text.hasRemaining()) {
         channel.write(text);
       }

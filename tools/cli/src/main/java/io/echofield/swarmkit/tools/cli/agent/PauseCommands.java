@@ -1,10 +1,14 @@
 package io.echofield.swarmkit.tools.cli.agent;
 
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.PauseFormatter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -17,6 +21,17 @@ import picocli.CommandLine.Option;
 /** Commands that pause and resume nodes. */
 public final class PauseCommands {
   private PauseCommands() {}
+
+  /** Returns exit code 1 if a machine has refused, and 2 if one has not answered. */
+  private static ApiAnswer judge(ApiAnswer answer) {
+    List<String> states =
+        new AnswerFields(answer.document())
+            .docs("machines").stream().map(one -> one.text("state")).toList();
+    return states.stream().allMatch("applied"::equals)
+        ? answer
+        : new ApiAnswer(
+            states.contains("refused") ? Exit.FAILED : Exit.DEGRADED, answer.document());
+  }
 
   /** When a pause ends by itself, and what it is for. */
   private static final class Term {
@@ -59,16 +74,21 @@ public final class PauseCommands {
   }
 
   @Command(
-      customSynopsis = "echofield agent pause [--for TIME] [--reason TEXT] [--service NAME]",
+      customSynopsis = {
+        "echofield agent pause [--for TIME] [--reason TEXT] [--service NAME]",
+        "                           [--on NODE | --all] [--label KEY=VALUE]"
+      },
       description = {
         "Keeps this node from starting actions, for example during maintenance.",
         "It still checks its health and exchanges tasks with its peers. An action that is running",
         "ends normally. The node stays paused after a restart. With --for, the pause",
-        "ends by itself, and until then nobody is told that the node is silent or in trouble."
+        "ends by itself, and until then nobody is told that the node is silent or in trouble.",
+        "Operators can pause other machines; exit code 2 if some have not answered yet."
       },
       footer = {
         "  echofield agent pause --for 2h --reason \"new pump\"",
         "  echofield agent pause --for 30m --service web    only what concerns web",
+        "  echofield agent pause --for 2h --on 'van-*'",
       })
   public static final class OfAgent extends Subcommand {
     @Mixin private Term term;
@@ -79,10 +99,23 @@ public final class PauseCommands {
         description = "pause only the check of this service, and the rules that use its readings")
     private String service;
 
+    @Mixin private MachineOptions machines;
+
     @Override
     public Integer call() {
-      return term.addTo(request("agent.pause"))
-          .with("service", service)
+      AgentRequest request = term.addTo(request("agent.pause")).with("service", service);
+      if (machines.isGiven()) {
+        return machines.print(
+            globals,
+            request.judgedBy(PauseCommands::judge),
+            "keep %s from starting actions" + term.length(),
+            "machines",
+            (doc, colours, now) ->
+                doc.has("machines")
+                    ? PauseFormatter.machines(doc, "paused" + term.until(doc), colours)
+                    : done(doc));
+      }
+      return request
           .intent("keep this node from starting actions" + term.length())
           .print((doc, colours, now) -> done(doc));
     }
@@ -100,12 +133,16 @@ public final class PauseCommands {
   }
 
   @Command(
-      customSynopsis = "echofield agent resume [--service NAME] [-n NODE]",
+      customSynopsis = {
+        "echofield agent resume [--service NAME]",
+        "                            [--on NODE | --all] [--label KEY=VALUE]"
+      },
       description = {
         "Lets a paused node start actions again, and ends the pauses of its services.",
-        "Waiting tasks run then, unless they expired or were cancelled."
+        "Waiting tasks run then, unless they expired or were cancelled.",
+        "On other machines it ends only pauses that an operator began with --on or --all."
       },
-      footer = "  echofield agent resume -n node-a")
+      footer = {"  echofield agent resume -n node-a", "  echofield agent resume --all"})
   public static final class ResumeAgent extends Subcommand {
     @Option(
         names = "--service",
@@ -113,10 +150,23 @@ public final class PauseCommands {
         description = "end only the pause of this service")
     private String service;
 
+    @Mixin private MachineOptions machines;
+
     @Override
     public Integer call() {
-      return request("agent.resume")
-          .with("service", service)
+      AgentRequest request = request("agent.resume").with("service", service);
+      if (machines.isGiven()) {
+        return machines.print(
+            globals,
+            request.judgedBy(PauseCommands::judge),
+            "let %s start actions again",
+            "machines",
+            (doc, colours, now) ->
+                doc.has("machines")
+                    ? PauseFormatter.machines(doc, "resumed", colours)
+                    : List.of(done(doc)));
+      }
+      return request
           .intent("let this node start actions again")
           .print((doc, colours, now) -> List.of(done(doc)));
     }

@@ -1,0 +1,32 @@
+package io.echofield.swarmkit.tools.show;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Formats the answers of other machines to a pause or its end. */
+public final class PauseFormatter {
+  private PauseFormatter() {}
+
+  /**
+   * Returns a line for the machines with each answer. {@code applied}: the words for those that
+   * obeyed.
+   */
+  public static List<String> machines(AnswerFields answer, String applied, Colours colours) {
+    Map<String, List<String>> byAnswer = new LinkedHashMap<>();
+    for (AnswerFields machine : answer.docs("machines")) {
+      String words =
+          switch (machine.text("state")) {
+            case "applied" -> applied;
+            case "away" -> "away; this follows on return";
+            case "sent" -> "no answer yet, and older versions ignore this; see: echofield status";
+            default -> "refused: " + machine.text("detail");
+          };
+      byAnswer.computeIfAbsent(words, any -> new ArrayList<>()).add(machine.text("node"));
+    }
+    Lines lines = new Lines();
+    byAnswer.forEach((words, names) -> lines.add(String.join(", ", names) + ": " + words));
+    return lines.fit(colours);
+  }
+}
