@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.StoreRefusedException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -89,7 +90,22 @@ public final class NodeClient {
 
   /** Returns the answer to a command, with the ID of its task. */
   public ApiAnswer command(Command command, String call) {
-    Reply.Result result = NodeAnswers.await(driver.command(command));
+    return answer(NodeAnswers.await(driver.command(command)), call);
+  }
+
+  /** As {@link #command}, for many: several share one commit. */
+  public List<ApiAnswer> commands(List<Command> commands, String call) {
+    List<ApiAnswer> answers = new ArrayList<>();
+    for (int from = 0; from < commands.size(); from += SLICE_TASKS) {
+      commands.subList(from, Math.min(from + SLICE_TASKS, commands.size())).stream()
+          .map(driver::command)
+          .toList()
+          .forEach(result -> answers.add(answer(NodeAnswers.await(result), call)));
+    }
+    return answers;
+  }
+
+  private static ApiAnswer answer(Reply.Result result, String call) {
     if (result instanceof Reply.Refused refused) {
       return ApiAnswer.error(exit(refused.kind()), refused.reason(), next(refused.kind()));
     }

@@ -186,7 +186,8 @@ class OrdersIT {
                     + " "
                     + order.fixed()
                     + order.variable().stream().map(one -> one.kind().allowed()).toList())
-        .containsExactly("reboot {program=/bin/true}[]", "restart {}[db, web or wwan0]");
+        .containsExactly(
+            "reboot {program=/bin/true}[true or false]", "restart {}[db, web or wwan0]");
   }
 
   private static void until(Callable<Boolean> condition) {

@@ -1,5 +1,6 @@
 // One task: its status with the reason, its parameters and its history.
 import { ask } from './api.js';
+import { groupDetail } from './task-group.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
 import { advice, margin, standing } from './parts.js';
@@ -15,7 +16,7 @@ export async function loadDetail(id) {
     ask('task.history', { id, limit: ENTRIES_MAX }),
     ask('why.task', { id }),
   ]);
-  return { task: shown.task, entries: history.entries, why };
+  return { task: shown.task, machines: shown.machines, entries: history.entries, why };
 }
 
 /**
@@ -23,7 +24,10 @@ export async function loadDetail(id) {
  * @param {any} overview
  * @param {string} back the address of the list alone
  */
-export function detail({ task, entries, why }, overview, back) {
+export function detail({ task, machines, entries, why }, overview, back) {
+  if (machines) {
+    return groupDetail(task, machines, back);
+  }
   const parameters = task.summary ? [] : Object.entries(task.parameters || {});
   const names = overview.nodes.map((node) => node.node);
   const told = (text) => unbroken(sentence(timed(text, overview.time), names));
@@ -55,6 +59,7 @@ export function detail({ task, entries, why }, overview, back) {
           </li>`,
       )}
     </ol>
+    ${task.group && html`<p><a href="#tasks/${task.group}">All machines of this order</a></p>`}
     <p><a href="${back}">Close</a></p>`;
 }
 

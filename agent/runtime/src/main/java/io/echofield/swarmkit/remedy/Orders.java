@@ -21,6 +21,12 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
   public static final String RESTART = "restart";
   public static final String REBOOT = "reboot";
 
+  /**
+   * The parameter with which {@value #REBOOT} also reports that the machine is back. Versions that
+   * cannot do that refuse it.
+   */
+  public static final String CONFIRM = "confirm";
+
   /** Name of the handler of all scripts. */
   public static final String SCRIPT = "script";
 

@@ -22,7 +22,7 @@ final class MisspeltArguments {
 
   /** The arguments that decide where, when and how a task runs. */
   private static final List<String> DECISIVE =
-      List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive");
+      List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
 
   /** Words that people try in place of an argument's name. */
   private static final Map<String, String> MEANT =

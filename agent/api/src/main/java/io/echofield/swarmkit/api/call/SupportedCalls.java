@@ -24,11 +24,17 @@ public final class SupportedCalls {
   static final CallSignature TASK_ADD =
       call(
               "task.add",
-              "`id` of the task, which is on this node's disk; perhaps a notice",
+              "`id` of the task, which is on this node's disk; perhaps a notice. For several nodes it is the ID of their group",
               text("action", "what to run; required"),
               Argument.of(
                   "params", JsonType.TEXTS, "the action's parameters, like {\"text\": \"hello\"}"),
-              text("on", "the node that runs it (default: this one)"),
+              text(
+                  "on",
+                  "the node that runs it (default: this one); several like \"van-1,van-2\" or \"van-*\""),
+              flag("all", "every member runs it; with `labels`, every member that has them"),
+              number(
+                  "batch",
+                  "of several nodes, so many run it at a time; the first failure stops the rest"),
               flag("any", "any one node runs it"),
               Argument.of(
                   "labels",
@@ -41,7 +47,7 @@ public final class SupportedCalls {
               flag("exclusive", "never repeated once started"),
               flag(
                   "risked",
-                  "permits `exclusive` for any node, although two may run it in a partition"),
+                  "permits `exclusive` for any node, although two may run it in a partition, and a reboot of several"),
               flag("check", "also refuse it if its node would not run it for this one"),
               flag(
                   "unchecked",
@@ -60,7 +66,7 @@ public final class SupportedCalls {
               text("node", "default: this one")),
           call(
               "task.show",
-              "`task` with status, reason, holder, parameters and remarks, among them its result",
+              "`task` with status, reason, holder, parameters and remarks, among them its result; for a group also `machines`",
               ID),
           call(
               "task.list",
@@ -72,7 +78,9 @@ public final class SupportedCalls {
                       "search",
                       "words in the action, parameters or names of nodes; up to 1024 characters")
                   .upTo(SEARCH_CHARACTERS_MAX),
-              flag("hide_internal", "leave internal tasks out of the list and the counts"),
+              flag(
+                  "hide_internal",
+                  "leave internal tasks out of the list and the counts; without a filter, a group has one row"),
               LIMIT,
               text("after", "`next` of an answer that was not complete")),
           call(

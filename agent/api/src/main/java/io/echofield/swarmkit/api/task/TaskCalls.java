@@ -25,6 +25,7 @@ import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.remedy.KnownActions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,6 +103,29 @@ public final class TaskCalls {
       answer.document().put("notice", REFUSED_IN_OPEN_SWARM);
     }
     return answer;
+  }
+
+  /**
+   * Returns the task of a call as one for this node, whichever nodes the call names. On the node's
+   * thread.
+   */
+  public Command.AddTask forSelf(Arguments arguments, SwarmNode node) {
+    Map<String, Object> own = new TreeMap<>(arguments.values());
+    own.keySet().removeAll(List.of("on", "any", "labels"));
+    return addTask(new Arguments(own), node);
+  }
+
+  /**
+   * Returns an error if a node is known not to run a task; else perhaps a {@code notice}. On the
+   * node's thread.
+   */
+  public ApiAnswer check(Command.AddTask task, Author target, SwarmNode node) {
+    TaskCheck.Found found =
+        new TaskCheck(node, actions)
+            .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
+    return found.bad()
+        ? ApiAnswer.error(found.exit(), found.fault(), found.next())
+        : Documents.of("task.check").withSaid("notice", found.notice()).ok();
   }
 
   private ApiAnswer taskActions(Arguments arguments) {
@@ -263,7 +287,8 @@ public final class TaskCalls {
     return client.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
   }
 
-  private TaskDocuments documentsOf(SwarmNode node) {
+  /** Returns the documents for one step of the node's thread. */
+  public TaskDocuments documentsOf(SwarmNode node) {
     boolean unused = alarmIndex.follow(node); // a pause is shown without its note until then
     return new TaskDocuments(node, alarmIndex, System.currentTimeMillis());
   }

@@ -36,7 +36,7 @@ public final class TaskCounts {
   }
 
   /** Like {@link #of(SwarmNode, long)}; counts internal tasks only if {@code internal}. */
-  static Map<String, Object> of(SwarmNode node, boolean internal, long nowMillis) {
+  public static Map<String, Object> of(SwarmNode node, boolean internal, long nowMillis) {
     Map<String, Object> counts = new LinkedHashMap<>();
     long underWay = 0;
     for (Map.Entry<TaskStatus, Long> each : node.ledger().statuses(internal).entrySet()) {

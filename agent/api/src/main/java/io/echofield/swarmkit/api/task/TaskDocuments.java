@@ -48,7 +48,7 @@ public final class TaskDocuments {
   }
 
   /** Returns rows for the tasks at these places, without those that no longer match the filter. */
-  List<Object> rows(List<TaskSortKey> places, TaskFilter filter) {
+  public List<Object> rows(List<TaskSortKey> places, TaskFilter filter) {
     List<Object> rows = new ArrayList<>();
     for (TaskSortKey place : places) {
       node.ledger()
@@ -155,7 +155,8 @@ public final class TaskDocuments {
         : Optional.empty();
   }
 
-  private Row brief(TaskView task) {
+  /** Returns the fields that every document of a task has. */
+  public Row brief(TaskView task) {
     Row document = new Row();
     document.put("id", task.id().toString());
     document.put("action", task.body().action().text());

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.events.EventsModule;
+import io.echofield.swarmkit.feature.group.GroupModule;
 import io.echofield.swarmkit.feature.history.HistoryModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.pause.PauseModule;
@@ -30,6 +31,7 @@ public final class Features {
         new DashboardModule(),
         new HomeAssistantModule(),
         new AlertsModule(),
+        new GroupModule(),
         new SchedulesModule(), // after history, which would record the times of runs as
         // measurements
         new SharedSettingsModule());

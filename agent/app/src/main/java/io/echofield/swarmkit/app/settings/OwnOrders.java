@@ -43,7 +43,7 @@ final class OwnOrders {
 
   private List<Action> orders() {
     List<Action> orders = new ArrayList<>();
-    order(Orders.REBOOT, List.of()).ifPresent(orders::add);
+    order(Orders.REBOOT, List.of()).map(OwnOrders::confirmable).ifPresent(orders::add);
     Set<String> services =
         OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList());
     own.get(SettingKey.ACCEPT_REPAIRS).ifPresent(repairs -> services.addAll(repairs.value()));
@@ -52,6 +52,15 @@ final class OwnOrders {
       order(Orders.RESTART, List.of(service)).ifPresent(orders::add);
     }
     return orders;
+  }
+
+  private static Action confirmable(Action reboot) {
+    Parameter confirm =
+        Parameter.optional(Orders.CONFIRM, new Parameter.Truth(), "false")
+            .withHelp("also report when the machine is back");
+    List<Parameter> all = Stream.concat(reboot.variable().stream(), Stream.of(confirm)).toList();
+    return Action.of(Orders.REBOOT, Orders.REBOOT, reboot.risk(), reboot.fixed(), all)
+        .withHelp(reboot.help());
   }
 
   /** An action of the file with that name is the order, unless it does something else. */

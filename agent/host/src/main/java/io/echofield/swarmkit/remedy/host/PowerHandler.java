@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ public final class PowerHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(parameters, "program");
+    Parameters.only(parameters, "program", Orders.CONFIRM);
     String given = parameters.get("program");
     List<String> command = given == null ? usual() : ProgramHandler.line(given).words();
     String text = String.join(" ", command);

@@ -48,7 +48,12 @@ public final class TaskFormatter {
 
   /** Reports a changed task. The line ends with the ID. */
   public static List<String> changed(String what, AnswerFields answer, String typed) {
-    return List.of(what + " " + (answer.has("id") ? answer.text("id") : typed));
+    String id = answer.has("id") ? answer.text("id") : typed;
+    if (answer.flag("continued") && answer.number("tasks") == 0) {
+      return List.of("continued " + id);
+    }
+    return List.of(
+        what + " " + (answer.has("tasks") ? answer.counted("tasks", "task") + " of " : "") + id);
   }
 
   /** Returns whether a row of {@code task.list} is one of the {@link InternalTasks}. */
@@ -118,6 +123,9 @@ public final class TaskFormatter {
 
   private static String remark(AnswerFields task) {
     List<String> remarks = new ArrayList<>();
+    if (task.has("counts")) {
+      return task.text("why");
+    }
     if (task.number("attempts") > 1) {
       remarks.add(task.number("attempts") + " attempts");
     }
@@ -143,6 +151,9 @@ public final class TaskFormatter {
 
   /** Shows one task: a sentence first, then the details. */
   public static List<String> show(AnswerFields answer, Colours colours, Instant now) {
+    if (GroupFormatter.isGroup(answer)) {
+      return GroupFormatter.show(answer, colours, now);
+    }
     AnswerFields task = answer.doc("task");
     String state = colours.bold(task.text("action")) + " is " + colours.state(status(task));
     String age = TimeText.age(task.text("updated"), now);
@@ -155,6 +166,7 @@ public final class TaskFormatter {
             .add("  id        " + task.text("id"))
             .add("  for       " + target(task))
             .add("  added by  " + task.text("creator") + proven(task))
+            .addIf(task.has("group"), "  group     " + task.text("group"))
             .addIf(task.has("holder"), holder(task))
             .add("  created   " + TimeText.exact(task.text("created")))
             .add("  updated   " + TimeText.exact(task.text("updated")) + ", " + age + " ago")

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -9,8 +11,11 @@ import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
 import java.time.Duration;
@@ -19,46 +24,50 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     customSynopsis = {
-      "echofield task add ACTION [--on NODE | --any | --label KEY=VALUE...]",
+      "echofield task add ACTION [--on NODE | --all | --any] [--label KEY=VALUE]...",
       "                        [--param KEY=VALUE]... [--priority N] [--expires TIME]",
       "                        [--after ID] [--idempotent | --exclusive] [--unchecked]",
-      "                        [--wait]"
+      "                        [--batch N] [--wait]"
     },
     description = {
       "Adds a task. When the command returns, the task is stored on this node's disk.",
       "Other nodes receive it when a link allows. \"echofield task actions\" lists the possible",
-      "actions. If no answer comes in time, type the same command again: it adds nothing twice."
+      "actions. If no answer comes in time, type the same command again: it adds nothing twice.",
+      "Without --on, --all, --any or --label this node runs it. With --label alone, one machine",
+      "that has the label does. For several machines, one ID names their tasks together."
     },
+    footerHeading =
+        "%nWith --wait, exit code 1 unless it is done; 2 if only absent machines are left.%n%nExamples%n",
     footer = {
       "  echofield task add notify --param text=\"check the pump\"",
       "  echofield task add notify --on node-b --param text=hello --expires 2h",
       "  echofield task add notify --label site=north --param text=\"look at the mast\"",
       "  echofield task add update-maps --on van-2 --wait",
+      "  echofield task add update-maps --all --label site=north --wait",
+      "  echofield task add update-maps --on 'van-*' --batch 10 --wait",
       "  echofield task add collect-diagnostics --any --after 3f2a"
     })
 public final class TaskAddCommand extends Subcommand {
   @Parameters(paramLabel = "ACTION", description = "the action to run; the node must know it")
   private String action;
 
-  @Option(
-      names = "--on",
-      paramLabel = "NODE",
-      description = "run it on this node (default: this one)")
-  private String on;
+  @Mixin private MachineOptions machines;
 
   @Option(names = "--any", description = "run it on any one node, whichever is free first")
   private boolean any;
 
   @Option(
-      names = "--label",
-      paramLabel = "KEY=VALUE",
-      description = "like --any, but only nodes with this label; up to 4 times")
-  private Map<String, String> labels = new LinkedHashMap<>();
+      names = "--batch",
+      paramLabel = "N",
+      description =
+          "of several machines, N at a time; a failure or a machine that falls silent stops the rest")
+  private Integer batch;
 
   @Option(
       names = "--param",
@@ -104,12 +113,19 @@ public final class TaskAddCommand extends Subcommand {
 
   @Option(
       names = "--wait",
-      description = "wait for its end and print its result; exit code 1 unless it is done")
+      description =
+          "wait for its end and print its result; of several machines, not for absent ones")
   private boolean waits;
 
   @Override
   public Integer call() {
-    if (on != null && (any || !labels.isEmpty())) {
+    if (batch != null && (!machines.isSeveral() || batch < 1)) {
+      throw new Failure(
+          Exit.USAGE,
+          "--batch needs several machines and a number from 1 on",
+          "for example: echofield task add " + action + " --all --batch 10");
+    } else if (machines.hasNames()
+        && (any || (!machines.isSeveral() && !machines.labels().isEmpty()))) {
       throw new Failure(
           Exit.USAGE,
           "a task is for one node or for any, not both",
@@ -118,15 +134,48 @@ public final class TaskAddCommand extends Subcommand {
       throw new Failure(
           Exit.USAGE, "--idempotent and --exclusive contradict each other", "use one of them");
     }
-    return globals.isDryRun()
-        ? check()
-        : waits ? addAndWait() : task("task.add").print((doc, colours, now) -> lines(doc, now));
+    if (globals.isDryRun()) {
+      return check();
+    }
+    AgentRequest add = task("task.add").withIf(confirmsReboots(), "risked", true);
+    return waits
+        ? addAndWait(add)
+        : add.effort(effort(false)).print((doc, colours, now) -> lines(doc, now));
   }
 
-  private int addAndWait() {
+  private AgentRequirement effort(boolean onlyRunning) {
+    AgentRequirement usual =
+        machines.isSeveral() ? AgentRequirement.MANY_MACHINES : AgentRequirement.USUAL;
+    return new AgentRequirement(usual.timeout(), false, onlyRunning);
+  }
 
-    try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-      AnswerFields added = AnswerPrinter.check(task("task.add").send(agent));
+  /**
+   * Asks before several machines reboot. Without a terminal and {@code --yes}, the agent refuses.
+   */
+  private boolean confirmsReboots() {
+    if (!machines.isSeveral() || !action.equals(Orders.REBOOT)) {
+      return false;
+    } else if (globals.isYes() || !Prompt.isPossible(globals)) {
+      return globals.isYes();
+    }
+    List<String> names;
+    try (AgentCalls agent = globals.agent(effort(true))) {
+      names = AnswerPrinter.check(task("task.check").send(agent)).texts("nodes");
+    }
+    if (names.size() > 1) {
+      Paragraph.lines(
+              "This reboots " + Table.printable(MessageCatalog.names(names)) + ", one at a time.")
+          .forEach(globals.terminal().err()::println);
+      if (!Prompt.yes(globals, "Reboot " + DryRun.counted(names) + "?")) {
+        throw new Failure(Exit.DENIED, "nothing was changed", "");
+      }
+    }
+    return names.size() > 1;
+  }
+
+  private int addAndWait(AgentRequest add) {
+    try (AgentCalls agent = globals.agent(effort(true))) {
+      AnswerFields added = AnswerPrinter.check(add.send(agent));
       HintPrinter.print(globals, lines(added, Instant.now()));
       return new TaskWait(globals, agent, added.text("id")).untilEnd();
     }
@@ -135,20 +184,31 @@ public final class TaskAddCommand extends Subcommand {
   /** Lets the agent check the task without adding it, with the same errors. */
   private int check() {
 
-    try (AgentCalls agent = globals.agent()) {
-      notice(AnswerPrinter.check(task("task.check").send(agent)));
+    AnswerFields checked;
+    try (AgentCalls agent = globals.agent(effort(false))) {
+      checked = AnswerPrinter.check(task("task.check").send(agent));
     }
-    String where = any || !labels.isEmpty() ? "any node" : on == null ? "this node" : on;
+    notice(checked);
+    List<String> names = checked.texts("nodes");
+    String where =
+        machines.isSeveral()
+            ? "each of "
+                + DryRun.counted(names)
+                + (checked.has("batch") ? ", " + checked.number("batch") + " at a time" : "")
+            : machines.hasNames()
+                ? machines.names()
+                : any || machines.isGiven() ? "any node" : "this node";
     String end = expires == null ? "" : " that expires in " + DurationArgument.inSeconds(expires);
-    return DryRun.say(globals, "add a task \"" + action + "\" for " + where + end);
+    return DryRun.say(globals, "add a task \"" + action + "\" for " + where + end, names);
   }
 
   private AgentRequest task(String call) {
     return request(call)
         .with("action", action)
-        .with("on", on)
+        .with("on", machines.hasNames() ? machines.names() : null)
         .withIf(any, "any", true)
-        .withIf(!labels.isEmpty(), "labels", labels)
+        .withIf(!machines.labels().isEmpty(), "labels", machines.labels())
+        .with("batch", batch)
         .with("params", parameters)
         .with("priority", priority)
         .with("expires_s", expires == null ? null : DurationArgument.seconds(expires))
@@ -169,9 +229,10 @@ public final class TaskAddCommand extends Subcommand {
   }
 
   private void notice(AnswerFields answer) {
-    if (answer.has("notice") && !globals.isQuiet()) {
-      String notice = Table.printable(answer.text("notice"));
-      globals.terminal().err().println("echofield: " + notice);
+    HintPrinter.notice(globals, answer);
+    if (!any && !machines.hasNames() && machines.isGiven()) {
+      HintPrinter.print(
+          globals, List.of("One machine with that label runs it. For all of them, add --all."));
     }
   }
 }

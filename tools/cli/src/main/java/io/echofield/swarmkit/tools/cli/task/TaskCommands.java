@@ -1,9 +1,12 @@
 package io.echofield.swarmkit.tools.cli.task;
 
+import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.PagedCommand;
@@ -63,7 +66,7 @@ public final class TaskCommands {
 
     @Option(
         names = "--all",
-        description = "also internal tasks: alerts, absences and shared settings")
+        description = "also internal tasks, such as alerts, and each task of a group")
     private boolean all;
 
     /**
@@ -124,6 +127,9 @@ public final class TaskCommands {
 
     private boolean isNew(Map<?, ?> task) {
       String id = String.valueOf(task.get("id"));
+      if (task.containsKey("counts")) {
+        return unsettled.add(id); // the tasks of a group may be on several pages
+      }
       String state = String.valueOf(task.get("status"));
       boolean over =
           state.equals(TaskStatus.DONE.word()) || state.equals(TaskStatus.CANCELLED.word());
@@ -162,6 +168,15 @@ public final class TaskCommands {
     @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
     private String id;
 
+    /** Waits for the end of the task or group, and returns the exit code. */
+    final int untilEnd() {
+      try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
+        ApiAnswer found = ofTask("task.show").send(agent);
+        return new TaskWait(globals, agent, AnswerPrinter.check(found).doc("task").text("id"))
+            .untilEnd();
+      }
+    }
+
     final AgentRequest ofTask(String call) {
       return request(call).with("id", id);
     }
@@ -180,13 +195,16 @@ public final class TaskCommands {
   }
 
   @Command(
-      customSynopsis = "echofield task show ID [-o json]",
-      description = "Shows everything about one task.",
+      customSynopsis = "echofield task show ID [--wait] [-o json]",
+      description = "Shows everything about one task, or each machine of a group.",
       footer = "  echofield task show 3f2a")
   public static final class Show extends OneTask {
+    @Option(names = "--wait", description = "wait for its end, as task add --wait does")
+    private boolean waits;
+
     @Override
     public Integer call() {
-      return ofTask("task.show").print(TaskFormatter::show);
+      return waits ? untilEnd() : ofTask("task.show").print("machines", TaskFormatter::show);
     }
   }
 
@@ -219,7 +237,7 @@ public final class TaskCommands {
 
   @Command(
       customSynopsis = "echofield task cancel ID [--reason TEXT]",
-      description = "Cancels a task. What has been done stays done.",
+      description = "Cancels a task, or all of a group. What has been done stays done.",
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
   public static final class Cancel extends OneTask {
     @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
@@ -237,7 +255,7 @@ public final class TaskCommands {
         "Lets a task run on a node that asks first.",
         "Such a node has \"remediation: {mode: approve}\" in its configuration. The task's creator and",
         "every operator may approve. \"task list --status open\" lists tasks that wait for approval. A",
-        "reopened task needs approval again."
+        "reopened task needs approval again. For a group, this also approves its later batches."
       },
       footer = "  echofield task approve 3f2a")
   public static final class Approve extends OneTask {
@@ -248,13 +266,25 @@ public final class TaskCommands {
   }
 
   @Command(
-      customSynopsis = "echofield task retry ID",
-      description = "Gives a failed task one more attempt.",
+      customSynopsis = "echofield task retry ID [--wait]",
+      description = {
+        "Gives a failed task, or the failed tasks of a group, one more attempt.",
+        "A stopped roll then continues, past machines that are silent or whose task was cancelled."
+      },
       footer = "  echofield task retry 3f2a")
   public static final class Retry extends OneTask {
+    @Option(names = "--wait", description = "wait for its end, as task add --wait does")
+    private boolean waits;
+
     @Override
     public Integer call() {
-      return change(ofTask("task.retry"), "retry", "one more attempt for");
+      if (!waits || globals.isDryRun()) {
+        return change(ofTask("task.retry"), "retry", "one more attempt for");
+      }
+      try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
+        AnswerPrinter.check(ofTask("task.retry").send(agent));
+      }
+      return untilEnd();
     }
   }
 

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.GroupFormatter;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the end of a task. Its result goes to standard output, and what it waits for to
- * standard error. The task does not depend on this command.
+ * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
+ * to standard error. The task does not depend on this command.
  */
 final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
@@ -38,11 +39,33 @@ final class TaskWait {
     this.id = id;
   }
 
-  /** Returns the exit code: 0 only if the task is done. */
+  /** Returns the exit code: 0 only if the task, or every task of the group, is done. */
   int untilEnd() {
+    ApiAnswer first = ask("task.show");
+    return GroupFormatter.isGroup(new AnswerFields(first.document()))
+        ? untilGroupEnds(first)
+        : untilTaskEnds(first);
+  }
+
+  private int untilGroupEnds(ApiAnswer first) {
+    GroupProgress progress = new GroupProgress(globals);
+    ApiAnswer answer = first;
+    for (long pause = PAUSE_MILLIS_MIN;
+        answer.text("task", "status").equals("running");
+        pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      AnswerFields fields = new AnswerFields(answer.document());
+      progress.show(fields, pause == PAUSE_MILLIS_MAX);
+      // Each answer costs the agent a read of every task.
+      sleep(pause + fields.docs("machines").size());
+      answer = ask("task.show");
+    }
+    return progress.end(answer);
+  }
+
+  private int untilTaskEnds(ApiAnswer first) {
+    ApiAnswer answer = first;
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      ApiAnswer answer = ask("task.show");
       AnswerFields task = new AnswerFields(answer.document()).doc("task");
       if (isOver(task)) {
         return print(answer, task);
@@ -53,6 +76,7 @@ final class TaskWait {
         HintPrinter.print(globals, List.of(told));
       }
       sleep(pause);
+      answer = ask("task.show");
     }
   }
 

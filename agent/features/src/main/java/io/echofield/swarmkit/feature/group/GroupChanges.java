@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.Body;
+
+/**
+ * Cancels, retries and approves all tasks of a group. Each may be repeated after a crash. Any
+ * thread but the node's own.
+ */
+final class GroupChanges {
+  private final GroupReader group;
+  private final GroupWriter writer;
+  private final Roll roll;
+
+  /** Throws {@link CallRefusal} unless this node may change the group. */
+  GroupChanges(NodeClient client, GroupReader group) {
+    this.group = group;
+    this.writer = new GroupWriter(client);
+    this.roll = group.read();
+    if (!client.ask(node -> node.ledger().governs(node.self(), group.head()))) {
+      String creator = client.ask(node -> node.nameOf(group.head().creator()));
+      throw new CallRefusal(
+          Exit.DENIED,
+          "only its creator " + creator + " or an operator may change this group",
+          "run the command there");
+    }
+  }
+
+  Row cancel(String reason) {
+    String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
+    boolean isNew =
+        group.notes().cancel().isEmpty()
+            && roll.members().stream().anyMatch(one -> one.state() != GroupMember.State.DONE);
+    if (isNew) {
+      // First, so that no further batch begins.
+      writer.note(group, GroupNotes.cancelled(fitting));
+    }
+    int changed = writer.cancel(group, group.read().members(), fitting);
+    return document(
+        "task.cancel",
+        changed,
+        isNew,
+        "the group is " + (group.notes().cancel().isPresent() ? "cancelled" : "done") + " already");
+  }
+
+  Row retry() {
+    requireNotCancelled();
+    int changed =
+        writer.retry(
+            group,
+            roll.members().stream()
+                .filter(one -> one.state() == GroupMember.State.FAILED)
+                .toList());
+    boolean continues =
+        !group.isOver()
+            && (group.notes().stop().isPresent()
+                || roll.failure().isPresent()
+                || !roll.missing().isEmpty());
+    if (continues) {
+      group.readNotes();
+      group.notes().continuing(roll.toSkip()).forEach(note -> writer.note(group, note));
+    }
+    return document("task.retry", changed, continues, "no task of this group has failed")
+        .with("continued", continues);
+  }
+
+  Row approve() {
+    requireNotCancelled();
+    boolean isNew = !group.isOver() && !group.notes().isApproved();
+    if (isNew) {
+      writer.note(group, GroupNotes.APPROVED);
+    }
+    return document(
+        "task.approve",
+        writer.approve(group, roll.members()),
+        isNew,
+        "no task of this group is left to approve");
+  }
+
+  private void requireNotCancelled() {
+    if (group.notes().cancel().isPresent()) {
+      throw new CallRefusal(
+          Exit.FAILED, "the group is cancelled", "to run it again: echofield task add");
+    }
+  }
+
+  private Row document(String call, int tasks, boolean wroteNote, String nothing) {
+    if (tasks == 0 && !wroteNote) {
+      throw new CallRefusal(
+          Exit.FAILED, nothing, "see: echofield task show " + group.key().brief());
+    }
+    return Documents.of(call).with("id", group.head().id().toString()).with("tasks", tasks);
+  }
+}

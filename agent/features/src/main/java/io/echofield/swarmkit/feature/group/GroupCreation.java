@@ -1,0 +1,309 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.group.GroupMember.Contact;
+import io.echofield.swarmkit.remedy.Orders;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Answers {@code task.add} and {@code task.check} for several machines. Any thread but the node's
+ * own.
+ */
+final class GroupCreation {
+  /** A repeated request is looked for among so many of this node's newest groups. */
+  private static final int LOOK_BACK_GROUPS = 100;
+
+  /** Further notices are only counted. */
+  private static final int NOTICES_MAX = 3;
+
+  private final FeatureContext context;
+  private final NodeClient client;
+  private final GroupRunner runner;
+
+  GroupCreation(FeatureContext context, NodeClient client, GroupRunner runner) {
+    this.context = context;
+    this.client = client;
+    this.runner = runner;
+  }
+
+  /** Checks the order, and returns the machines in the order in which they would get it. */
+  Row check(Arguments arguments) {
+    List<String> notices = new ArrayList<>();
+    return document("task.check", plan(arguments, notices), notices);
+  }
+
+  /** Adds the group, unless an earlier call with the same request did. */
+  synchronized Row add(Arguments arguments) {
+    Optional<String> request = arguments.optionalText(GroupPlan.REQUEST);
+    Optional<GroupReader> earlier = request.flatMap(this::find);
+    List<String> notices = new ArrayList<>();
+    GroupReader group = earlier.orElseGet(() -> write(arguments, request, notices));
+    try {
+      runner.begin(group);
+    } catch (CallRefusal e) {
+      notices.add("some tasks follow later: " + e.getMessage());
+    }
+    return document("task.add", group.plan(), notices)
+        .with("id", group.head().id().toString())
+        .with("added_before", request.map(any -> earlier.isPresent()));
+  }
+
+  private GroupReader write(Arguments arguments, Optional<String> request, List<String> notices) {
+    GroupPlan plan = plan(arguments, notices);
+    if (plan.awaitsBoot() && !arguments.flag("risked")) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "this reboots "
+              + plan.machines().size()
+              + " machines, one at a time; nothing was changed",
+          "confirm it with --yes");
+    }
+    return GroupReader.of(client, plan.write(request, new GroupWriter(client)::write).key())
+        .orElseThrow();
+  }
+
+  private Optional<GroupReader> find(String request) {
+    client.untilTrue(node -> node.ledger().recentNext());
+    return client
+        .ask(
+            node -> {
+              TaskFilter own =
+                  new TaskFilter(
+                      Optional.empty(),
+                      Optional.of(InternalTasks.GROUP),
+                      Optional.of(Set.of(node.self().toString())));
+              return node.ledger().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
+                  .flatMap(place -> node.ledger().task(place.task()).stream())
+                  .filter(
+                      head ->
+                          head.creator().equals(node.self())
+                              && request.equals(
+                                  head.body().spec().parameters().get(GroupPlan.REQUEST)))
+                  .findFirst();
+            })
+        .flatMap(head -> GroupReader.of(client, head.id().key()));
+  }
+
+  private Row document(String call, GroupPlan plan, List<String> notices) {
+    List<String> shown = new ArrayList<>(notices.stream().limit(NOTICES_MAX).toList());
+    if (notices.size() > shown.size()) {
+      shown.add("and " + (notices.size() - shown.size()) + " more like these");
+    }
+    return Documents.of(call)
+        .with("nodes", client.ask(node -> plan.machines().stream().map(node::nameOf).toList()))
+        .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
+        .withSaid("notice", String.join("\n", shown));
+  }
+
+  private GroupPlan plan(Arguments arguments, List<String> notices) {
+    if (arguments.flag("any")) {
+      throw new CallRefusal(
+          Exit.USAGE, "a task is for several machines or for any one, not both", "leave out --any");
+    } else if (context.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "in an open swarm each node runs only its own tasks",
+          "close the swarm: echofield swarm create NAME");
+    }
+    MachineChoice choice = MachineChoice.of(arguments);
+    MachineChoice.Matched matched = client.ask(choice::among);
+    matched.notice().ifPresent(notices::add);
+    Command.AddTask task = client.ask(node -> context.api().tasks().forSelf(arguments, node));
+    int batch = (int) arguments.number("batch", 0, 1, Integer.MAX_VALUE);
+    boolean isReboot = task.action().text().equals(Orders.REBOOT);
+    List<Author> machines =
+        arguments.flag("unchecked")
+            ? matched.machines()
+            : able(task, choice, matched.machines(), batch > 0 || isReboot, notices);
+    Spec spec = task.spec();
+    if (isReboot && machines.size() > 1) {
+      requireReboots(machines, batch);
+      SortedMap<String, String> parameters = new TreeMap<>(spec.parameters());
+      parameters.put(Orders.CONFIRM, "true");
+      spec = new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), parameters);
+      batch = 1;
+    }
+    Map<Boolean, List<Author>> reachable = client.ask(node -> byPresence(node, machines));
+    List<Author> ordered =
+        Stream.concat(reachable.get(true).stream(), reachable.get(false).stream()).toList();
+    GroupPlan plan =
+        new GroupPlan(
+            task.action(),
+            spec,
+            task.after(),
+            task.exclusive(),
+            batch,
+            ordered,
+            reachable.get(true).size());
+    client.command(new Command.CheckTask(plan.task(TaskKey.ROSTER, 0)), "task.check").orRefuse();
+    if (plan.isRoll()) {
+      requireNoOtherRoll(plan);
+    }
+    return plan;
+  }
+
+  /**
+   * This machine comes last of the reachable ones: the roll needs it, and the order may harm it.
+   */
+  private static Map<Boolean, List<Author>> byPresence(SwarmNode node, List<Author> machines) {
+    long now = System.currentTimeMillis();
+    return machines.stream()
+        .sorted(Comparator.comparing(node.self()::equals))
+        .collect(
+            Collectors.partitioningBy(
+                machine -> Contact.of(node, machine, now) == Contact.REACHABLE));
+  }
+
+  /**
+   * Returns the machines without this one, if it cannot run the task and was not named.
+   *
+   * @param strict whether one machine that cannot run it is an error. Otherwise its task fails,
+   *     unless the machine gets the action first
+   */
+  private List<Author> able(
+      Command.AddTask task,
+      MachineChoice choice,
+      List<Author> machines,
+      boolean strict,
+      List<String> notices) {
+    Map<Author, ApiAnswer> found = new LinkedHashMap<>();
+    client.inSlices(
+        machines,
+        (node, slice) ->
+            slice.forEach(
+                machine -> found.put(machine, context.api().tasks().check(task, machine, node))));
+    Author self = client.ask(SwarmNode::self);
+    boolean isNamed = choice.names().contains(context.name().text());
+    if (found.size() > 1 && found.containsKey(self) && found.get(self).isError() && !isNamed) {
+      notices.add("left out: " + found.remove(self).text("error"));
+    }
+    List<Author> unable =
+        found.keySet().stream().filter(machine -> found.get(machine).isError()).toList();
+    if (unable.size() == found.size()) {
+      found.get(unable.get(0)).orRefuse();
+    } else if (strict && !unable.isEmpty()) {
+      ApiAnswer first = found.get(unable.get(0));
+      throw new CallRefusal(
+          first.exit(), first.text("error") + ", so the roll would stop there", leaveOut(unable));
+    }
+    unable.forEach(
+        machine -> notices.add(found.get(machine).text("error") + ", so its task may fail"));
+    found.values().stream()
+        .filter(answer -> answer.document().containsKey("notice"))
+        .map(answer -> answer.text("notice"))
+        .distinct()
+        .forEach(notices::add);
+    return List.copyOf(found.keySet());
+  }
+
+  private String leaveOut(List<Author> machines) {
+    return client.ask(
+        node ->
+            machines.stream()
+                .map(machine -> "!" + node.nameOf(machine))
+                .collect(
+                    Collectors.joining(
+                        ",",
+                        "to leave "
+                            + (machines.size() == 1 ? "it" : "such machines")
+                            + " out, add --on '",
+                        "'")));
+  }
+
+  private void requireReboots(List<Author> machines, int batch) {
+    if (batch > 1) {
+      throw new CallRefusal(Exit.USAGE, "machines reboot one at a time", "leave out --batch");
+    }
+    long now = System.currentTimeMillis();
+    List<Author> unable =
+        client.ask(
+            node -> machines.stream().filter(machine -> !mayConfirm(node, machine, now)).toList());
+    if (!unable.isEmpty()) {
+      String names =
+          client.ask(node -> MessageCatalog.names(unable.stream().map(node::nameOf).toList()));
+      throw new CallRefusal(
+          Exit.DENIED,
+          names + " cannot report being back after a reboot, so nothing was added",
+          "update EchoField there, or reboot each with --on NODE; " + leaveOut(unable));
+    }
+  }
+
+  /** A machine behind a gateway has no card here. If it is too old, it refuses its task. */
+  private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
+    return node.card(machine)
+        .flatMap(
+            card ->
+                card.actions().stream()
+                    .filter(action -> action.name().text().equals(Orders.REBOOT))
+                    .findFirst())
+        .map(
+            reboot ->
+                reboot.parameters().stream().anyMatch(one -> one.name().equals(Orders.CONFIRM)))
+        .orElseGet(() -> Contact.of(node, machine, nowMillis) != Contact.INDIRECT);
+  }
+
+  /** Two rolls of one order would take more machines at a time than either may. */
+  private void requireNoOtherRoll(GroupPlan plan) {
+    if (!context.isLive()) {
+      throw new CallRefusal(
+          Exit.UNAVAILABLE,
+          context.name() + " is not running, so it cannot lead a roll",
+          "start it: echofield agent run");
+    }
+    runner.recover();
+    for (TaskKey key : runner.unfinished()) {
+      GroupReader other = GroupReader.of(client, key).orElseThrow();
+      GroupPlan its = other.plan();
+      if (!its.isRoll()
+          || !its.action().equals(plan.action())
+          || !its.spec().parameters().equals(plan.spec().parameters())
+          || Collections.disjoint(Set.copyOf(its.machines()), plan.machines())) {
+        continue;
+      }
+      Roll roll = other.read();
+      String id = key.brief();
+      if (other.notes().cancel().isPresent()) {
+        continue;
+      } else if (other.notes().stop().isPresent() || roll.failure().isPresent()) {
+        throw new CallRefusal(
+            Exit.FAILED,
+            "an earlier roll of " + plan.action() + " has stopped",
+            "continue it: echofield task retry " + id + "; or end it: echofield task cancel " + id);
+      } else if (!roll.next().isEmpty()
+          || !roll.missing().isEmpty()
+          || roll.members().stream().anyMatch(roll::holdsBatch)) {
+        throw new CallRefusal(
+            Exit.FAILED,
+            "an earlier roll of " + plan.action() + " is still running",
+            "follow it: echofield task show " + id + " --wait");
+      }
+    }
+  }
+}

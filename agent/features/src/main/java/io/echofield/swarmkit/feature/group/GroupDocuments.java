@@ -1,0 +1,299 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskCalls;
+import io.echofield.swarmkit.api.task.TaskCode;
+import io.echofield.swarmkit.api.task.TaskDocuments;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.feature.group.GroupMember.Contact;
+import io.echofield.swarmkit.feature.group.GroupMember.State;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One group as JSON. It has the fields of a task that lists and scripts read. For one answer, on
+ * any thread but the node's own.
+ */
+final class GroupDocuments {
+  /** The entries of a task that are searched for the start of its last attempt. */
+  private static final int HISTORY_MAX = 64;
+
+  private static final Pattern EXIT = Pattern.compile("the script ended with exit code (-?[0-9]+)");
+
+  private final NodeClient client;
+  private final TaskCalls tasks;
+  private final GroupReader group;
+  private final Roll roll;
+  private final long nowMillis = System.currentTimeMillis();
+  private final boolean isHalted;
+  private final boolean isLed;
+
+  GroupDocuments(NodeClient client, TaskCalls tasks, GroupReader group) {
+    this.client = client;
+    this.tasks = tasks;
+    this.group = group;
+    this.roll = group.read();
+    this.isHalted =
+        group.notes().cancel().isPresent()
+            || roll.failure().isPresent()
+            || (group.notes().stop().isPresent() && !group.notes().isPending());
+    this.isLed =
+        client.ask(
+            node -> Contact.of(node, group.head().creator(), nowMillis) == Contact.REACHABLE);
+  }
+
+  /** Returns {@code running} for as long as it is worth waiting: machines that are away are not. */
+  private String status() {
+    boolean continues = isLed && !isHalted && !(roll.next().isEmpty() && roll.missing().isEmpty());
+    // The stop itself is a moment away.
+    boolean stops =
+        isLed
+            && roll.failure().isPresent()
+            && group.notes().stop().isEmpty()
+            && group.notes().cancel().isEmpty()
+            && !group.isOver();
+    if (continues || stops || roll.members().stream().anyMatch(roll::holdsBatch)) {
+      return "running";
+    } else if (group.notes().cancel().isPresent() && !has(state -> state == State.DONE, true)) {
+      return "cancelled";
+    } else if (group.notes().stop().isPresent()
+        || has(
+            state -> state == State.FAILED || state == State.EXPIRED || state == State.BLOCKED,
+            false)) {
+      return "failed";
+    } else if (has(State::isOpen, false)) {
+      return "open";
+    }
+    return has(state -> state == State.DONE, true) ? "done" : "cancelled";
+  }
+
+  private boolean has(Predicate<State> test, boolean all) {
+    Stream<State> states = roll.members().stream().map(GroupMember::state);
+    return all ? states.allMatch(test) : states.anyMatch(test);
+  }
+
+  private Map<String, Object> counts() {
+    Map<String, Object> counts = new LinkedHashMap<>();
+    roll.members().stream()
+        .map(GroupMember::state)
+        .sorted()
+        .forEach(state -> counts.merge(state.word(), 1, (sum, one) -> (Integer) sum + 1));
+    return counts;
+  }
+
+  private String sentence() {
+    String counts =
+        counts().entrySet().stream()
+            .map(count -> count.getValue() + " " + count.getKey())
+            .collect(Collectors.joining(", "));
+    return counts
+        + "."
+        + group.notes().stop().map(cause -> " The roll stopped: " + cause + ".").orElse("");
+  }
+
+  /** Returns the group's row in {@code task.list}. */
+  Row row() {
+    GroupPlan plan = group.plan();
+    String created = Documents.time(group.head().create().hlc().wallMillis());
+    int size = plan.machines().size();
+    return new Row()
+        .with("id", group.head().id().toString())
+        .with("action", plan.action().text())
+        .with("status", status())
+        .with("target", size + (size == 1 ? " machine" : " machines"))
+        .with("labels", List.of())
+        .with("creator", client.ask(node -> node.nameOf(group.head().creator())))
+        .with("priority", plan.spec().priority())
+        .with("created", created)
+        .with("updated", created)
+        .with("reason", group.notes().stop().or(group.notes()::cancel).orElse(""))
+        .with("why", sentence())
+        .with("code", "task-group")
+        .with("counts", counts())
+        .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
+        .with("stopped", group.notes().stop().isPresent())
+        .with("parameters", new LinkedHashMap<>(plan.spec().parameters()));
+  }
+
+  /** Answers {@code task.show}. */
+  Row show() {
+    List<Row> machines = new ArrayList<>();
+    client.inSlices(
+        roll.members(),
+        (node, slice) -> {
+          TaskDocuments documents = tasks.documentsOf(node);
+          slice.forEach(one -> machines.add(machine(node, documents, one)));
+        });
+    machines.sort(Comparator.comparing(row -> row.get("node").toString()));
+    return Documents.of("task.show")
+        .with("task", row().with("remarks", List.of()).withSaid("next", next(machines)))
+        .with("machines", machines);
+  }
+
+  /** Answers {@code why.task}. */
+  Row why() {
+    Row why = Documents.of("why.task");
+    Map<?, ?> task = (Map<?, ?>) show().get("task");
+    Stream.of("id", "status", "why", "code").forEach(field -> why.put(field, task.get(field)));
+    Object next = task.get("next");
+    boolean isDone = task.get("status").equals("done");
+    return why.with(
+            "next",
+            next != null ? next : isDone ? "nothing" : "echofield task show " + group.key().brief())
+        .with("nothing_to_do", isDone);
+  }
+
+  private String next(List<Row> machines) {
+    String id = group.key().brief();
+    if (group.notes().cancel().isPresent()) {
+      return "";
+    } else if (group.notes().stop().isPresent()) {
+      return "echofield task retry "
+          + id
+          + ", to continue; echofield task cancel "
+          + id
+          + ", to give up";
+    } else if (has(state -> state == State.FAILED, false)) {
+      return "echofield task retry " + id + ", to run the failed ones again";
+    }
+    boolean asks =
+        machines.stream()
+            .map(row -> String.valueOf(row.get("code")))
+            .anyMatch(
+                List.of(TaskCode.TARGET_ASKS.word(), TaskCode.TASK_NEEDS_APPROVAL.word())
+                    ::contains);
+    return asks ? "echofield task approve " + id + ", to let it run on all machines" : "";
+  }
+
+  private Row machine(SwarmNode node, TaskDocuments documents, GroupMember one) {
+    Optional<TaskView> task = group.task(node, one.index());
+    Optional<Row> brief = task.filter(any -> one.state() == State.WAITING).map(documents::brief);
+    Optional<String> result =
+        task.filter(any -> !one.state().isOpen()).flatMap(GroupDocuments::result);
+    String last =
+        result.stream()
+            .flatMap(String::lines)
+            .filter(line -> !line.isBlank())
+            .reduce((earlier, later) -> later)
+            .orElse("");
+    String text =
+        switch (one.state()) {
+          case DONE -> group.plan().awaitsBoot() ? "back after the reboot" : last;
+          case FAILED -> failure(task.orElseThrow().reason(), last);
+          case CANCELLED -> task.map(TaskView::reason).orElse("not started");
+          case EXPIRED -> "";
+          case BLOCKED ->
+              "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
+          case REMOVED -> "no longer a member";
+          case UNCONFIRMED ->
+              group.plan().awaitsBoot() ? "rebooting" : "done, but not verified yet";
+          case RUNNING -> one.isReachable() ? "" : "silent" + since(node, one);
+          case WAITING -> waits(node, one, brief);
+        };
+    return new Row()
+        .with("node", node.nameOf(one.machine()))
+        .with("status", one.state().word())
+        .with("reachable", one.isReachable())
+        .with("id", task.map(found -> found.id().toString()))
+        .with("code", brief.map(row -> row.get("code")))
+        .with("seconds", task.flatMap(found -> seconds(node, found, one)))
+        .with("text", text)
+        .with("result", result);
+  }
+
+  private static String failure(String reason, String output) {
+    Matcher exit = EXIT.matcher(reason);
+    String cause = exit.matches() ? "exit " + exit.group(1) : reason;
+    return output.isEmpty() || output.equals(reason) ? cause : cause + ": " + output;
+  }
+
+  private static Optional<String> result(TaskView task) {
+    return task.remarks().stream()
+        .filter(remark -> task.target().equals(Optional.of(remark.author())))
+        .flatMap(
+            remark ->
+                remark.body() instanceof Body.Result result
+                        && result.gen() == task.gen()
+                        && result.term() == task.term()
+                    ? Stream.of(result.text())
+                    : Stream.empty())
+        .findFirst();
+  }
+
+  private String waits(SwarmNode node, GroupMember one, Optional<Row> brief) {
+    if (!one.hasTask() && isHalted) {
+      return "not started";
+    } else if (one.contact() == Contact.INDIRECT) {
+      return "runs when the task reaches it";
+    } else if (!one.isReachable()) {
+      boolean holds = !isHalted && roll.missing().contains(one);
+      return holds
+          ? "silent" + since(node, one) + "; the roll waits for it"
+          : "away" + since(node, one) + "; runs when it returns";
+    } else if (!one.hasTask()) {
+      return isLed
+          ? "for its turn"
+          : "for " + node.nameOf(group.head().creator()) + ", which leads the roll";
+    }
+    List<String> usual = List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
+    return brief
+        .filter(row -> !usual.contains(String.valueOf(row.get("code"))))
+        .map(row -> row.get("why").toString())
+        .orElse("");
+  }
+
+  private String since(SwarmNode node, GroupMember one) {
+    return node.board()
+        .peer(one.machine())
+        .map(Peer::heardWallMillis)
+        .filter(WallTime::isPossible)
+        .map(
+            heard ->
+                " since "
+                    + ReturnTimeFormat.text(
+                        Instant.ofEpochMilli(heard),
+                        Instant.ofEpochMilli(nowMillis),
+                        ZoneId.systemDefault()))
+        .orElse("");
+  }
+
+  /** Returns how long the last attempt took, or has been running. */
+  private Optional<Long> seconds(SwarmNode node, TaskView task, GroupMember one) {
+    if (one.state() == State.WAITING
+        || one.state() == State.CANCELLED
+        || (one.state().isOpen() && !one.isReachable())) {
+      return Optional.empty();
+    }
+    Body running = new Body.Life(task.gen(), task.term(), Phase.RUNNING, "");
+    long end =
+        one.state().isOpen()
+            ? nowMillis
+            : RebootReport.back(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
+    return node.ledger().reader().history(task.id().key(), 0, HISTORY_MAX).stream()
+        .map(StoredEntry::entry)
+        .filter(entry -> entry.body().equals(running))
+        .findFirst()
+        .map(start -> Math.max(0, (end - start.hlc().wallMillis() + 500) / 1_000));
+  }
+}

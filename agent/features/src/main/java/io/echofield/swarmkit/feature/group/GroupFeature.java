@@ -1,0 +1,154 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Answers the calls about tasks that name several machines or a group, and runs this node's groups.
+ */
+final class GroupFeature implements Feature {
+  private final FeatureContext node;
+  private final NodeClient client;
+  private final GroupRunner runner;
+  private final GroupCreation creation;
+  private final RebootReport reboot;
+  private final OnDemandTimer rebootTimer;
+
+  GroupFeature(FeatureContext node, AlarmSettings alarms) {
+    this.node = node;
+    this.client = new NodeClient(node.driver());
+    this.runner = new GroupRunner(node, client, alarms.silentAfterMillis());
+    this.creation = new GroupCreation(node, client, runner);
+    this.reboot = new RebootReport(node);
+    this.rebootTimer = new OnDemandTimer("reboot-report", reboot::report);
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive() && node.swarmTitle().isPresent()) {
+      runner.start();
+    }
+    if (node.isLive() && reboot.isDue()) {
+      rebootTimer.plan(0);
+    }
+  }
+
+  @Override
+  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+    return switch (call) {
+      case "task.add" ->
+          isForSeveral(arguments) ? Optional.of(creation.add(arguments)) : Optional.empty();
+      case "task.check" ->
+          isForSeveral(arguments) ? Optional.of(creation.check(arguments)) : Optional.empty();
+      case "task.list" ->
+          GroupList.isWanted(arguments)
+              ? Optional.of(
+                  new GroupList(client, node.api().tasks()).answer(arguments, runner.unfinished()))
+              : Optional.empty();
+      case "task.show", "why.task", "task.cancel", "task.retry", "task.approve", "task.reopen" ->
+          group(arguments.text("id")).map(group -> answer(call, arguments, group));
+      default -> Optional.empty();
+    };
+  }
+
+  private Map<String, Object> answer(String call, Arguments arguments, GroupReader group) {
+    return switch (call) {
+      case "task.show" -> new GroupDocuments(client, node.api().tasks(), group).show();
+      case "why.task" -> new GroupDocuments(client, node.api().tasks(), group).why();
+      case "task.cancel" ->
+          new GroupChanges(client, group).cancel(arguments.optionalText("reason").orElse(""));
+      case "task.retry" -> new GroupChanges(client, group).retry();
+      case "task.approve" -> new GroupChanges(client, group).approve();
+      default ->
+          throw new CallRefusal(
+              Exit.FAILED,
+              "a group cannot be reopened",
+              "add it again, or run the failed ones again: echofield task retry "
+                  + group.key().brief());
+    };
+  }
+
+  /** Also refuses what would mean something else than its author thinks. */
+  private boolean isForSeveral(Arguments arguments) {
+    // The head is done from the start.
+    if (arguments.optionalText("after").flatMap(this::group).isPresent()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "--after takes one task, but this is a group",
+          "wait for it first: echofield task show " + arguments.text("after") + " --wait");
+    }
+    boolean several = MachineChoice.of(arguments).isSeveral();
+    if (!several && arguments.optionalText("batch").isPresent()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "--batch needs several machines",
+          "add --all, or --on with a list or a pattern");
+    }
+    return several;
+  }
+
+  private Optional<GroupReader> group(String id) {
+    TaskView task = client.ask(core -> new Lookup(core).task(id));
+    if (!task.body().action().equals(InternalTasks.GROUP) || !task.counts()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        GroupReader.of(client, task.id().key())
+            .orElseThrow(
+                () ->
+                    new CallRefusal(
+                        Exit.FAILED,
+                        "this node does not have all of that group yet",
+                        "try again later, or on the node that added it")));
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("task.show")
+        && !answer.containsKey("machines")
+        && answer.get("task") instanceof Row task) {
+      TaskKey key = new TaskId(Bytes.ofHex(task.get("id").toString())).key();
+      task.with("group", client.ask(core -> head(core, key)).map(head -> head.id().toString()));
+    }
+  }
+
+  private static Optional<TaskView> head(SwarmNode core, TaskKey key) {
+    return core.ledger()
+        .task(key)
+        .flatMap(
+            task ->
+                GroupPlan.headOf(task)
+                    .flatMap(core.ledger()::task)
+                    .filter(head -> head.creator().equals(task.creator())));
+  }
+
+  @Override
+  public List<Reason> problems() {
+    return runner.problems();
+  }
+
+  @Override
+  public void stop() {
+    runner.close();
+    rebootTimer.close();
+  }
+}

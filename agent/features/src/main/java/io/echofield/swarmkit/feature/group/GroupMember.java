@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How far one machine of a group is.
+ *
+ * @param index its place in the plan
+ * @param hasTask whether its task was added
+ */
+record GroupMember(int index, Author machine, State state, boolean hasTask, Contact contact) {
+  /** The state of its task, or of the task that it is still to get. */
+  enum State {
+    DONE,
+    FAILED,
+    CANCELLED,
+    EXPIRED,
+    /** The task that must be done first never will be. */
+    BLOCKED,
+    REMOVED,
+    RUNNING,
+    /** It reported that it is done, but that is not verified, or it is not back from its reboot. */
+    UNCONFIRMED,
+    WAITING;
+
+    /** Whether it may still become done without a person. */
+    boolean isOpen() {
+      return this == RUNNING || this == UNCONFIRMED || this == WAITING;
+    }
+
+    String word() {
+      return this == UNCONFIRMED ? "running" : name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** How this node hears of the machine. */
+  enum Contact {
+    REACHABLE,
+    AWAY,
+    /** Only its entries arrive, for example on USB drives, so nobody can tell when it is there. */
+    INDIRECT;
+
+    static Contact of(SwarmNode node, Author machine, long nowMillis) {
+      if (machine.equals(node.self())) {
+        return REACHABLE;
+      }
+      Optional<PeerView> view = node.board().view(machine, nowMillis);
+      if (view.filter(peer -> peer.state().isThere()).isPresent()) {
+        return REACHABLE;
+      }
+      return view.filter(node::needsNoReport).isPresent() ? INDIRECT : AWAY;
+    }
+  }
+
+  boolean isReachable() {
+    return contact == Contact.REACHABLE;
+  }
+
+  /** Whether it is still to get its task. */
+  boolean isDue() {
+    return state == State.WAITING && !hasTask;
+  }
+
+  /** Whether it has a task that has not ended. */
+  boolean isUnderWay() {
+    return hasTask && state.isOpen();
+  }
+}

@@ -1,0 +1,202 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.remedy.Orders;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * What one {@code task add} for several machines has ordered. It is stored in the signed entries
+ * that create a finished task, the group's head, and its parts.
+ *
+ * @param batch machines that run it at a time; 0: all, so it is no roll
+ * @param machines in the order in which they get their tasks
+ * @param present how many of the first machines were reachable when the order was given
+ */
+record GroupPlan(
+    ActionName action,
+    Spec spec,
+    Optional<TaskId> after,
+    boolean exclusive,
+    int batch,
+    List<Author> machines,
+    int present) {
+  /** The parameter of the head with the client's request ID. */
+  static final String REQUEST = "request";
+
+  private static final String PLAN = "plan";
+  private static final String MORE = "more";
+  private static final String PARAMETER = "param.";
+
+  /** Enough for the 16,384 peers that a node knows at most. */
+  private static final int PARTS_MAX = 300;
+
+  /** In a salt after the head's key, so that other tasks need no look-up. */
+  private static final int SALT_MARK = 0x67727570;
+
+  boolean isRoll() {
+    return batch > 0;
+  }
+
+  /** Whether a machine is done only when it has reported that it is back. */
+  boolean awaitsBoot() {
+    return isRoll()
+        && action.text().equals(Orders.REBOOT)
+        && RebootReport.isWanted(spec.parameters());
+  }
+
+  /** Returns the task of one machine. */
+  Command.AddTask task(TaskKey head, int index) {
+    return new Command.AddTask(
+        action,
+        Optional.of(machines.get(index)),
+        List.of(),
+        after,
+        spec,
+        exclusive,
+        false,
+        Optional.of(salt(head, index)));
+  }
+
+  static Bytes salt(TaskKey head, int index) {
+    return head.bytes()
+        .concat(
+            Bytes.copyOf(ByteBuffer.allocate(Long.BYTES).putInt(SALT_MARK).putInt(index).array()));
+  }
+
+  /**
+   * Returns the head that a task's salt names. Only the head's notes show that it belongs to it.
+   */
+  static Optional<TaskKey> headOf(TaskView task) {
+    Bytes salt = task.body().salt();
+    return salt.intAt(TaskKey.BYTES) == SALT_MARK
+        ? Optional.of(new TaskKey(salt.slice(0, TaskKey.BYTES)))
+        : Optional.empty();
+  }
+
+  /**
+   * Writes the parts, the last one first, and then the head. So a head is never without them.
+   *
+   * @param write writes a record and returns its ID
+   * @return the head's ID
+   */
+  TaskId write(Optional<String> request, Function<Command.RecordTask, TaskId> write) {
+    String text = text();
+    SortedMap<String, String> record = new TreeMap<>();
+    int size = Body.TEXT_BYTES_MAX;
+    for (int from = (text.length() - 1) / size * size; ; from -= size) {
+      record.put(PLAN, text.substring(from, Math.min(text.length(), from + size)));
+      if (from == 0) {
+        record.put("action", action.text());
+        request.ifPresent(id -> record.put(REQUEST, id));
+        return write.apply(new Command.RecordTask(InternalTasks.GROUP, record));
+      }
+      record.put(
+          MORE,
+          write.apply(new Command.RecordTask(InternalTasks.GROUP_PART, record)).key().toString());
+    }
+  }
+
+  private String text() {
+    ByteBuffer keys = ByteBuffer.allocate(machines.size() * Author.BYTES);
+    machines.forEach(machine -> keys.put(machine.bytes().toArray()));
+    SortedMap<String, Object> fields = new TreeMap<>();
+    fields.put("machines", Base64.getUrlEncoder().encodeToString(keys.array()));
+    fields.put("present", present);
+    fields.put("batch", batch);
+    fields.put("priority", spec.priority());
+    fields.put("not_after", spec.notAfterSeconds());
+    fields.put("attempts", spec.attemptsMax());
+    fields.put("exclusive", exclusive);
+    after.ifPresent(id -> fields.put("after", id));
+    spec.parameters().forEach((name, value) -> fields.put(PARAMETER + name, value));
+    return fields.entrySet().stream()
+        .map(
+            field ->
+                field.getKey()
+                    + "="
+                    + URLEncoder.encode(field.getValue().toString(), StandardCharsets.UTF_8))
+        .collect(Collectors.joining("&"));
+  }
+
+  /**
+   * Reads a head; empty if it is none, is not verified or malformed, or a part is missing.
+   *
+   * @param tasks looks up a part
+   */
+  static Optional<GroupPlan> of(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
+    if (!head.body().action().equals(InternalTasks.GROUP)) {
+      return Optional.empty();
+    }
+    try {
+      StringBuilder text = new StringBuilder();
+      Optional<TaskView> part = Optional.of(head);
+      for (int i = 0;
+          i < PARTS_MAX
+              && part.filter(one -> one.counts() && one.creator().equals(head.creator()))
+                  .isPresent();
+          i++) {
+        Map<String, String> record = part.get().body().spec().parameters();
+        text.append(record.getOrDefault(PLAN, ""));
+        if (!record.containsKey(MORE)) {
+          return Optional.of(
+              parse(head.body().spec().parameters().getOrDefault("action", ""), text.toString()));
+        }
+        part = tasks.apply(new TaskKey(Bytes.ofHex(record.get(MORE))));
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // any member can write a task with this action
+    }
+  }
+
+  private static GroupPlan parse(String action, String text) {
+    Map<String, String> fields = new TreeMap<>();
+    SortedMap<String, String> parameters = new TreeMap<>();
+    for (String field : text.split("&", -1)) {
+      String name = field.substring(0, Math.max(0, field.indexOf('=')));
+      String value =
+          URLDecoder.decode(field.substring(field.indexOf('=') + 1), StandardCharsets.UTF_8);
+      fields.put(name, value);
+      if (name.startsWith(PARAMETER)) {
+        parameters.put(name.substring(PARAMETER.length()), value);
+      }
+    }
+    byte[] keys = Base64.getUrlDecoder().decode(fields.getOrDefault("machines", ""));
+    return new GroupPlan(
+        new ActionName(action),
+        new Spec(
+            1,
+            Integer.parseInt(fields.get("priority")),
+            Long.parseLong(fields.get("not_after")),
+            Integer.parseInt(fields.get("attempts")),
+            parameters),
+        Optional.ofNullable(fields.get("after")).map(hex -> new TaskId(Bytes.ofHex(hex))),
+        Boolean.parseBoolean(fields.get("exclusive")),
+        Integer.parseInt(fields.get("batch")),
+        IntStream.range(0, keys.length / Author.BYTES)
+            .mapToObj(i -> new Author(Bytes.copyOf(keys, i * Author.BYTES, (i + 1) * Author.BYTES)))
+            .toList(),
+        Integer.parseInt(fields.get("present")));
+  }
+}

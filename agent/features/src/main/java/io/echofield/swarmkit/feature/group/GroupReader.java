@@ -1,0 +1,165 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.group.GroupMember.Contact;
+import io.echofield.swarmkit.feature.group.GroupMember.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Computes the state of one group from the ledger, in small steps. A further read costs only what
+ * can still change. One thread at a time, but not the node's.
+ */
+final class GroupReader {
+  private final NodeClient client;
+  private final TaskView head;
+  private final GroupPlan plan;
+  private final GroupNotes notes;
+  private List<GroupMember> members = List.of();
+
+  private GroupReader(NodeClient client, TaskView head, GroupPlan plan) {
+    this.client = client;
+    this.head = head;
+    this.plan = plan;
+    this.notes = new GroupNotes(head, plan.machines().size());
+  }
+
+  /**
+   * Returns a reader that has read the notes; empty if this is not the head of a complete group.
+   */
+  static Optional<GroupReader> of(NodeClient client, TaskKey key) {
+    Optional<GroupReader> reader =
+        client.ask(
+            node ->
+                node.ledger()
+                    .task(key)
+                    .flatMap(
+                        head ->
+                            GroupPlan.of(head, node.ledger()::task)
+                                .map(plan -> new GroupReader(client, head, plan))));
+    reader.ifPresent(GroupReader::readNotes);
+    return reader;
+  }
+
+  TaskView head() {
+    return head;
+  }
+
+  TaskKey key() {
+    return head.id().key();
+  }
+
+  GroupPlan plan() {
+    return plan;
+  }
+
+  GroupNotes notes() {
+    return notes;
+  }
+
+  void readNotes() {
+    client.untilTrue(notes::follow);
+  }
+
+  /** Whether the creator has nothing left to do for it. */
+  boolean isOver() {
+    return notes.isEnded() || (!plan.isRoll() && notes.tasks().size() == plan.machines().size());
+  }
+
+  /** Reads the notes and the machines. */
+  Roll read() {
+    readNotes();
+    List<GroupMember> now = new ArrayList<>();
+    long nowMillis = System.currentTimeMillis();
+    client.inSlices(
+        IntStream.range(0, plan.machines().size()).boxed().toList(),
+        (node, slice) -> slice.forEach(index -> now.add(member(node, index, nowMillis))));
+    members = now;
+    Set<Integer> skipped =
+        now.stream().map(GroupMember::index).filter(notes::isSkipped).collect(Collectors.toSet());
+    return new Roll(plan.batch(), plan.present(), now, skipped);
+  }
+
+  /** Returns a machine's task, once it has arrived here. On the node's thread. */
+  Optional<TaskView> task(SwarmNode node, int index) {
+    return notes
+        .task(index)
+        .flatMap(node.ledger()::task)
+        .filter(task -> task.counts() && task.creator().equals(head.creator()))
+        .filter(task -> task.body().salt().equals(GroupPlan.salt(key(), index)));
+  }
+
+  private GroupMember member(SwarmNode node, int index, long nowMillis) {
+    Author machine = plan.machines().get(index);
+    boolean wasDone = index < members.size() && members.get(index).state() == State.DONE;
+    State state = wasDone ? State.DONE : state(node, index, nowMillis);
+    boolean isRemoved = state.isOpen() && node.roster().member(machine).isEmpty();
+    return new GroupMember(
+        index,
+        machine,
+        isRemoved ? State.REMOVED : state,
+        notes.task(index).isPresent(),
+        Contact.of(node, machine, nowMillis));
+  }
+
+  private State state(SwarmNode node, int index, long nowMillis) {
+    Optional<TaskView> found = task(node, index);
+    if (found.isEmpty()) {
+      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node, nowMillis);
+    }
+    TaskView task = found.get();
+    Optional<Entry> back = plan.awaitsBoot() ? RebootReport.back(task) : Optional.empty();
+    if (back.isPresent()) {
+      // The reboot may have ended the process that was to record it as done.
+      return GroupNotes.isVerified(node.ledger(), back.get()) ? State.DONE : State.UNCONFIRMED;
+    }
+    return switch (task.status()) {
+      case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
+      case CANCELLED -> State.CANCELLED;
+      case RUNNING -> State.RUNNING;
+      case FAILED -> task.settled() ? State.FAILED : waiting(node, nowMillis);
+      case OPEN, CLAIMED -> waiting(node, nowMillis);
+    };
+  }
+
+  private boolean isConfirmed(SwarmNode node, TaskView task) {
+    if (!plan.isRoll() || plan.awaitsBoot()) {
+      return !plan.isRoll();
+    }
+    return node.ledger().reader().live(task.id().key()).stream()
+        .map(StoredEntry::entry)
+        .filter(entry -> task.target().equals(Optional.of(entry.author())))
+        .filter(
+            entry ->
+                entry.body() instanceof Body.Life life
+                    && life.phase() == Phase.DONE
+                    && life.gen() == task.gen())
+        .anyMatch(entry -> GroupNotes.isVerified(node.ledger(), entry));
+  }
+
+  private State waiting(SwarmNode node, long nowMillis) {
+    long notAfter = plan.spec().notAfterSeconds();
+    if (notAfter != 0 && nowMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
+      return State.EXPIRED;
+    }
+    return plan.after()
+        .flatMap(id -> node.ledger().task(id.key()))
+        .filter(earlier -> earlier.settled() && earlier.status() != TaskStatus.DONE)
+        .map(earlier -> State.BLOCKED)
+        .orElse(State.WAITING);
+  }
+}

@@ -1,0 +1,306 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.node.RuleNotification;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds the tasks of this node's groups: all at once, or batch by batch. It finds its work in the
+ * ledger after a restart, and has no thread and no timer while no group is unfinished. Any thread
+ * but the node's own.
+ */
+final class GroupRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRunner.class);
+
+  // Head signatures and silence come without an entry, so the pause doubles between these bounds.
+  private static final long PAUSE_MILLIS_MIN = 200;
+  private static final long PAUSE_MILLIS_MAX = 5_000;
+
+  private static final int PAGE_TASKS = 100;
+
+  /** An unfinished group. */
+  private static final class Watched {
+    final GroupReader group;
+
+    /** Since when each of {@link Roll#missing} is missing, by {@link System#nanoTime}. */
+    final Map<Author, Long> missing = new TreeMap<>();
+
+    Optional<Roll> last = Optional.empty();
+
+    Watched(GroupReader group) {
+      this.group = group;
+    }
+  }
+
+  // fixed
+  private final FeatureContext context;
+  private final NodeClient client;
+  private final GroupWriter writer;
+  private final long silentAfterMillis;
+  private final OnDemandTimer timer = new OnDemandTimer("groups", this::run);
+
+  // changed under the lock of this
+  private final Map<TaskKey, Watched> unfinished = new ConcurrentSkipListMap<>();
+  private volatile boolean recovered;
+  private volatile List<Reason> problems = List.of();
+  private long pauseMillis = PAUSE_MILLIS_MIN;
+
+  /** {@code silentAfterMillis}: a machine that is missing for so long stops a roll. */
+  GroupRunner(FeatureContext context, NodeClient client, long silentAfterMillis) {
+    this.context = context;
+    this.client = client;
+    this.writer = new GroupWriter(client);
+    this.silentAfterMillis = silentAfterMillis;
+  }
+
+  void start() {
+    context.driver().addHook(timer.onEntries(PAUSE_MILLIS_MIN, () -> !unfinished.isEmpty()));
+    timer.plan(0);
+  }
+
+  /** Returns a problem for each stopped roll. */
+  List<Reason> problems() {
+    return problems;
+  }
+
+  /** Returns the heads of the unfinished groups, as far as they are known yet. */
+  List<TaskKey> unfinished() {
+    return List.copyOf(unfinished.keySet());
+  }
+
+  /** Takes the first step of a new group, or the next one of a group whose request is repeated. */
+  synchronized void begin(GroupReader group) {
+    Watched watched = unfinished.computeIfAbsent(group.key(), key -> new Watched(group));
+    if (context.isLive()) {
+      pauseMillis = PAUSE_MILLIS_MIN;
+      timer.plan(pauseMillis);
+    }
+    step(watched);
+  }
+
+  /** Finds the unfinished groups of earlier processes. All others are never listed again. */
+  void recover() {
+    TaskFilter heads =
+        new TaskFilter(Optional.empty(), Optional.of(InternalTasks.GROUP), Optional.empty());
+    Optional<TaskSortKey> last = Optional.empty();
+    while (!recovered) {
+      Optional<TaskSortKey> after = last;
+      List<TaskSortKey> page =
+          client.askList(node -> node.ledger().records(heads, after, PAGE_TASKS));
+      List<TaskKey> own = new ArrayList<>();
+      client.inSlices(page, (node, slice) -> slice.forEach(place -> sort(node, place.task(), own)));
+      own.forEach(this::recover);
+      last = page.stream().reduce((one, next) -> next);
+      recovered |= page.size() < PAGE_TASKS;
+    }
+  }
+
+  private synchronized void recover(TaskKey key) {
+    GroupReader.of(client, key)
+        .filter(group -> !group.isOver())
+        .ifPresentOrElse(
+            group -> unfinished.putIfAbsent(key, new Watched(group)), () -> forget(key));
+  }
+
+  private static void sort(SwarmNode node, TaskKey key, List<TaskKey> own) {
+    if (node.ledger().task(key).filter(head -> head.creator().equals(node.self())).isPresent()) {
+      own.add(key);
+    } else {
+      node.ledger().outdate(key);
+    }
+  }
+
+  private void forget(TaskKey key) {
+    unfinished.remove(key);
+    client.run(
+        node -> {
+          // Else its newest note would make it a record again.
+          boolean unused = node.ledger().recentNext();
+          node.ledger().outdate(key);
+        });
+  }
+
+  private void run() {
+    recover();
+    synchronized (this) {
+      pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+      for (Watched watched : unfinished.values()) {
+        step(watched);
+      }
+      problems =
+          unfinished.values().stream().flatMap(watched -> problem(watched.group).stream()).toList();
+      if (!unfinished.isEmpty()) {
+        timer.plan(pauseMillis);
+      }
+    }
+  }
+
+  private static Optional<Reason> problem(GroupReader group) {
+    return group
+        .notes()
+        .stop()
+        .map(
+            cause ->
+                GroupProblem.ROLL_STOPPED
+                    .reason()
+                    .with("task", group.key().brief())
+                    .with("action", group.plan().action().text())
+                    .with("cause", cause));
+  }
+
+  private void step(Watched watched) {
+    GroupReader group = watched.group;
+    GroupNotes notes = group.notes();
+    group.readNotes();
+    if (group.isOver()) {
+      forget(group.key());
+      return;
+    } else if (notes.stop().isPresent()
+        || !client.ask(node -> node.ledger().mayWrite(node.self()))) {
+      watched.missing.clear();
+      watched.last = Optional.empty();
+      return;
+    }
+    Roll roll = group.read();
+    if (!watched.last.equals(Optional.of(roll))) {
+      pauseMillis = PAUSE_MILLIS_MIN;
+    }
+    watched.last = Optional.of(roll);
+    Optional<String> cause = cause(watched, roll);
+    if (notes.cancel().isPresent()) {
+      // The node that cancelled it may not have known the newest tasks.
+      int unused = writer.cancel(group, roll.members(), notes.cancel().get());
+      writer.note(group, GroupNotes.ENDED);
+    } else if (cause.isPresent()) {
+      stop(group, roll, cause.get());
+    } else if (roll.isComplete()) {
+      writer.note(group, GroupNotes.ENDED);
+    } else if (notes.stop().isEmpty()) {
+      if (notes.isApproved()) {
+        int unused =
+            writer.approve(group, roll.members().stream().filter(GroupMember::isUnderWay).toList());
+      }
+      writer.add(group, roll.next());
+    }
+    group.readNotes();
+  }
+
+  /** Returns why the group must stop now; empty if it need not. */
+  private Optional<String> cause(Watched watched, Roll roll) {
+    List<GroupMember> missing = roll.missing();
+    long now = System.nanoTime();
+    watched
+        .missing
+        .keySet()
+        .retainAll(missing.stream().map(GroupMember::machine).collect(Collectors.toSet()));
+    missing.forEach(one -> watched.missing.putIfAbsent(one.machine(), now));
+    return client.ask(
+        node -> {
+          if (!watched.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
+            // Machines may have tasks that the restored ledger lacks, and would run the order
+            // twice.
+            return Optional.of("the data of " + context.name() + " was restored or copied");
+          } else if (node.links().stream().noneMatch(LinkView::up)) {
+            // The silence is this node's own.
+            watched.missing.replaceAll((machine, since) -> now);
+          }
+          List<GroupMember> overdue =
+              missing.stream()
+                  .filter(
+                      one ->
+                          TimeUnit.NANOSECONDS.toMillis(now - watched.missing.get(one.machine()))
+                              >= patienceMillis(node, one))
+                  .toList();
+          return roll.failure()
+              .map(one -> failure(node, one))
+              .or(() -> silence(node, watched.group, overdue));
+        });
+  }
+
+  /** By radio, a head signature may take long. */
+  private long patienceMillis(SwarmNode node, GroupMember one) {
+    return node.links().stream()
+        .filter(link -> one.isReachable())
+        .mapToLong(link -> node.patienceMillis(link.name(), silentAfterMillis))
+        .max()
+        .orElse(silentAfterMillis);
+  }
+
+  private static String failure(SwarmNode node, GroupMember one) {
+    String name = node.nameOf(one.machine());
+    return switch (one.state()) {
+      case FAILED -> "it failed on " + name;
+      case REMOVED -> name + " was removed";
+      case EXPIRED -> "the task of " + name + " expired";
+      default -> "the task of " + name + " was " + one.state().word();
+    };
+  }
+
+  private static Optional<String> silence(
+      SwarmNode node, GroupReader group, List<GroupMember> overdue) {
+    if (overdue.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        MessageCatalog.names(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
+    if (overdue.stream().noneMatch(GroupMember::isReachable)) {
+      return Optional.of(names + " fell silent");
+    }
+    return Optional.of(
+        names
+            + (group.plan().awaitsBoot()
+                ? " did not report a reboot"
+                : " sent no verified result"));
+  }
+
+  private void stop(GroupReader group, Roll roll, String cause) {
+    if (group.notes().stop().isPresent()) {
+      return;
+    }
+    String id = group.key().brief();
+    LOG.warn("roll={} state=stopped reason=\"{}\"", id, cause);
+    // A person who cancels a task or removes a machine needs no alert. It comes first: a crash may
+    // repeat it, but not lose it.
+    if (roll.failure()
+        .filter(
+            one ->
+                one.state() == GroupMember.State.CANCELLED
+                    || one.state() == GroupMember.State.REMOVED)
+        .isEmpty()) {
+      String text =
+          "the roll of "
+              + group.plan().action()
+              + " stopped: "
+              + cause
+              + ". See: echofield task show "
+              + id;
+      writer.write(new RuleNotification(text, "roll").record());
+    }
+    writer.note(group, group.notes().stopping(cause));
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+  }
+}

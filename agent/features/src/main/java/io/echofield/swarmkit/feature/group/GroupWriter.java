@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.feature.group;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Writes the entries of groups. Any thread but the node's own. */
+record GroupWriter(NodeClient client) {
+  /**
+   * Runs a command and returns the ID of its task.
+   *
+   * @throws CallRefusal if the node refuses it
+   */
+  @CanIgnoreReturnValue
+  TaskId write(Command command) {
+    return new TaskId(Bytes.ofHex(client.command(command, "task").orRefuse().text("id")));
+  }
+
+  void note(GroupReader group, String text) {
+    write(new Command.AddNote(group.key(), text));
+  }
+
+  /** Adds the tasks of these machines. Each commit also has the note that lists its tasks. */
+  void add(GroupReader group, List<GroupMember> machines) {
+    for (int from = 0; from < machines.size(); from += GroupNotes.TASKS_MAX) {
+      List<Integer> indexes =
+          machines.stream().skip(from).limit(GroupNotes.TASKS_MAX).map(GroupMember::index).toList();
+      List<Command.AddTask> tasks =
+          indexes.stream().map(index -> group.plan().task(group.key(), index)).toList();
+      write(new Command.AddTasks(tasks, group.key(), keys -> GroupNotes.added(indexes, keys)));
+    }
+  }
+
+  /** Cancels the tasks that are not done, and returns their number. */
+  int cancel(GroupReader group, List<GroupMember> machines, String reason) {
+    return change(
+        group,
+        machines,
+        task -> TaskSteps.cancel(task, reason).isPresent(),
+        key -> new Command.CancelTask(key, reason));
+  }
+
+  /** Gives the failed tasks one more attempt, and returns their number. */
+  int retry(GroupReader group, List<GroupMember> machines) {
+    return change(
+        group, machines, task -> TaskSteps.retry(task).isPresent(), Command.RetryTask::new);
+  }
+
+  /** Approves the tasks that have not ended, and returns their number. */
+  int approve(GroupReader group, List<GroupMember> machines) {
+    return change(
+        group, machines, task -> TaskSteps.approve(task).isPresent(), Command.ApproveTask::new);
+  }
+
+  private int change(
+      GroupReader group,
+      List<GroupMember> machines,
+      Predicate<TaskView> isLegal,
+      Function<TaskKey, Command> command) {
+    List<Command> commands = new ArrayList<>();
+    client.inSlices(
+        machines,
+        (node, slice) ->
+            slice.stream()
+                .flatMap(one -> group.task(node, one.index()).stream())
+                .filter(isLegal)
+                .forEach(task -> commands.add(command.apply(task.id().key()))));
+    int changed = 0;
+    for (ApiAnswer answer : client.commands(commands, "task")) {
+      // A task that has ended meanwhile refuses the step with this code.
+      if (answer.exit() != Exit.FAILED) {
+        answer.orRefuse();
+        changed++;
+      }
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.process.ProcessTable;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports in the task of a reboot that this machine is back, if the task asks for that. A file
+ * names the attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
+ */
+final class RebootReport implements ExecutionHook {
+  private static final String BACK = "back after the reboot, attempt ";
+  private static final int FILE_BYTES_MAX = 256;
+
+  private final FeatureContext context;
+  private final Path file;
+
+  RebootReport(FeatureContext context) {
+    this.context = context;
+    this.file = context.dataDir().resolve("reboot");
+  }
+
+  static boolean isWanted(Map<String, String> parameters) {
+    return "true".equals(parameters.get(Orders.CONFIRM));
+  }
+
+  /** Returns the note by which a task's machine reported that it is back. */
+  static Optional<Entry> back(TaskView task) {
+    return task.remarks().stream()
+        .filter(remark -> task.target().equals(Optional.of(remark.author())))
+        .filter(remark -> remark.body().equals(new Body.Note(BACK + task.term())))
+        .findFirst();
+  }
+
+  @Override
+  public RemediationHandler handler(Action action, RemediationHandler handler) {
+    if (!action.handler().equals(Orders.REBOOT)) {
+      return handler;
+    }
+    return (parameters, dryRun, deadlineNanos) -> {
+      if (!dryRun && isWanted(parameters)) {
+        remember(action.name());
+      }
+      return handler.run(parameters, dryRun, deadlineNanos);
+    };
+  }
+
+  private void remember(ActionName action) throws RemedyException {
+    NodeClient client = new NodeClient(context.driver());
+    client.untilTrue(node -> node.ledger().recentNext());
+    TaskView task =
+        client
+            .ask(node -> running(node, action))
+            .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
+    try {
+      PrivateText.write(file, task.id().key() + " " + task.term() + " " + boot());
+      FolderSync.force(context.dataDir());
+    } catch (IOException e) {
+      throw new RemedyException("cannot write " + file + ": " + FileErrors.of(e), e);
+    }
+  }
+
+  private static Optional<TaskView> running(SwarmNode node, ActionName action) {
+    TaskFilter own =
+        new TaskFilter(
+            Optional.of(TaskStatus.RUNNING),
+            Optional.of(action),
+            Optional.of(Set.of(node.self().toString())));
+    return node.ledger().page(own, Optional.empty(), 1).stream()
+        .flatMap(place -> node.ledger().task(place.task()).stream())
+        .findFirst();
+  }
+
+  /** Whether a reboot was begun and is not reported yet. */
+  boolean isDue() {
+    return Files.exists(file);
+  }
+
+  /** Writes the note if the machine has booted since. Call after a start. */
+  void report() throws IOException {
+    String[] words = PrivateText.read(file, FILE_BYTES_MAX).strip().split(" ", 3);
+    if (words.length == 3 && words[2].equals(boot())) {
+      return;
+    }
+    if (words.length == 3 && words[0].matches("[0-9a-f]{16}")) {
+      NodeClient client = new NodeClient(context.driver());
+      TaskKey key = new TaskKey(Bytes.ofHex(words[0]));
+      // If its reboot was refused, something else has restarted the machine.
+      if (client
+          .ask(node -> node.ledger().task(key))
+          .filter(
+              task -> task.status() != TaskStatus.FAILED || task.reason().startsWith("interrupted"))
+          .isPresent()) {
+        new GroupWriter(client).write(new Command.AddNote(key, BACK + words[1]));
+      }
+    }
+    Files.delete(file);
+  }
+
+  /**
+   * Returns what differs after each boot. A container has its host's ID, but a new first process.
+   */
+  private static String boot() throws IOException {
+    Path id = Path.of("/proc/sys/kernel/random/boot_id");
+    String kernel =
+        Files.isReadable(id) ? Files.readString(id, StandardCharsets.US_ASCII).strip() : "";
+    return kernel + "/" + ProcessTable.stat(1).map(ProcessTable.Stat::startTicks).orElse(0L);
+  }
+}

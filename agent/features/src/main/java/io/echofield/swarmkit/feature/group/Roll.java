@@ -1,0 +1,110 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.feature.group.GroupMember.Contact;
+import io.echofield.swarmkit.feature.group.GroupMember.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The machines of a group at one time, and the rules by which they get their tasks. Pure.
+ *
+ * @param batch 0: all get them immediately, and nothing stops that
+ * @param present as in {@link GroupPlan}
+ * @param skipped the indexes of the machines that a person has let the roll pass
+ */
+record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skipped) {
+  /** Returns the first machine whose task has ended without being done, and so stops the roll. */
+  Optional<GroupMember> failure() {
+    return members.stream()
+        .filter(
+            one -> batch > 0 && one.hasTask() && !one.state().isOpen() && one.state() != State.DONE)
+        .filter(one -> one.state() == State.FAILED || !isSkipped(one))
+        .findFirst();
+  }
+
+  /**
+   * Returns the machines that the order may have harmed. They hold the roll, and stop it if that
+   * lasts.
+   *
+   * <p>An order can also cut off a machine that has not run it yet. But once the roll waits only
+   * for machines that were absent, which may take weeks, the others are free to leave.
+   */
+  List<GroupMember> missing() {
+    boolean waitsOnlyForAbsent =
+        members.stream().limit(present).noneMatch(one -> one.state().isOpen() && !isSkipped(one));
+    return members.stream()
+        .filter(one -> batch > 0 && !isSkipped(one))
+        .filter(one -> one.contact() == Contact.AWAY || one.state() == State.UNCONFIRMED)
+        .filter(
+            one ->
+                one.isUnderWay()
+                    || (!waitsOnlyForAbsent
+                        && one.index() < present
+                        && (one.isDue() || one.state() == State.DONE)))
+        .filter(one -> one.contact() != Contact.INDIRECT)
+        .toList();
+  }
+
+  /** Returns the machines that get their tasks now. */
+  List<GroupMember> next() {
+    List<GroupMember> due = members.stream().filter(GroupMember::isDue).toList();
+    if (batch == 0) {
+      return due;
+    } else if (failure().isPresent()
+        || !missing().isEmpty()
+        || members.stream().anyMatch(this::holdsBatch)) {
+      return List.of();
+    }
+    List<GroupMember> reachable =
+        due.stream().filter(GroupMember::isReachable).limit(batch).toList();
+    return reachable.isEmpty()
+        ? due.stream().filter(one -> one.contact() == Contact.INDIRECT).toList()
+        : reachable;
+  }
+
+  /** Whether the next batch waits for a machine's task. */
+  boolean holdsBatch(GroupMember one) {
+    return one.isUnderWay()
+        && one.isReachable()
+        && !(isSkipped(one) && one.state() == State.UNCONFIRMED);
+  }
+
+  /** Returns the machines that {@code task retry} lets the roll pass: it cannot run them again. */
+  List<Integer> toSkip() {
+    Stream<GroupMember> ended =
+        members.stream()
+            .filter(
+                one ->
+                    one.hasTask()
+                        && !one.state().isOpen()
+                        && one.state() != State.DONE
+                        && one.state() != State.FAILED);
+    Stream<GroupMember> silent =
+        members.stream().filter(one -> one.index() < present && one.contact() == Contact.AWAY);
+    return Stream.of(ended, silent, missing().stream())
+        .flatMap(Function.identity())
+        .filter(one -> !isSkipped(one))
+        .map(GroupMember::index)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether no machine is left to get a task or, in a roll, to be watched. */
+  boolean isComplete() {
+    return batch == 0
+        ? members.stream()
+            .noneMatch(one -> !one.hasTask() && (one.isDue() || one.state() == State.BLOCKED))
+        : failure().isEmpty()
+            && members.stream()
+                .noneMatch(
+                    one ->
+                        one.state().isOpen() || (!one.hasTask() && one.state() == State.BLOCKED));
+  }
+
+  private boolean isSkipped(GroupMember one) {
+    return skipped.contains(one.index());
+  }
+}

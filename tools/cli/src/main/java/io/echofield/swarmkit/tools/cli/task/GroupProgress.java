@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.TerminalSize;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.FittedText;
+import io.echofield.swarmkit.tools.show.GroupFormatter;
+import io.echofield.swarmkit.tools.show.ScreenSize;
+import io.echofield.swarmkit.tools.show.TerminalRedraw;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Prints the progress of a group: a line for each machine as its task ends, and at last those that
+ * have not ended. On a terminal, the machines that are at work show live below these lines.
+ */
+final class GroupProgress {
+  private static final List<String> OPEN = List.of("waiting", "running");
+
+  private final Globals globals;
+  private final Optional<TerminalRedraw> screen;
+  private final Set<String> printed = new HashSet<>();
+  private final Set<String> told = new HashSet<>();
+
+  GroupProgress(Globals globals) {
+    this.globals = globals;
+    boolean live =
+        globals.format() == Format.TABLE && globals.terminal().redraws() && !globals.isQuiet();
+    this.screen =
+        live
+            ? Optional.of(new TerminalRedraw(globals.terminal().out(), new TerminalSize()))
+            : Optional.empty();
+  }
+
+  /**
+   * Shows an answer of {@code task.show} while the group runs.
+   *
+   * @param explains whether to say, without a terminal, what holds machines back
+   */
+  void show(AnswerFields answer, boolean explains) {
+    if (globals.format() != Format.TABLE) {
+      return;
+    }
+    List<AnswerFields> open =
+        answer.docs("machines").stream().filter(GroupProgress::isOpen).toList();
+    print(
+        answer,
+        answer.docs("machines").stream().filter(one -> !isOpen(one)).toList(),
+        size -> frame(answer, open, size));
+    if (explains && screen.isEmpty()) {
+      Stream<String> reasons =
+          open.stream()
+              .filter(one -> one.has("id") && !one.text("text").isEmpty())
+              .map(one -> one.text("node") + ": " + one.text("text"));
+      HintPrinter.print(
+          globals,
+          Stream.concat(reasons, Stream.of(answer.doc("task").text("next")))
+              .filter(line -> !line.isEmpty() && told.add(line))
+              .toList());
+    }
+  }
+
+  /**
+   * Prints the rest and the summary; returns 0 if all are done, 2 if some only wait, and else 1.
+   */
+  int end(ApiAnswer last) {
+    AnswerFields answer = new AnswerFields(last.document());
+    if (globals.format() == Format.TABLE) {
+      print(answer, answer.docs("machines"), size -> List.of());
+    }
+    AnswerFields counts = answer.doc("task").doc("counts");
+    long open = OPEN.stream().mapToLong(counts::number).sum();
+    boolean failed =
+        answer.doc("task").flag("stopped")
+            || counts.number("done") + open < answer.docs("machines").size();
+    int exit = failed ? Exit.FAILED : open > 0 ? Exit.DEGRADED : Exit.OK;
+    return AnswerPrinter.print(
+        globals,
+        new ApiAnswer(exit, last.document()),
+        "machines",
+        (doc, colours, now) -> GroupFormatter.summary(doc, true, colours));
+  }
+
+  private static boolean isOpen(AnswerFields machine) {
+    return OPEN.contains(machine.text("status"));
+  }
+
+  private void print(
+      AnswerFields answer, List<AnswerFields> machines, Function<ScreenSize, List<String>> frame) {
+    List<AnswerFields> fresh =
+        machines.stream()
+            .filter(one -> printed.add(one.text("node") + " " + one.text("status")))
+            .toList();
+    if (screen.isPresent()) {
+      FittedText lines =
+          columns ->
+              GroupFormatter.machines(
+                  answer, fresh, false, new Colours(globals.colours().on(), columns));
+      screen.get().draw(fresh.isEmpty() ? List.of() : List.of(lines), frame);
+    } else {
+      GroupFormatter.machines(answer, fresh, false, globals.colours())
+          .forEach(globals.terminal().out()::println);
+      globals.terminal().out().flush();
+    }
+  }
+
+  private List<String> frame(AnswerFields answer, List<AnswerFields> open, ScreenSize size) {
+    Colours colours = new Colours(globals.colours().on(), size.textColumns());
+    List<String> summary = GroupFormatter.summary(answer, true, colours);
+    List<AnswerFields> first =
+        open.stream()
+            .sorted(
+                Comparator.comparing((AnswerFields one) -> !one.text("status").equals("running"))
+                    .thenComparing(one -> !one.has("id")))
+            .limit(size.lines())
+            .toList();
+    return Stream.concat(
+            GroupFormatter.machines(answer, first, false, colours).stream()
+                .limit(Math.max(0, size.lines() / 2 - summary.size())),
+            summary.stream())
+        .toList();
+  }
+}

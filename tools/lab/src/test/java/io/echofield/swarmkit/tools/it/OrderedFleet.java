@@ -1,0 +1,223 @@
+package io.echofield.swarmkit.tools.it;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.app.Agent;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SettingsLoader;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Terminal;
+import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * A closed swarm of whole agents in this process: {@code base}, and vans that call it over HTTP.
+ * Each van has the script {@code update-maps}, which counts its runs, waits while a file {@code
+ * hold} is in the van's folder, and fails if there is a file {@code full}.
+ */
+final class OrderedFleet implements AutoCloseable {
+  static final String BASE = "base";
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final Path folder;
+  private final int port;
+  private final int syncSeconds;
+  private final Map<String, Agent> agents = new ConcurrentSkipListMap<>();
+  private final List<String> vans = new ArrayList<>();
+
+  /**
+   * Starts the base. The more vans there will be, the less often each reports: all share this
+   * machine.
+   */
+  OrderedFleet(Path folder, int size, String baseConfig) throws Exception {
+    this.folder = folder;
+    this.port = FreePort.find();
+    this.syncSeconds = 1 + size / 10;
+    configure(BASE, "http: {links: \"127.0.0.1:" + port + "\"}\n" + baseConfig);
+    start(BASE);
+    ask("swarm.create", Map.of("title", "North Sea"));
+  }
+
+  /** Lets a van join. */
+  void join(String name, String config) throws Exception {
+    Path scripts =
+        Files.createDirectories(
+            file(name, "data/actions.d"),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    String script =
+        """
+        #!/bin/sh
+        cd %s
+        echo ran >>runs
+        while [ -e hold ]; do sleep 0.1; done
+        if [ -e full ]; then echo "no space left on device" >&2; exit 23; fi
+        echo "maps of today"
+        """;
+    Files.writeString(scripts.resolve("update-maps"), script.formatted(file(name, "")));
+    Files.setPosixFilePermissions(
+        scripts.resolve("update-maps"), PosixFilePermissions.fromString("rwx------"));
+    configure(name, config);
+    start(name);
+    String code = ask("swarm.invite", Map.of()).text("code");
+    AnswerPrinter.check(
+        agent(name)
+            .api()
+            .call("join", Map.of("code", code, "links", List.of("http://127.0.0.1:" + port))));
+    vans.add(name);
+  }
+
+  /** Waits until the base hears all vans and knows their actions. */
+  void awaitAll() {
+    for (String van : vans) {
+      awaitReachable(van, true);
+      await(van + " has reported its script", PATIENCE)
+          .until(
+              () ->
+                  agent(BASE)
+                      .api()
+                      .call("task.actions", Map.of("node", van))
+                      .document()
+                      .toString()
+                      .contains("update-maps"));
+    }
+  }
+
+  void awaitReachable(String van, boolean reachable) {
+    await(van + " is reachable: " + reachable, PATIENCE)
+        .until(
+            () ->
+                ask("node.list", Map.of()).docs("nodes").stream()
+                    .anyMatch(
+                        node ->
+                            node.text("node").equals(van)
+                                && node.text("state").matches("ok|degraded|critical")
+                                    == reachable));
+  }
+
+  private void configure(String name, String config) throws IOException {
+    Files.createDirectories(file(name, ""));
+    String common = "node_id: %s\ndata_dir: %s\nsync: {interval: %ss}\nhealth: {interval: %ss}\n";
+    Files.writeString(
+        file(name, "config.yaml"),
+        common.formatted(name, file(name, "data"), syncSeconds, 3 * syncSeconds) + config);
+  }
+
+  void start(String name) throws AgentException {
+    Path config = file(name, "config.yaml");
+    Surroundings here = new Surroundings(Map.of(), folder, file(name, "home"), name, config);
+    Settings settings =
+        new SettingsLoader(here)
+            .load(AgentFlags.none().with(Flag.CONFIG, config.toString()))
+            .orElseThrow();
+    assertThat(settings.remediation().orders().actions())
+        .as("no test may reboot this machine")
+        .allMatch(order -> order.fixed().containsKey("program"));
+    agents.put(name, Agent.start(settings, RunningAgents.of(here), Optional.empty()));
+  }
+
+  void stop(String name) {
+    agents.remove(name).close();
+  }
+
+  Agent agent(String name) {
+    return agents.get(name);
+  }
+
+  List<String> vans() {
+    return List.copyOf(vans);
+  }
+
+  Path file(String machine, String name) {
+    return folder.resolve(machine).resolve(name);
+  }
+
+  /** Returns how often each van has started its script. */
+  List<Integer> runs() throws IOException {
+    List<Integer> runs = new ArrayList<>();
+    for (String van : vans) {
+      runs.add(Files.exists(file(van, "runs")) ? Files.readAllLines(file(van, "runs")).size() : 0);
+    }
+    return runs;
+  }
+
+  /** Makes a call on the base that must succeed. */
+  @CanIgnoreReturnValue
+  AnswerFields ask(String call, Map<String, Object> arguments) {
+    return AnswerPrinter.check(agent(BASE).api().call(call, arguments));
+  }
+
+  /** Types a command on the base, with its output in a pipe. */
+  Lab.Result type(String line) {
+    return type(BASE, line, Optional.empty());
+  }
+
+  /**
+   * Types a command on a machine. {@code answer}: to its question; empty if nobody is there to ask.
+   */
+  Lab.Result type(String machine, String line, Optional<String> answer) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Terminal terminal =
+        new Terminal(
+            new ByteArrayInputStream(answer.orElse("").getBytes(StandardCharsets.UTF_8)),
+            new PrintStream(out, true, StandardCharsets.UTF_8),
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            answer.isPresent(),
+            false,
+            answer.isPresent());
+    int exit =
+        CommandLineRun.run(line.split(" "), terminal, false, globals -> agent(machine).api());
+    Lab.Result result =
+        new Lab.Result(
+            exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    System.out.println(
+        machine + "$ echofield " + line + "\n" + result.err() + result.out() + "exit " + exit);
+    return result;
+  }
+
+  /** Types a command that adds a group, and returns the ID. */
+  String add(String line) {
+    Lab.Result added = type(line);
+    assertThat(added.out()).as("%s", added).startsWith("added ");
+    return added.out().strip().substring("added ".length());
+  }
+
+  AnswerFields group(String id) {
+    return ask("task.show", Map.of("id", id));
+  }
+
+  /** Waits until the machines of a group have these states, in the order of their names. */
+  void awaitStates(String id, String... states) {
+    await(PATIENCE)
+        .until(
+            () -> group(id).docs("machines").stream().map(one -> one.text("status")).toList(),
+            List.of(states)::equals);
+  }
+
+  @Override
+  public void close() {
+    agents.values().parallelStream().forEach(Agent::close);
+  }
+}
