@@ -328,15 +328,14 @@ upgrade
 if systemctl is-active --quiet echofield; then fail 'the upgrade started a service that was switched off'; fi
 systemctl enable --quiet echofield
 
-step 'take orders that another machine gave while it was away'
+step 'join with the pasted line, and need no further command'
 install -d -m 2775 -g echofield /srv/swarm
 cat >/etc/echofield/service.yaml <<'YAML'
 node_id: station
 data_dir: /var/lib/echofield/node
 links: [{name: folder, files: /srv/swarm}]
 sync: {interval: 1s}
-health: {checks: {service: {web: running}}}
-accept: {orders: true}
+health: {interval: 2s}
 YAML
 cp /etc/echofield/service.yaml /tmp/orders.yaml
 echo 'node_id: station' >/etc/echofield/service.yaml
@@ -351,9 +350,41 @@ as ada echofield agent run -n base --sync-path /srv/swarm --sync-interval 1s >/t
 base() { as ada echofield "$@" -n base; }
 await grep -q 'base is running' /tmp/base.log
 base swarm create 'North Sea' --yes >/dev/null
-bash -c "$(base swarm invite station -q)" >/dev/null
+line=$(base swarm invite station --accept orders,scripts --accept repairs=web -q)
+bash -c "${line#sudo } --label site=north" >/dev/null
+printf '%s\n' '#!/bin/sh' 'id -un' >/tmp/report.sh
+cat >/tmp/fleet.yaml <<'YAML'
+scripts: [report.sh]
+health: {checks: {service: {web: running}}}
+remediation: {rules: [{when: web down, do: {restart: web}}]}
+YAML
 await base task actions station
+base config share /tmp/fleet.yaml --label site=north >/dev/null
+said=$(base task add report --on station --wait) || fail "the order failed: $said"
+[[ $said == echofield ]] || fail "not the user of the service: $said"
+is_watched() { [[ $(base health show station -o json) == *'"name":"web_up","value":1,'* ]]; }
+await is_watched
+before=$(systemctl show -P MainPID web)
+systemctl kill -s KILL web
+is_repaired() { [[ $(systemctl show -P MainPID web) != @(0|"$before") ]]; }
+await is_repaired
+
+step 'take consent from root alone'
+consent=/etc/echofield/accept.yaml
+[[ $(stat -c '%U %a' $consent) == 'root 644' ]] || fail "$(ls -l $consent)"
+said=$(as ada echofield config accept repairs=logger -n station 2>&1) && fail 'a member of the group gave consent'
+[[ $said == *'with sudo'* ]] || fail "$said"
+install -o echofield /dev/stdin /var/lib/echofield/node/accept.yaml <<<'accept: {repairs: [logger]}'
+answers restart-logger 'untried refused: remediation.mode is dry-run *'
+chmod g+w $consent
+answers restart-web 'untried refused: remediation.mode is dry-run *'
+chmod g-w $consent
 systemctl stop echofield
+before=$(<$consent)
+if echofield join no-code --accept repairs=logger -n station 2>/dev/null; then fail 'joined without a code'; fi
+[[ $(<$consent) == "$before" ]] || fail "a failed join left $(<$consent)"
+
+step 'take orders that another machine gave while it was away'
 is_away() { [[ $(base node list -o jsonl | grep '"node":"station"') == *'"state":"offline"'* ]]; }
 await is_away
 base task add update-maps --on station --wait >/tmp/maps 2>/tmp/maps.log &

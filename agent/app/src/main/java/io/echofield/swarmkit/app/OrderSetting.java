@@ -9,7 +9,7 @@ import java.util.List;
  * What the machine's own file says about {@link Orders}.
  *
  * @param accepted the value of {@code accept.orders}
- * @param actions {@code restart} and {@code reboot}, as far as they are accepted
+ * @param actions {@code restart}, {@code reboot} and shared scripts, as far as they are accepted
  * @param installed whether the file is in {@code /etc/echofield}
  */
 public record OrderSetting(boolean accepted, List<Action> actions, boolean installed) {

@@ -348,6 +348,71 @@ class SharedSettingsIT {
   }
 
   @Test
+  @Shows("S-4")
+  void aMachineThatReturnsRunsTheScriptThatWasSharedBeforeTheOrder() throws Exception {
+    makeSwarm(List.of("base", "van"));
+    String accepts = "accept: {scripts: true}";
+    Agent base = start("base", accepts);
+    start("van", accepts);
+    // Comments that do not compress make it many parts of full size.
+    String filler =
+        new Random(1).longs(2_500).mapToObj(n -> "#" + n + "\n").collect(Collectors.joining());
+    shareScript(base, "", "echo one\n" + filler);
+    assertThat(result(base, order(base, "van"))).isEqualTo("one");
+    assertThat(result(base, order(base, "base"))).isEqualTo("one");
+
+    agents.remove("van").close();
+    shareScript(base, "", "echo two");
+    String waiting = order(base, "van");
+    start("van", accepts);
+    assertThat(result(base, waiting)).isEqualTo("two");
+
+    Map<String, Object> parts = Map.of("action", SettingsTasks.PART.text(), "limit", 100);
+    int before = tasks(base, parts).size();
+    ok(base, "config.share", Map.of("previous", true));
+    assertThat(tasks(base, parts)).as("the script does not travel again").hasSize(before + 2);
+    assertThat(result(base, order(base, "van"))).isEqualTo("one");
+
+    shareScript(base, "node=van", "echo three");
+    assertThat(result(base, order(base, "van"))).isEqualTo("three");
+    assertThat(result(base, order(base, "base"))).isEqualTo("one");
+
+    ok(base, "config.share", Map.of("stop", true));
+    ok(base, "config.share", Map.of("stop", true, "label", "node=van"));
+    String late =
+        ok(base, "task.add", Map.of("action", "maps", "on", "van", "unchecked", true)).text("id");
+    assertThat(ended(base, late).text("task", "status")).isEqualTo("failed");
+  }
+
+  private static void shareScript(Agent agent, String label, String script) {
+    Map<String, Object> arguments =
+        new TreeMap<>(Map.of("text", "scripts: [maps]", "scripts", Map.of("maps", script)));
+    if (!label.isEmpty()) {
+      arguments.put("label", label);
+    }
+    assertThat(ok(agent, "config.share", arguments).rows("faults")).isEmpty();
+  }
+
+  private static String order(Agent agent, String node) {
+    return ok(agent, "task.add", Map.of("action", "maps", "on", node)).text("id");
+  }
+
+  private static ApiAnswer ended(Agent agent, String id) {
+    await(PATIENCE)
+        .until(
+            () ->
+                List.of("done", "failed")
+                    .contains(ok(agent, "task.show", Map.of("id", id)).text("task", "status")));
+    return ok(agent, "task.show", Map.of("id", id));
+  }
+
+  private static String result(Agent agent, String id) {
+    ApiAnswer shown = ended(agent, id);
+    assertThat(shown.text("task", "status")).as("%s", shown).isEqualTo("done");
+    return shown.text("task", "result");
+  }
+
+  @Test
   void anOpenSwarmSharesNothing() throws Exception {
     ApiAnswer answer = start("base", "").api().call("config.share", Map.of("text", says("x")));
 

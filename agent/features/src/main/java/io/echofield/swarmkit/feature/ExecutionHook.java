@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -21,6 +22,14 @@ public interface ExecutionHook {
   /** Returns what runs checks and actions in place of {@code jobs}. */
   default Jobs jobs(Jobs jobs) {
     return jobs;
+  }
+
+  /**
+   * Returns why an order, or a task for an unknown action, must wait for a shared script; empty if
+   * it need not. Asked only on a node that accepts such scripts. The node's thread.
+   */
+  default Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
+    return Optional.empty();
   }
 
   /** Returns why no action may start now; empty if they may. The node's thread. */

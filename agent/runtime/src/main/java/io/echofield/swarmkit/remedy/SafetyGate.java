@@ -53,6 +53,7 @@ public final class SafetyGate implements ExecutionGate {
   private final PrecautionPolicy policy;
   private final DryRuns rehearsals;
   private final Supplier<Situation> situation;
+  private final ScriptSource scripts;
 
   /**
    * @param policy decides which precautions apply to an action
@@ -63,6 +64,17 @@ public final class SafetyGate implements ExecutionGate {
       PrecautionPolicy policy,
       DryRuns rehearsals,
       Supplier<Situation> situation) {
+    this(catalog, policy, rehearsals, situation, (task, order) -> Optional.empty());
+  }
+
+  /** For a node whose scripts may arrive with or after the orders that name them. */
+  public SafetyGate(
+      ActionCatalog catalog,
+      PrecautionPolicy policy,
+      DryRuns rehearsals,
+      Supplier<Situation> situation,
+      ScriptSource scripts) {
+    this.scripts = scripts;
     this.catalog = catalog.withoutOrders();
     this.orders = catalog::orders;
     this.policy = policy;
@@ -99,6 +111,12 @@ public final class SafetyGate implements ExecutionGate {
     private Situation in(RemedyMode other) {
       return new Situation(other, fromMembers, paused, busy, clockTrusted, machine);
     }
+  }
+
+  /** Knows whether scripts are still arriving; must not block. */
+  public interface ScriptSource {
+    /** Returns why an order, or a task for an unknown action, must wait; empty if it need not. */
+    Optional<String> awaited(TaskView task, Optional<Action> order);
   }
 
   /** Checked before a disruptive action; must not block. */
@@ -217,6 +235,12 @@ public final class SafetyGate implements ExecutionGate {
     Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
     Optional<Action> action = order.or(() -> catalog.action(asked.action()));
     boolean own = task.creator().equals(self) && task.specEntry().author().equals(self);
+    if (asked.rule().isEmpty() && (action.isEmpty() || order.isPresent())) {
+      Optional<Verdict> early = scriptAwaited(task, order, self, roster, now, wallMillis);
+      if (early.isPresent()) {
+        return early.get();
+      }
+    }
     if (action.isEmpty() || (action.get().ownRulesOnly() && !own)) {
       return new Refuse(orders.get().refusal(asked.action()));
     }
@@ -246,6 +270,25 @@ public final class SafetyGate implements ExecutionGate {
                 machine(action.get(), order.isPresent(), situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
+  }
+
+  /** Only a task for this node that could run as an order waits for a script. */
+  private Optional<Verdict> scriptAwaited(
+      TaskView task,
+      Optional<Action> order,
+      Author self,
+      Roster roster,
+      Situation now,
+      long wallMillis) {
+    boolean mayRun =
+        task.target().isPresent()
+            && forbidden(task.creator(), RiskClass.R2, self, roster, now).isEmpty()
+            && time(task, false, now, wallMillis).filter(Refuse.class::isInstance).isEmpty();
+    return mayRun
+        ? scripts
+            .awaited(task, order)
+            .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
+        : Optional.empty();
   }
 
   /** Returns why this author may not request an action of this class here. */

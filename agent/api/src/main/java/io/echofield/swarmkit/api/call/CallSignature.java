@@ -74,6 +74,10 @@ public record CallSignature(String name, List<Argument> arguments, String answer
       return of(name, JsonType.LIST, "");
     }
 
+    public static Argument texts(String name) {
+      return of(name, JsonType.TEXTS, "");
+    }
+
     public static Argument time(String name) {
       return of(name, JsonType.TIME, "");
     }

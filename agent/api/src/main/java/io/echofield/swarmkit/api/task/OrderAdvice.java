@@ -49,7 +49,7 @@ final class OrderAdvice {
     String action = task.action().text();
     String fault = name + " has no action \"" + action + "\"";
     String put =
-        "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder)"
+        "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder; for all machines: echofield config share)"
             .formatted(name, Orders.FOLDER, action);
     List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
     Optional<String> near = DidYouMean.of(action, names);
@@ -94,7 +94,9 @@ final class OrderAdvice {
       return Optional.of(
           Found.wrong(
               name + " does not accept the order " + action,
-              write("accept: {orders: true}", name)));
+              "on "
+                  + name
+                  + ", type sudo echofield config accept orders, or write accept: {orders: true} into its configuration"));
     }
     String typed = service == null ? "NAME" : service;
     String next = write("health: {checks: {service: {" + typed + ": running}}}", name);

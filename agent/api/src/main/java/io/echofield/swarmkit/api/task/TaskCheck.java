@@ -78,6 +78,22 @@ final class TaskCheck {
   }
 
   private Found forOne(Command.AddTask task, Author target) {
+    Found found = asReported(task, target);
+    boolean mayBeScript =
+        !found.equals(Found.GOOD)
+            && task.spec().parameters().isEmpty()
+            && isOperator()
+            && !offers(target, task.action());
+    return mayBeScript && own.arriving().include(node, target, task.action()) ? Found.GOOD : found;
+  }
+
+  private boolean offers(Author target, ActionName action) {
+    Optional<KnownActions> known =
+        target.equals(node.self()) ? Optional.of(own) : node.card(target).map(TaskCheck::told);
+    return known.flatMap(actions -> actions.catalog().action(action)).isPresent();
+  }
+
+  private Found asReported(Command.AddTask task, Author target) {
     String name = node.nameOf(target);
     if (target.equals(node.self())) {
       return OrderAdvice.ofOwn(task, name, own)

@@ -73,7 +73,7 @@ class ReasonWordsTest {
         .isEqualTo("add it again with this parameter: ADD --param port=VALUE" + cancel);
     assertThat(next("unsupported"))
         .isEqualTo(
-            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), or name the action in its configuration and restart it; then echofield task retry 3f2a"
+            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), share it (echofield config shared names machines that lack it), or name the action in its configuration and restart it; then echofield task retry 3f2a"
                 + cancel);
   }
 

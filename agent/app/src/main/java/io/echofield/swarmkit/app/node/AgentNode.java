@@ -42,6 +42,7 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.FeatureSet;
 import io.echofield.swarmkit.feature.Timers;
+import io.echofield.swarmkit.feature.shared.ArrivingScripts;
 import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -129,7 +130,11 @@ public final class AgentNode implements AutoCloseable {
             this::problems,
             injector.getInstance(DataUseSource.class));
     // Commands must be quick, so they leave out the actions of plugins: loading takes a while.
-    KnownActions actions = new KnownActions(catalog, live || !Plugins.areInstalled());
+    KnownActions actions =
+        new KnownActions(
+            new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
+            live || !Plugins.areInstalled(),
+            ArrivingScripts::include);
     this.api = new AgentApi(driver, info, actions, stop);
     this.authority = new Authority(folder.keys(), identity, driver);
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.time.WallTime;
@@ -144,7 +145,15 @@ final class RemedyModule extends AbstractModule {
         catalog,
         new PrecautionPolicy(settings.remediation().repairs().limits()),
         new DryRunSettings(settings),
-        () -> situation(hooks));
+        () -> situation(hooks),
+        (task, order) -> scriptAwaited(task, order, hooks));
+  }
+
+  private Optional<String> scriptAwaited(
+      TaskView task, Optional<Action> order, Set<ExecutionHook> hooks) {
+    return settings.remediation().sharing().scripts()
+        ? hooks.stream().flatMap(hook -> hook.scriptAwaited(task, order).stream()).findFirst()
+        : Optional.empty();
   }
 
   @Provides

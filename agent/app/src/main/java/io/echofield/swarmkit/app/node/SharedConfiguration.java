@@ -4,12 +4,16 @@ import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
+import io.echofield.swarmkit.app.settings.shared.NewerKeys;
+import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.feature.shared.SplitText;
 import io.echofield.swarmkit.remedy.Action;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads shared texts with the parser of the configuration file, and applies them to a node. */
 record SharedConfiguration(AgentNode node) implements NodeConfiguration {
@@ -26,20 +31,32 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   }
 
   @Override
-  public Checked check(String file, String yaml, Predicate<String> elsewhere) {
+  public Checked check(String file, SharedContent content, Predicate<String> elsewhere) {
     Faults faults = new Faults();
     List<Action> known =
         node.settings().own().remediation().actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .toList();
-    SharedReader.Read read = SharedReader.read(file, yaml, known, elsewhere, faults);
-    if (faults.isEmpty() && read.layer().isEmpty()) {
-      faults.add(Origin.file(file), "has no checks, limits or rules; to stop sharing, use --stop");
+    SharedReader.Read read = SharedReader.read(file, content.yaml(), known, elsewhere, faults);
+    if (faults.isEmpty()) {
+      NewerKeys.check(file, content.yaml(), faults);
+      ScriptList.check(read.scripts(), content.scripts(), Origin.file(file), faults);
+    }
+    if (faults.isEmpty() && read.layer().isEmpty() && read.scripts().isEmpty()) {
+      faults.add(
+          Origin.file(file),
+          "has no checks, limits, rules, scripts or schedules; to stop sharing, use --stop");
     }
     return new Checked(
         faults.inOrder().stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
-        read.rules().size());
+        read.rules().size(),
+        read.schedules());
+  }
+
+  @Override
+  public SplitText split(String yaml) {
+    return NewerKeys.split(yaml);
   }
 
   @Override
@@ -48,8 +65,10 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   }
 
   @Override
-  public int rules(String yaml) {
-    return SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults()).rules().size();
+  public Checked count(String yaml) {
+    SharedReader.Read read =
+        SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
+    return new Checked(List.of(), read.checks().size(), read.rules().size(), read.schedules());
   }
 
   @Override
@@ -61,7 +80,14 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   public Map<SharedText, List<String>> remarks(List<SharedText> texts) {
     SharedLayers layers = new SharedLayers(node.settings().own(), Map.of(), texts);
     Map<SharedText, List<String>> remarks = new HashMap<>();
-    texts.forEach(text -> remarks.put(text, layers.remarks(text)));
+    texts.forEach(
+        text ->
+            remarks.put(
+                text,
+                Stream.concat(
+                        Stream.of(REPAIRS).filter(any -> layers.repairs(text)),
+                        layers.remarks(text).stream())
+                    .toList()));
     return remarks;
   }
 

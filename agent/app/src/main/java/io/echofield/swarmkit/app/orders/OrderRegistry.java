@@ -3,10 +3,12 @@ package io.echofield.swarmkit.app.orders;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.host.ScriptFolder;
+import io.echofield.swarmkit.remedy.host.SharedScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +51,17 @@ public final class OrderRegistry implements Supplier<Orders> {
         new ScriptFolder(setting.scripts(settings.dataDir()))
             .read(file -> others.stream().anyMatch(action -> clashes(action, file)));
     List<Action> actions = new ArrayList<>(setting.actions());
+    Orders local = new Orders(false, found.scripts(), found.faults());
+    actions.removeIf(action -> SharedScript.is(action) && isTaken(action.name(), local, others));
     actions.addAll(found.scripts());
     return new Orders(setting.accepted(), actions, found.faults());
+  }
+
+  /** A shared script never stands in for a local one, not even for one that has a mistake. */
+  private static boolean isTaken(ActionName name, Orders local, List<Action> others) {
+    return local.action(name).isPresent()
+        || local.fault(name).isPresent()
+        || others.stream().anyMatch(action -> action.name().equals(name));
   }
 
   /** A rule may run the same script as a command, which gives its action the script's name. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -9,6 +10,7 @@ import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -40,11 +42,15 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   interface Job {
     /** Returns false if it must run again soon. */
     boolean run() throws IOException, InterruptedException;
+
+    /** Whether the last run found settings with scripts of which parts have not arrived. */
+    boolean lacksScripts();
   }
 
   // fixed
   private final NodeDriver driver;
   private final Job job;
+  private final ScriptWait orders;
   private final AtomicBoolean planned = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
@@ -58,9 +64,10 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   // the thread of the job
   private boolean due;
 
-  LedgerWatch(NodeDriver driver, Job job) {
+  LedgerWatch(NodeDriver driver, Job job, ScriptWait orders) {
     this.driver = driver;
     this.job = job;
+    this.orders = orders;
     thread.setKeepAliveTime(1, TimeUnit.SECONDS);
     thread.allowCoreThreadTimeOut(true);
   }
@@ -74,6 +81,11 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
     return Long.MAX_VALUE;
   }
 
+  /** Looks soon, also if no entry arrives. */
+  void lookSoon() {
+    plan(GATHER_MILLIS);
+  }
+
   private void plan(long millis) {
     if (planned.compareAndSet(false, true)) {
       Future<?> unused = thread.schedule(this::look, millis, TimeUnit.MILLISECONDS);
@@ -83,9 +95,12 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private void look() {
     planned.set(false);
     try {
-      due |= SharedVersions.ask(driver, this::hasNews);
+      Start start = SharedVersions.ask(driver, this::start);
+      due |= start.news();
+      boolean concernsOrders = due || !start.orders().isEmpty();
       due = due && !job.run();
-      if (due) {
+      boolean waits = concernsOrders && release(start.orders(), !due && !job.lacksScripts());
+      if (due || waits) {
         plan(AGAIN_MILLIS);
       }
     } catch (IOException | RuntimeException e) {
@@ -97,6 +112,28 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the node stops
     }
+  }
+
+  private record Start(boolean news, List<ScriptWait.Order> orders) {}
+
+  private Start start(SwarmNode node) {
+    boolean news = hasNews(node);
+    return new Start(news, orders.begin(news));
+  }
+
+  /** Returns whether orders still wait. */
+  private boolean release(List<ScriptWait.Order> covered, boolean current) {
+    return SharedVersions.ask(
+        driver,
+        node -> {
+          Ledger ledger = node.ledger();
+          orders.end(
+              covered,
+              current,
+              log -> ledger.log(log).held(),
+              key -> ledger.task(key).filter(task -> !task.settled()).isPresent());
+          return orders.hasWaiting();
+        });
   }
 
   private boolean hasNews(SwarmNode node) {

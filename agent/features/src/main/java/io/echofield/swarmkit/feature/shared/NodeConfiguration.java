@@ -13,7 +13,7 @@ public interface NodeConfiguration {
    *
    * @param faults as documents, in the order of the text; the counts are useless if there is one
    */
-  record Checked(List<Map<String, Object>> faults, int checks, int rules) {}
+  record Checked(List<Map<String, Object>> faults, int checks, int rules, int schedules) {}
 
   /** The node cannot run with some texts, and keeps its settings. */
   final class Unusable extends Exception {
@@ -25,6 +25,9 @@ public interface NodeConfiguration {
     }
   }
 
+  /** The first remark about a text whose rules act because of {@code accept.repairs}. */
+  String REPAIRS = "accepted repairs run";
+
   /** Returns the labels in the machine's own file. */
   SortedMap<String, String> labels();
 
@@ -33,13 +36,16 @@ public interface NodeConfiguration {
    *
    * @param elsewhere whether rules may name an action that this machine does not have
    */
-  Checked check(String file, String yaml, Predicate<String> elsewhere);
+  Checked check(String file, SharedContent content, Predicate<String> elsewhere);
+
+  /** Splits a text that has no fault. */
+  SplitText split(String yaml);
 
   /** Returns a fault about a whole file, in the form of {@link Checked#faults}. */
   Map<String, Object> fileFault(String file, String message);
 
-  /** Returns how many rules a text has, whatever machine reads it. */
-  int rules(String yaml);
+  /** Returns what a text has, whatever machine reads it; without faults. */
+  Checked count(String yaml);
 
   /** Returns the first fault of a text, whatever machine reads it. */
   Optional<String> fault(SharedText text);

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  *
  * @param label {@code NAME=VALUE} of the machines that it is for; empty: all
  * @param parts the tasks with the text; none if the sharing for these machines ends
+ * @param lines the first part of {@link SplitText#newer}
+ * @param scripts the first part of {@link SharedContent#packedScripts}
  */
 record Rollout(
     TaskKey key,
@@ -33,7 +36,14 @@ record Rollout(
     long number,
     String label,
     String file,
-    List<TaskKey> parts) {
+    List<TaskKey> parts,
+    Optional<TaskKey> lines,
+    Optional<TaskKey> scripts) {
+  /** Parameters that release 05d015c2 ignores. */
+  static final String LINES = "lines";
+
+  static final String SCRIPTS = "scripts";
+
   static final long NUMBER_MAX = 999_999_999;
   static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}=\\P{Cntrl}{1,64}");
 
@@ -84,10 +94,15 @@ record Rollout(
             Long.parseLong(number),
             label,
             given.getOrDefault("file", ""),
-            Stream.of(parts.split(" "))
-                .filter(hex -> !hex.isEmpty())
-                .map(hex -> new TaskKey(Bytes.copyOf(HexFormat.of().parseHex(hex))))
-                .toList()));
+            Stream.of(parts.split(" ")).flatMap(hex -> key(hex).stream()).toList(),
+            key(given.get(LINES)),
+            key(given.get(SCRIPTS))));
+  }
+
+  private static Optional<TaskKey> key(String hex) {
+    return Optional.ofNullable(hex)
+        .filter(text -> text.matches("[0-9a-f]{16}"))
+        .map(text -> new TaskKey(Bytes.copyOf(HexFormat.of().parseHex(text))));
   }
 
   boolean isStop() {
@@ -102,17 +117,51 @@ record Rollout(
     return label.isEmpty() || wanted[1].equals(all.get(wanted[0]));
   }
 
-  /** Returns the text; empty while a part is missing or not verified. On the node's thread. */
-  Optional<Decoded<String>> text(SwarmNode node) {
+  /** Returns the content; empty while a part is missing or not verified. On the node's thread. */
+  Optional<Decoded<SharedContent>> content(SwarmNode node) {
     List<SortedMap<String, String>> found =
-        parts.stream()
-            .flatMap(part -> node.ledger().task(part).stream())
-            .filter(task -> task.counts() && task.creator().equals(author))
-            .map(task -> task.body().spec().parameters())
-            .toList();
-    if (found.size() < parts.size()) {
+        parts.stream().flatMap(key -> part(node, key).stream()).toList();
+    Optional<Decoded<String>> newer = chained(node, lines);
+    Optional<Decoded<String>> packed = chained(node, scripts);
+    if (isStop()) {
+      return Optional.of(new Decoded.Accepted<>(SharedContent.NONE));
+    } else if (found.size() < parts.size() || newer.isEmpty() || packed.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(isStop() ? new Decoded.Accepted<>("") : TextParts.join(found));
+    List<String> texts = new ArrayList<>();
+    for (Decoded<String> text : List.of(TextParts.join(found), newer.get(), packed.get())) {
+      if (text instanceof Decoded.Rejected<String> fault) {
+        return Optional.of(new Decoded.Rejected<>(fault.reason()));
+      }
+      texts.add(((Decoded.Accepted<String>) text).value());
+    }
+    String yaml = new SplitText(texts.get(0), texts.get(1)).whole();
+    return Optional.of(new Decoded.Accepted<>(SharedContent.of(yaml, texts.get(2))));
+  }
+
+  /** Like {@link #content}; also empty if it is damaged. */
+  Optional<SharedContent> intactContent(SwarmNode node) {
+    return content(node).flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()));
+  }
+
+  private Optional<Decoded<String>> chained(SwarmNode node, Optional<TaskKey> first) {
+    List<SortedMap<String, String>> found = new ArrayList<>();
+    Optional<TaskKey> next = first;
+    while (next.isPresent() && found.size() < TextParts.CHAINED_PARTS_MAX) {
+      Optional<SortedMap<String, String>> part = part(node, next.get());
+      if (part.isEmpty()) {
+        return Optional.empty();
+      }
+      found.add(part.get());
+      next = key(part.get().get(TextParts.NEXT));
+    }
+    return Optional.of(TextParts.joinChained(found));
+  }
+
+  private Optional<SortedMap<String, String>> part(SwarmNode node, TaskKey key) {
+    return node.ledger()
+        .task(key)
+        .filter(task -> task.counts() && task.creator().equals(author))
+        .map(task -> task.body().spec().parameters());
   }
 }

@@ -7,10 +7,12 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
 record RolloutAnswer(State state, String detail) {
   private static final String MORE = "..; echofield config check there has the rest";
 
+  /** Begins the detail if there are scripts or schedules, which earlier releases never see. */
+  static final String READ_ALL = "scripts and schedules read";
+
   /** The first word of the note. */
   enum State {
     APPLIED,
@@ -30,6 +35,21 @@ record RolloutAnswer(State state, String detail) {
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Whether the detail has a phrase that is meant for programs. */
+  boolean says(String phrase) {
+    return phrases().contains(phrase);
+  }
+
+  /** Returns the detail without the phrases for programs. */
+  String remarks() {
+    List<String> marks = List.of(READ_ALL, NodeConfiguration.REPAIRS);
+    return phrases().stream().filter(one -> !marks.contains(one)).collect(Collectors.joining("; "));
+  }
+
+  private List<String> phrases() {
+    return List.of(detail.split("; "));
   }
 
   String note() {

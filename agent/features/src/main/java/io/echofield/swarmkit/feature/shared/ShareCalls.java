@@ -50,9 +50,9 @@ final class ShareCalls {
   }
 
   /**
-   * Answers {@code config.share}: shares {@code text} of {@code file}, or the {@code previous} one,
-   * or with {@code stop} none. With {@code check} it writes nothing. A text with mistakes gets an
-   * answer with {@code faults}.
+   * Answers {@code config.share}: shares {@code text} of {@code file} with its {@code scripts}, or
+   * the {@code previous} one, or with {@code stop} none. With {@code check} it writes nothing. A
+   * text with mistakes gets an answer with {@code faults}.
    */
   synchronized Map<String, Object> share(Arguments arguments) {
     NodeDriver driver = closedSwarm();
@@ -63,24 +63,32 @@ final class ShareCalls {
     Draft draft = draft(arguments, earlier, driver);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
     draft.again().ifPresent(share -> document.put("again", share.number()));
-    List<SortedMap<String, String>> parts = List.of();
-    if (draft.yaml().isPresent()) {
-      parts = TextParts.cut(draft.yaml().get());
-      List<Map<String, Object>> faults = check(draft, parts.size(), document);
+    if (draft.content().isPresent()) {
+      List<Map<String, Object>> faults = check(draft, document);
       document.put("faults", faults);
       if (!faults.isEmpty()) {
         return document;
       }
     }
-    document.put("stop", parts.isEmpty());
+    document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
     if (!arguments.flag("check")) {
+      Optional<SplitText> split =
+          draft.content().map(content -> configuration.split(content.yaml()));
       List<TaskKey> keys = new ArrayList<>();
-      for (SortedMap<String, String> part : parts) {
+      for (SortedMap<String, String> part :
+          split.map(text -> TextParts.cut(text.known())).orElse(List.of())) {
         keys.add(write(driver, SettingsTasks.PART, part));
       }
       String name = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
       SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, name, keys);
+      split
+          .flatMap(text -> writeChained(driver, text.newer()))
+          .ifPresent(first -> head.put(Rollout.LINES, first.bytes().hex()));
+      draft
+          .content()
+          .flatMap(content -> writeScripts(driver, content, earlier))
+          .ifPresent(first -> head.put(Rollout.SCRIPTS, first.bytes().hex()));
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
     return document.with(
@@ -90,10 +98,10 @@ final class ShareCalls {
   /**
    * What is to be shared.
    *
-   * @param yaml empty: the sharing ends
+   * @param content empty: the sharing ends
    * @param again what had the same text before
    */
-  private record Draft(String file, Optional<String> yaml, Optional<Rollout> again) {}
+  private record Draft(String file, Optional<SharedContent> content, Optional<Rollout> again) {}
 
   private static Draft draft(Arguments arguments, List<Rollout> earlier, NodeDriver driver) {
     // Before the first text, nothing was shared.
@@ -104,34 +112,76 @@ final class ShareCalls {
       return new Draft("", Optional.empty(), Optional.empty());
     } else if (!arguments.flag("previous")) {
       String file = arguments.optionalText("file").orElse("text");
-      return new Draft(file, Optional.of(arguments.text("text")), Optional.empty());
+      SharedContent content = new SharedContent(arguments.text("text"), arguments.texts("scripts"));
+      return new Draft(file, Optional.of(content), Optional.empty());
     }
     Rollout before = earlier.get(1);
-    Optional<String> yaml =
-        SharedVersions.ask(driver, before::text)
-            .flatMap(text -> text.fold(Optional::of, reason -> Optional.empty()));
-    if (yaml.isEmpty()) {
+    Optional<SharedContent> content = SharedVersions.ask(driver, before::intactContent);
+    if (content.isEmpty()) {
       throw failure("this machine lacks the text of settings " + before.number(), "share its file");
     }
-    return new Draft(before.file(), yaml.filter(text -> !before.isStop()), Optional.of(before));
+    return new Draft(before.file(), content.filter(any -> !before.isStop()), Optional.of(before));
   }
 
   /** Returns the faults of a text, and adds to the document what it has. */
-  private List<Map<String, Object>> check(Draft draft, int parts, Map<String, Object> document) {
-    String yaml = draft.yaml().orElseThrow();
-    if (yaml.getBytes(StandardCharsets.UTF_8).length > SharedText.BYTES_MAX
-        || parts > TextParts.PARTS_MAX) {
+  private List<Map<String, Object>> check(Draft draft, Map<String, Object> document) {
+    SharedContent content = draft.content().orElseThrow();
+    if (bytes(content.yaml()) > SharedText.BYTES_MAX
+        || TextParts.cut(content.yaml()).size() > TextParts.PARTS_MAX) {
       return List.of(
           configuration.fileFault(
               draft.file(), "too long: at most 32 kB, and 10 kB when compressed; remove comments"));
+    } else if (bytes(String.join("", content.scripts().values())) > SharedContent.SCRIPTS_BYTES_MAX
+        || TextParts.cutChained(content.packedScripts()).size() > TextParts.CHAINED_PARTS_MAX) {
+      return List.of(
+          configuration.fileFault(
+              draft.file(),
+              "its scripts are too long: together at most 60 kB, and 30 kB when compressed; let a short script fetch the rest"));
     }
     Set<String> offered = SharedVersions.ask(context.driver(), ShareCalls::offered);
     NodeConfiguration.Checked checked =
         configuration.check(
-            draft.file(), yaml, name -> offered.contains(name) || draft.again().isPresent());
+            draft.file(), content, name -> offered.contains(name) || draft.again().isPresent());
     document.put("checks", checked.checks());
     document.put("rules", checked.rules());
+    document.put("scripts", content.scripts().size());
+    document.put("schedules", checked.schedules());
     return checked.faults();
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /** Returns the first part. Scripts that this node has just shared do not travel again. */
+  private static Optional<TaskKey> writeScripts(
+      NodeDriver driver, SharedContent content, List<Rollout> earlier) {
+    return earlier.stream()
+        .limit(2)
+        .filter(share -> SharedVersions.ask(driver, node -> hasScripts(share, content, node)))
+        .findFirst()
+        .flatMap(Rollout::scripts)
+        .or(() -> writeChained(driver, content.packedScripts()));
+  }
+
+  private static boolean hasScripts(Rollout share, SharedContent content, SwarmNode node) {
+    return share.author().equals(node.self())
+        && share
+            .intactContent(node)
+            .map(SharedContent::scripts)
+            .equals(Optional.of(content.scripts()));
+  }
+
+  /** Writes the last part first, so that each can name the next; returns the first. */
+  private static Optional<TaskKey> writeChained(NodeDriver driver, String text) {
+    List<SortedMap<String, String>> parts = TextParts.cutChained(text);
+    Optional<TaskKey> next = Optional.empty();
+    for (int i = parts.size() - 1; i >= 0; i--) {
+      SortedMap<String, String> part = parts.get(i);
+      next.ifPresent(key -> part.put(TextParts.NEXT, key.bytes().hex()));
+      next = Optional.of(write(driver, SettingsTasks.PART, part));
+    }
+    return next;
   }
 
   /** Returns the actions that members offer to tasks. */

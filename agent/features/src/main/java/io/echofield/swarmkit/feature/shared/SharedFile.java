@@ -25,7 +25,8 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
   private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
 
   /** A text for all and one for each of 17 labels, with every character escaped. */
-  private static final int BYTES_MAX = 18 * 7 * SharedText.BYTES_MAX;
+  private static final int BYTES_MAX =
+      18 * 7 * (SharedText.BYTES_MAX + SharedContent.SCRIPTS_BYTES_MAX);
 
   public SharedFile {
     texts = List.copyOf(texts);

@@ -57,7 +57,9 @@ final class SharedReport {
   /** Parses the texts, so it is not for the node's thread. */
   Map<String, Object> document(NodeConfiguration configuration) {
     for (Map<String, Object> row : settings) {
-      row.put("rules", configuration.rules(row.get("text").toString()));
+      NodeConfiguration.Checked counts = configuration.count(row.get("text").toString());
+      row.put("rules", counts.rules());
+      row.put("schedules", counts.schedules());
     }
     return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
   }
@@ -74,7 +76,7 @@ final class SharedReport {
     return node.roster().members().stream().sorted(Comparator.comparing(one -> one.name().text()));
   }
 
-  private static boolean has(SwarmNode node, Member member, String label) {
+  static boolean has(SwarmNode node, Member member, String label) {
     Map<String, String> labels = node.card(member.author()).orElse(Card.BLANK).labels();
     return Rollout.isFor(label, member.name().text(), labels);
   }
@@ -97,9 +99,13 @@ final class SharedReport {
     Map<String, Object> row = row(share);
     row.put("stop", share.isStop());
     row.put("by_removed", node.roster().member(share.author()).isEmpty());
-    Optional<Decoded<String>> text = share.text(node);
-    row.put("complete", text.isPresent());
-    row.put("text", text.map(found -> found.fold(good -> good, reason -> "")).orElse(""));
+    Optional<Decoded<SharedContent>> read = share.content(node);
+    SharedContent content =
+        read.map(found -> found.fold(good -> good, reason -> SharedContent.NONE))
+            .orElse(SharedContent.NONE);
+    row.put("complete", read.isPresent());
+    row.put("text", content.yaml());
+    row.put("scripts", content.scripts());
     Map<Author, RolloutAnswer> answers = RolloutAnswer.to(share, node);
     row.put(
         "nodes",
@@ -123,9 +129,18 @@ final class SharedReport {
     return new Row()
         .with("node", member.name().text())
         .with("state", state)
-        .with("detail", answer.map(RolloutAnswer::detail).orElse(""))
+        .with("detail", answer.map(RolloutAnswer::remarks).orElse(""))
+        .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
+        .with("repairs", answer.filter(one -> one.says(NodeConfiguration.REPAIRS)).isPresent())
         .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
+  }
+
+  /** Whether a machine has applied the text without seeing its scripts and schedules. */
+  private static boolean isOutdated(RolloutAnswer answer, Rollout share) {
+    return share.lines().isPresent()
+        && answer.state() == RolloutAnswer.State.APPLIED
+        && !answer.says(RolloutAnswer.READ_ALL);
   }
 
   /** Returns why a machine has not answered. */

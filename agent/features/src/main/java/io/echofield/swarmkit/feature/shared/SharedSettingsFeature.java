@@ -13,18 +13,22 @@ import java.util.Optional;
 final class SharedSettingsFeature implements Feature {
   private final FeatureContext node;
   private final NodeConfiguration configuration;
+  private final ScriptWait orders;
   private volatile Optional<SharedSettingsService> service = Optional.empty();
 
-  SharedSettingsFeature(FeatureContext node, NodeConfiguration configuration) {
+  SharedSettingsFeature(FeatureContext node, NodeConfiguration configuration, ScriptWait orders) {
     this.node = node;
     this.configuration = configuration;
+    this.orders = orders;
   }
 
   @Override
   public void start() {
     if (node.isLive() && node.swarmTitle().isPresent()) {
-      service = Optional.of(new SharedSettingsService(node, configuration));
+      service = Optional.of(new SharedSettingsService(node, configuration, orders));
       service.get().start();
+    } else {
+      orders.switchOff();
     }
   }
 
@@ -35,6 +39,7 @@ final class SharedSettingsFeature implements Feature {
         CallSignature.of(
                 "config.share",
                 Argument.file("text"),
+                Argument.texts("scripts"),
                 Argument.text("file"),
                 Argument.text("label"),
                 Argument.flag("previous"),

@@ -1,14 +1,29 @@
 package io.echofield.swarmkit.feature.shared;
 
+import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import jakarta.inject.Singleton;
+import java.util.concurrent.TimeUnit;
 
-/** Checks, limits and rules that an operator shares with the swarm. */
+/** Checks, limits, rules, scripts and schedules that an operator shares with the swarm. */
 public final class SharedSettingsModule extends FeatureModule {
+  @Provides
+  @Singleton
+  ScriptWait orders() {
+    return new ScriptWait(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  }
+
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, NodeConfiguration configuration) {
-    return new SharedSettingsFeature(node, configuration);
+  ExecutionHook hook(ScriptWait orders) {
+    return orders;
+  }
+
+  @ProvidesIntoSet
+  Feature feature(FeatureContext node, NodeConfiguration configuration, ScriptWait orders) {
+    return new SharedSettingsFeature(node, configuration, orders);
   }
 }

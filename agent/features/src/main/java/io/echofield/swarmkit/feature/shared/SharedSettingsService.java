@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * texts and tries once more, since it may have been a power cut. {@link RolloutStep} decides which
  * texts are tried together.
  */
-public final class SharedSettingsService implements AutoCloseable {
+public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedSettingsService.class);
   private static final int TRIES_MAX = 2;
 
@@ -50,6 +51,7 @@ public final class SharedSettingsService implements AutoCloseable {
   private final Set<String> failedTogether = new TreeSet<>();
   private final Map<TaskKey, String> notes = new TreeMap<>();
   private final Set<TaskKey> logged = new TreeSet<>();
+  private boolean lacksScripts;
 
   // any thread
   private volatile SharedFile stored;
@@ -58,13 +60,15 @@ public final class SharedSettingsService implements AutoCloseable {
   private volatile List<Reason> problems = List.of();
 
   /** Does nothing yet. */
-  SharedSettingsService(FeatureContext context, NodeConfiguration configuration) {
+  SharedSettingsService(
+      FeatureContext context, NodeConfiguration configuration, ScriptWait orders) {
     this.context = context;
     this.configuration = configuration;
     this.stored = SharedFile.read(context.dataDir());
     this.inForce = stored.texts();
     this.driver = context.driver();
-    this.watch = new LedgerWatch(driver, this::follow);
+    this.watch = new LedgerWatch(driver, this, orders);
+    orders.onWaiting(watch::lookSoon);
   }
 
   /** Follows the ledger from now on. */
@@ -77,7 +81,14 @@ public final class SharedSettingsService implements AutoCloseable {
     return problems;
   }
 
-  private boolean follow() throws IOException, InterruptedException {
+  @Override
+  public boolean lacksScripts() {
+    return lacksScripts;
+  }
+
+  @Override
+  public boolean run() throws IOException, InterruptedException {
+    lacksScripts = false;
     SharedVersions versions = SharedVersions.read(driver);
     versions.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
     SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
@@ -112,7 +123,8 @@ public final class SharedSettingsService implements AutoCloseable {
       Map<SharedText, List<String>> all = configuration.remarks(texts);
       wanted.forEach(
           (share, text) -> {
-            List<String> remarks = all.getOrDefault(text, List.of());
+            List<String> remarks = new ArrayList<>(all.getOrDefault(text, List.of()));
+            share.lines().ifPresent(any -> remarks.add(0, RolloutAnswer.READ_ALL));
             answers.put(
                 share, new RolloutAnswer(RolloutAnswer.State.APPLIED, String.join("; ", remarks)));
           });
@@ -124,10 +136,12 @@ public final class SharedSettingsService implements AutoCloseable {
   private void choose(
       List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, RolloutAnswer> refused) {
     for (Rollout share : shares) {
-      Optional<Decoded<String>> yaml = SharedVersions.ask(driver, share::text);
-      if (yaml.isEmpty()) {
+      Optional<Decoded<SharedContent>> read = SharedVersions.ask(driver, share::content);
+      if (read.isEmpty()) {
+        lacksScripts |= share.scripts().isPresent();
         continue;
       }
+      SharedContent content = read.get().fold(good -> good, reason -> SharedContent.NONE);
       String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
       SharedText text =
           new SharedText(
@@ -135,8 +149,9 @@ public final class SharedSettingsService implements AutoCloseable {
               share.number(),
               share.label(),
               by,
-              yaml.get().fold(good -> good, reason -> ""));
-      Optional<String> fault = yaml.get().fold(good -> fault(text), Optional::of);
+              content.yaml(),
+              content.scripts());
+      Optional<String> fault = read.get().fold(good -> fault(text), Optional::of);
       if (fault.isEmpty()) {
         wanted.put(share, text);
         return;

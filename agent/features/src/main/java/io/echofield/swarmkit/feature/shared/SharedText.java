@@ -2,8 +2,10 @@ package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.Arguments;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -13,10 +15,26 @@ import java.util.TreeMap;
  * @param label {@code NAME=VALUE} of the machines that they are for; empty: all
  * @param by name of the operator
  * @param yaml as the operator wrote it
+ * @param scripts see {@link SharedContent#scripts}
  */
-public record SharedText(String id, long number, String label, String by, String yaml) {
+public record SharedText(
+    String id,
+    long number,
+    String label,
+    String by,
+    String yaml,
+    SortedMap<String, String> scripts) {
   /** Most bytes of the YAML. */
   public static final int BYTES_MAX = 32_768;
+
+  public SharedText {
+    scripts = Collections.unmodifiableSortedMap(new TreeMap<>(scripts));
+  }
+
+  /** Has no scripts. */
+  public SharedText(String id, long number, String label, String by, String yaml) {
+    this(id, number, label, by, yaml, new TreeMap<>());
+  }
 
   /** Returns what stands for the name of a file before a line and a column. */
   public String source() {
@@ -25,7 +43,9 @@ public record SharedText(String id, long number, String label, String by, String
 
   public Map<String, Object> document() {
     return new TreeMap<>(
-        Map.of("id", id, "number", number, "label", label, "by", by, "yaml", yaml));
+        Map.of(
+            "id", id, "number", number, "label", label, "by", by, "yaml", yaml, "scripts",
+            scripts));
   }
 
   /**
@@ -47,7 +67,8 @@ public record SharedText(String id, long number, String label, String by, String
               fields.number("number", 0, 0, Long.MAX_VALUE),
               fields.text("label"),
               fields.text("by"),
-              fields.text("yaml")));
+              fields.text("yaml"),
+              fields.texts("scripts")));
     }
     return texts;
   }

@@ -29,6 +29,8 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   /** Tasks that are read in one step of the node's thread. */
   private static final int PAGE_TASKS = 100;
 
+  private static final int RECENT_TASKS = 16;
+
   private static final TaskFilter HEADS =
       new TaskFilter(Optional.empty(), Optional.of(SettingsTasks.HEAD), Optional.empty());
 
@@ -44,17 +46,25 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
     List<TaskSortKey> page = List.of();
     do {
       Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);
-      page = ask(driver, node -> page(node, after, shares, ignored));
+      page = ask(driver, node -> page(node, after, PAGE_TASKS, shares, ignored));
     } while (page.size() == PAGE_TASKS);
     return new SharedVersions(List.copyOf(shares), List.copyOf(ignored.values()));
+  }
+
+  /** Reads only the newest ones, in one step. On the node's thread. */
+  static SharedVersions recent(SwarmNode node) {
+    SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
+    List<TaskSortKey> unused = page(node, Optional.empty(), RECENT_TASKS, shares, new TreeMap<>());
+    return new SharedVersions(List.copyOf(shares), List.of());
   }
 
   private static List<TaskSortKey> page(
       SwarmNode node,
       Optional<TaskSortKey> after,
+      int tasksMax,
       Set<Rollout> shares,
       Map<Author, Rollout> ignored) {
-    List<TaskSortKey> page = node.ledger().page(HEADS, after, PAGE_TASKS);
+    List<TaskSortKey> page = node.ledger().page(HEADS, after, tasksMax);
     for (TaskSortKey place : page) {
       Optional<Rollout> share =
           node.ledger()

@@ -2,16 +2,19 @@ package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ScriptText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a script of a {@link ScriptFolder} without arguments, and ends all that it started.
+ * Runs a script of a {@link ScriptFolder} or a {@link SharedScript} without arguments, and ends all
+ * that it started.
  *
  * <p>The result is the end of its output. After a failure, that follows the reason's line.
  */
@@ -42,7 +45,7 @@ public final class ScriptHandler implements RemediationHandler {
     Program.Ended ended =
         MachineCall.within(
             deadlineNanos,
-            end -> Program.runScript(List.of(file), end - timeout < 0 ? end : timeout));
+            end -> run(file, parameters.get(SharedScript.TEXT), end - timeout < 0 ? end : timeout));
     String output = ScriptOutput.end(ended.output());
     if (ended.late()) {
       throw new RemedyException(
@@ -53,5 +56,13 @@ public final class ScriptHandler implements RemediationHandler {
     return ended.strays() == 0
         ? output
         : ScriptOutput.end(output + "\n(ended the processes that the script left running)");
+  }
+
+  /** {@code text}: null unless the script is a shared one. */
+  private static Program.Ended run(String file, String text, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return text == null
+        ? Program.runScript(List.of(file), deadlineNanos)
+        : ScriptText.run(file, text, deadlineNanos);
   }
 }

@@ -43,6 +43,10 @@ record Interpreter(List<String> words, boolean converts) {
    * @throws IOException if its interpreter cannot run; the message says what to do
    */
   static Optional<Interpreter> of(Path program) throws IOException {
+    return of(program, false);
+  }
+
+  private static Optional<Interpreter> of(Path program, boolean always) throws IOException {
     byte[] head = head(program);
     if (isCompiled(head)) {
       return Optional.empty();
@@ -60,7 +64,7 @@ record Interpreter(List<String> words, boolean converts) {
             first.startsWith("#!")
                 && first.getBytes(UTF_8).length <= LINE_BYTES_MAX
                 && isCompiled(interpreter);
-        return isPlain && !converts
+        return isPlain && !converts && !always
             ? Optional.empty()
             : Optional.of(new Interpreter(words, converts));
       } else if (SLIP.matcher(line).matches()) {
@@ -70,6 +74,11 @@ record Interpreter(List<String> words, boolean converts) {
       }
     }
     return converts ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
+  }
+
+  /** Returns the interpreter of a script, also if the kernel would find it. */
+  static Interpreter ofScript(Path script) throws IOException {
+    return of(script, true).orElse(new Interpreter(List.of(SHELL), false));
   }
 
   private static Path path(String interpreter, String place) throws IOException {

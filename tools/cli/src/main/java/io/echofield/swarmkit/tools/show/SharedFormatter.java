@@ -44,7 +44,7 @@ public final class SharedFormatter {
                   + ")"
               : answer.text("file") + " is valid";
       String counts =
-          Stream.of("check", "rule")
+          Stream.of("check", "rule", "script", "schedule")
               .filter(noun -> answer.number(noun + "s") > 0)
               .map(noun -> answer.counted(noun + "s", noun))
               .collect(Collectors.joining(", "));
@@ -123,13 +123,14 @@ public final class SharedFormatter {
     // Machines with the same answer share their lines.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {
-      groups.computeIfAbsent(said(node), any -> new ArrayList<>()).add(node.text("node"));
+      groups.computeIfAbsent(said(node, settings), any -> new ArrayList<>()).add(node.text("node"));
     }
     groups.forEach(
         (said, names) -> lines.addAll(Paragraph.below(String.join(", ", names) + ": " + said)));
     List<String> passive =
         nodes.stream()
             .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
+            .filter(node -> !node.flag("repairs"))
             .map(node -> node.text("node"))
             .toList();
     if (!passive.isEmpty() && settings.number("rules") > 0) {
@@ -137,13 +138,27 @@ public final class SharedFormatter {
           Paragraph.lines(
               "Rules repair nothing on "
                   + names(passive)
-                  + " until remediation.mode in the machine's own file is auto or approve."));
+                  + " until remediation.mode in the machine's own file is auto or approve."
+                  + " To allow only restarts, type there: sudo echofield config accept repairs=SERVICE"));
     }
     return Paragraph.fit(lines, colours);
   }
 
-  private static String said(AnswerFields node) {
-    String detail = node.text("detail");
+  /** Returns what a machine of an earlier release does not get. */
+  private static String lack(AnswerFields settings) {
+    List<String> all = new ArrayList<>();
+    settings.doc("scripts").fields().keySet().forEach(name -> all.add("the script " + name));
+    if (settings.number("schedules") > 0) {
+      all.add("the schedules");
+    }
+    return all.isEmpty() ? "" : "lacks " + String.join(", ", all) + ": update echofield there";
+  }
+
+  private static String said(AnswerFields node, AnswerFields settings) {
+    String detail =
+        Stream.of(node.flag("outdated") ? lack(settings) : "", node.text("detail"))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
     return switch (node.text("state")) {
       case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
       case "refused" -> "refused, the earlier settings stay; " + detail;

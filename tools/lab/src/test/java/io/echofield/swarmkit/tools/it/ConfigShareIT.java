@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,13 +13,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Shared settings as an operator types them, on a real agent that is killed while it tries some.
- */
+/** Shared settings as an operator types them, on real agents. */
 @Needs.Time
 class ConfigShareIT extends InLab {
   private Path own;
@@ -57,6 +57,93 @@ class ConfigShareIT extends InLab {
     assertThat(type("config", "check", "-o", "json").json().docs("rules"))
         .extracting(rule -> rule.text("rule"))
         .contains("notify-full");
+  }
+
+  @Test
+  @Needs.Releases
+  @Shows("S-4")
+  void aMachineThatAcceptsThemGetsScriptsAndSchedulesBesideOneOfAnEarlierRelease()
+      throws Exception {
+    String shared = folder.resolve("shared").toString();
+    own =
+        write(
+            "own.yaml",
+            "node_id: base\ndata_dir: "
+                + lab.data("base")
+                + "\nlinks: [{files: "
+                + shared
+                + "}]\nsync: {interval: 1s}");
+    assertThat(type("swarm", "create", "Sea", "--yes").exit()).isZero();
+    Path kept = lab.data("base").resolve("fleet.yaml");
+    Files.writeString(kept, Files.readString(kept).replaceAll("(?m)^broker:.*", ""));
+    Lab.Node base = start();
+    String key = folder.resolve("then.key").toString();
+    assertThat(type("swarm", "invite", "then", "--file", key, "--offline").exit()).isZero();
+    Path data = lab.data("then");
+    assertThat(lab.run("join", key, "-n", "then", "--data-dir", data.toString()).exit()).isZero();
+    Path log = folder.resolve("released.log");
+    List<String> command =
+        ReleasedClasses.unpack(lab, "05d015c2")
+            .command(ReleasedAgent.class, List.of("then", data.toString(), shared));
+    Lab.Node then = lab.answering("then", data, lab.start(command, log, log), log);
+
+    Lab.Node van = lab.agent("van", "--sync-path", shared, "--sync-interval", "1");
+    Lab.Result wrong = lab.run("join", "no-code", "--accept", "orders", "-n", "van");
+    assertThat(wrong.exit()).as("%s", wrong).isNotZero();
+    assertThat(lab.data("van").resolve("accept.yaml")).doesNotExist();
+    String code = base.ask("swarm.invite", Map.of("node", "van")).text("code");
+    Lab.Result joined =
+        lab.run("join", code, "--accept", "scripts", "--label", "site=north", "-n", "van");
+    assertThat(joined.out()).as("%s", joined).contains("It accepts from operators: scripts");
+
+    write("update-maps.sh", "echo new maps");
+    Path fleet =
+        write(
+            "fleet.yaml",
+            """
+            scripts: [update-maps.sh]
+            schedules:
+              - {do: update-maps, every: 1h}
+            remediation:
+              rules: [{when: mem > 0% for 1 cycle, do: {notify: hello}}]
+            """);
+    assertThat(type("config", "share", fleet.toString()).out().replaceAll("\\s+", " "))
+        .contains("1 rule, 1 script, 1 schedule");
+    Lab.Result ordered = type("task", "add", "update-maps", "--on", "van", "--wait");
+    assertThat(ordered.out()).as("%s", ordered).isEqualTo("new maps\n");
+    assertThat(van.ask("config.show", Map.of()).docs("settings"))
+        .extracting(one -> one.text("setting"))
+        .contains("labels.site", "scripts.update-maps", "schedules.update-maps");
+
+    Path told = data.resolve("notifications.log");
+    await(Lab.START_MAX)
+        .until(() -> Files.exists(told) && Files.readString(told).contains("hello"));
+    await(Lab.START_MAX).until(() -> states(base).equals(List.of("applied", "applied", "applied")));
+    await(Lab.START_MAX).until(() -> states(then).equals(states(base)));
+    String lacks = "applied; lacks the script update-maps, the schedules: ";
+    assertThat(type("config", "shared").out().replaceAll("\\s+", " "))
+        .contains(
+            "base: " + lacks + "its owner can allow that",
+            "then: " + lacks + "update echofield there",
+            "van: applied Rules");
+    assertThat(type("config", "shared", "--text").out().strip())
+        .isEqualTo(Files.readString(fleet).strip());
+
+    assertThat(lab.run("config", "accept", "--remove", "scripts", "-n", "van").exit()).isZero();
+    // It is applied when no action runs.
+    await(Lab.START_MAX)
+        .untilAsserted(
+            () ->
+                assertThat(van.ask("config.show", Map.of()).docs("settings"))
+                    .extracting(one -> one.text("setting"))
+                    .contains("labels.site")
+                    .doesNotContain("scripts.update-maps", "schedules.update-maps"));
+  }
+
+  private static List<String> states(Lab.Node node) {
+    return node.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes").stream()
+        .map(one -> one.text("state"))
+        .toList();
   }
 
   private static void awaitState(Lab.Node node, String state) {

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.app.settings.explain.RuleSentences;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.app.settings.schedules.SharedSchedules;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
@@ -38,7 +39,6 @@ import io.echofield.swarmkit.remedy.host.NotifyHandler;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,6 +58,7 @@ import java.util.stream.Stream;
  * or does not allow is left out, and the rest of the text still counts. One thread.
  */
 public final class SharedLayers {
+  private static final String REMEDIATION = "remediation";
   private static final String CHECKS = "health.checks.";
   private static final String RULES = SettingKey.RULES.name() + ".";
   private static final String ACTIONS = SettingKey.ACTIONS.name() + ".";
@@ -75,6 +76,8 @@ public final class SharedLayers {
   private final SortedMap<String, List<Allowance>> limits;
   private final Map<Rule, SharedText> sources = new LinkedHashMap<>();
   private final Map<String, List<String>> remarks = new LinkedHashMap<>();
+  private final SharedScripts scripts;
+  private final SharedSchedules schedules;
   private HostThresholds thresholds;
   private List<String> ignored;
   private long intervalMillis;
@@ -103,6 +106,8 @@ public final class SharedLayers {
     ignored = own.checks().ignoredSensors();
     intervalMillis = own.healthIntervalMillis();
     verifyMillis = remediation.repairs().verifyMillis();
+    scripts = new SharedScripts(own, this.chosen);
+    schedules = new SharedSchedules(own, this.chosen);
     texts.forEach(this::add);
   }
 
@@ -160,17 +165,21 @@ public final class SharedLayers {
             .filter(action -> !action.ownRulesOnly() || used.contains(action.name()))
             .toList();
     return own.with(
-        new CheckSettings(thresholds, ignored, ordered(), intervalMillis),
-        before.with(
-            actions,
-            rules,
-            new RepairSetting(verifyMillis, cappedLimits(), before.repairs().hold(), modes),
-            new SharingSetting(
-                sharing.programs(),
-                sharing.keep(),
-                Optional.of(own),
-                sharing.scripts(),
-                sharing.repairs())));
+            new CheckSettings(thresholds, ignored, ordered(), intervalMillis),
+            new RemediationSetting(
+                before.mode(),
+                actions,
+                rules,
+                before.fromMembers(),
+                new RepairSetting(verifyMillis, cappedLimits(), before.repairs().hold(), modes),
+                scripts.orders(),
+                new SharingSetting(
+                    sharing.programs(),
+                    sharing.keep(),
+                    Optional.of(own),
+                    sharing.scripts(),
+                    sharing.repairs())))
+        .with(schedules.values());
   }
 
   /** Returns what the operator should know about a text on this machine, in phrases. */
@@ -183,6 +192,14 @@ public final class SharedLayers {
       }
     }
     return all;
+  }
+
+  /** Whether a rule of a text acts only because of {@code accept.repairs}. */
+  public boolean repairs(SharedText text) {
+    return sources.entrySet().stream()
+        .filter(rule -> rule.getValue().equals(text))
+        .map(rule -> modes.getOrDefault(rule.getKey().name(), RemedyMode.OFF))
+        .anyMatch(mode -> mode.compareTo(own.remediation().mode()) > 0);
   }
 
   private void add(SharedText text) {
@@ -198,11 +215,34 @@ public final class SharedLayers {
     layer = read.layer();
     values();
     read.checks().forEach(this::check);
+    scriptsAndSchedules(read, text);
     // The rules of one text do not replace each other.
     List<SourcedValue<Rule>> taken = read.rules().stream().filter(one -> fits(one, read)).toList();
     taken.forEach(rule -> List.copyOf(rules).forEach(other -> replace(other, rule.value())));
     taken.forEach(rule -> rule(rule, read, text));
     layer.get(SettingKey.LIMITS).ifPresent(this::limits);
+  }
+
+  private void scriptsAndSchedules(SharedReader.Read read, SharedText text) {
+    List<String> all = new ArrayList<>();
+    read.scripts().forEach(script -> all.add("the script " + script.name()));
+    if (read.schedules() > 0) {
+      all.add("the schedules");
+    }
+    if (all.isEmpty()) {
+      return;
+    }
+    String lack = "lacks " + String.join(", ", all) + ": ";
+    if (sharing.keeps(REMEDIATION)) {
+      said.add(lack + "it keeps its own " + REMEDIATION);
+    } else if (!sharing.scripts()) {
+      said.add(lack + "its owner can allow that with sudo echofield config accept scripts");
+    } else {
+      said.addAll(scripts.add(read.scripts(), text, known::containsKey));
+      if (read.schedules() > 0) {
+        said.addAll(schedules.add(layer));
+      }
+    }
   }
 
   private void values() {
@@ -301,7 +341,7 @@ public final class SharedLayers {
                         .orElseGet(
                             () ->
                                 Optional.of(
-                                    isScript(step)
+                                    scripts.has(step)
                                         ? step + " is a script, which only orders run"
                                         : "this machine has no action " + step)))
             .flatMap(Optional::stream)
@@ -323,7 +363,7 @@ public final class SharedLayers {
         || fixed.containsKey(CleanableFolder.SURE)
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
-    } else if (isScript(action.name()) && !own.remediation().actions().contains(action)) {
+    } else if (scripts.has(action.name()) && !own.remediation().actions().contains(action)) {
       return Optional.of("its action would take the name of the script " + action.name());
     }
     return switch (action.handler()) {
@@ -338,10 +378,6 @@ public final class SharedLayers {
               .or(() -> unnamed(action));
       default -> consent("runs a program");
     };
-  }
-
-  private boolean isScript(ActionName name) {
-    return Files.exists(own.remediation().orders().scripts(own.dataDir()).resolve(name.text()));
   }
 
   private Optional<String> consent(String what) {

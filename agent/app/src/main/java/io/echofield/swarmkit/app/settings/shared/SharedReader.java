@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.shared;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.PathText;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +32,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a shared text: checks, limits and rules in the form of a configuration file. All else is a
- * fault. The operator's node reads a text before it sends it, and each machine reads it again.
+ * Reads a shared text: checks, limits, rules and schedules in the form of a configuration file, and
+ * the names of scripts. All else is a fault. The operator's node reads a text before it sends it,
+ * and each machine reads it again.
  */
 public final class SharedReader {
   /** Each check has a thread in every health cycle. */
   private static final int CHECKS_MAX = 64;
 
   private static final String OWN =
-      ": is not shared; write it into each machine's own file, and share only checks, limits and rules";
+      ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts and schedules";
 
   private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
   private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, ProgramHandler.AS);
@@ -61,9 +64,14 @@ public final class SharedReader {
    *
    * @param actions by name: the known ones, those written in its rules, and those of plugins
    */
-  public record Read(Layer layer, SortedMap<String, Optional<Action>> actions) {
+  public record Read(
+      Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Listed> scripts) {
     public List<SourcedValue<NamedCheck>> checks() {
       return layer.get(SettingKey.CHECKS_NAMED).map(SourcedValue::value).orElse(List.of());
+    }
+
+    public int schedules() {
+      return layer.get(SettingKey.SCHEDULES).map(list -> list.value().size()).orElse(0);
     }
 
     public List<SourcedValue<Rule>> rules() {
@@ -83,9 +91,9 @@ public final class SharedReader {
       Collection<Action> known,
       Predicate<String> elsewhere,
       Faults faults) {
-    Read read = new Read(new Layer(), new TreeMap<>());
+    Read read = new Read(new Layer(), new TreeMap<>(), new ArrayList<>());
     known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
-    refuseSecrets(source, yaml, faults);
+    refuseSecrets(source, yaml, "write this line into each machine's own file", faults);
     Optional<Yaml.Mapping> content = YamlReader.read(source, yaml, faults);
     if (content.isEmpty()) {
       return read;
@@ -100,7 +108,9 @@ public final class SharedReader {
               refuseInRules(remediation);
               finish(remediation, SettingKey.VERIFY.name());
             });
-    finish(root, "health", "remediation");
+    read.scripts().addAll(ScriptList.read(root));
+    ScheduleReader.read(root, read.layer());
+    finish(root, "health", "remediation", "schedules");
     return read;
   }
 
@@ -198,7 +208,7 @@ public final class SharedReader {
   }
 
   /** Comments are searched too, because they travel with the text. */
-  private static void refuseSecrets(String source, String yaml, Faults faults) {
+  static void refuseSecrets(String source, String yaml, String next, Faults faults) {
     List<String> lines = yaml.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       Matcher secret = SECRET.matcher(lines.get(i));
@@ -206,7 +216,8 @@ public final class SharedReader {
         faults.add(
             Origin.file(source, i + 1, secret.start() + 1),
             "this looks like a secret, and brokers and all members can read shared settings for"
-                + " ever; write this line into each machine's own file");
+                + " ever; "
+                + next);
       }
     }
   }

@@ -3,17 +3,23 @@ package io.echofield.swarmkit.tools.cli.config;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.shared.ScriptList;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SharedFormatter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,9 +32,11 @@ public final class ShareCommands {
   @Command(
       customSynopsis = "echofield config share FILE | --previous | --stop [--label KEY=VALUE]",
       description = {
-        "Gives the checks, limits and rules of a file to all machines of a closed swarm.",
-        "They apply them without a restart, those that are away when they return.",
-        "The file replaces what was shared for the same machines. Only for operators."
+        "Gives the checks, rules, scripts and schedules of a file to a closed swarm.",
+        "The machines apply them without a restart, those that are away when they return.",
+        "The file replaces what was shared for the same machines. Only for operators.",
+        "\"scripts: [update-maps]\" names files beside it, together up to 60 kB. Scripts and",
+        "schedules apply only on machines that accept them: see \"config accept --help\"."
       },
       footerHeading =
           "%nExit code 78 if the file has a mistake; nothing is shared then.%n%nExamples%n",
@@ -41,7 +49,7 @@ public final class ShareCommands {
     @Parameters(
         paramLabel = "FILE",
         arity = "0..1",
-        description = "health and remediation, as in a configuration file")
+        description = "health, remediation, schedules and scripts")
     private Path file;
 
     @Option(
@@ -66,7 +74,12 @@ public final class ShareCommands {
       }
       AgentRequest request = request("config.share");
       if (file != null) {
-        request.with("file", file.toString()).with("text", text());
+        String text = text(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
+        Map<String, String> scripts = scripts(text);
+        request
+            .with("file", file.toString())
+            .with("text", text)
+            .withIf(!scripts.isEmpty(), "scripts", scripts);
       }
       return request
           .with("label", label)
@@ -77,11 +90,32 @@ public final class ShareCommands {
           .print("faults", (doc, colours, now) -> SharedFormatter.share(doc, colours));
     }
 
-    private String text() {
+    /** Reads them with the rights of this command: the agent opens no file that a caller names. */
+    private Map<String, String> scripts(String yaml) {
+      Map<String, String> scripts = new TreeMap<>();
+      String tooLong = "let a short script fetch the rest";
+      for (ScriptList.Listed script : ScriptList.in(file.toString(), yaml)) {
+        Path path = file.resolveSibling(PathArgument.parse(script.path()));
+        if (!Files.isRegularFile(path)) {
+          throw new Failure(
+              Exit.CONFIG,
+              script.at().text() + ": there is no file " + path,
+              "paths begin at the folder of " + file);
+        }
+        scripts.put(
+            script.name().text(), text(path, SharedContent.SCRIPTS_BYTES_MAX, "60 kB", tooLong));
+      }
+      if (String.join("", scripts.values()).length() > SharedContent.SCRIPTS_BYTES_MAX) {
+        throw new Failure(Exit.CONFIG, "the scripts have more than 60 kB together", tooLong);
+      }
+      return scripts;
+    }
+
+    private static String text(Path file, int bytesMax, String size, String tooLong) {
       try {
-        return FileText.read(file, SharedText.BYTES_MAX);
+        return FileText.read(file, bytesMax);
       } catch (FileText.TooLongException e) {
-        throw new Failure(Exit.CONFIG, file + " has more than 32 kB", "remove comments", e);
+        throw new Failure(Exit.CONFIG, file + " has more than " + size, tooLong, e);
       } catch (FileText.NoTextException e) {
         String place = Origin.file(file.toString(), e.line(), e.column()).text();
         throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);

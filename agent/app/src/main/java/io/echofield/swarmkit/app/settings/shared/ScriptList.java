@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.Yaml;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.host.SharedScript;
+import io.echofield.swarmkit.setting.Wording;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Reads {@code scripts}: the files that travel with a shared text. */
+public final class ScriptList {
+  static final String KEY = "scripts";
+
+  /** A node reports at most 64 actions to others. */
+  private static final int SCRIPTS_MAX = 16;
+
+  /** A value that a script computes is no secret of its text. */
+  private static final Pattern COMPUTED = Pattern.compile("[\"']?[$`{%]\\S*");
+
+  private ScriptList() {}
+
+  /**
+   * A script in the list.
+   *
+   * @param name of its action: that of the file without a suffix
+   * @param path as it is written
+   */
+  public record Listed(ActionName name, String path, Origin at) {}
+
+  /** Returns the scripts that a text names, whatever mistakes it has. */
+  public static List<Listed> in(String source, String yaml) {
+    return SharedReader.read(source, yaml, List.of(), ActionName::isLegal, new Faults()).scripts();
+  }
+
+  static List<Listed> read(Section root) {
+    Map<String, Listed> scripts = new LinkedHashMap<>();
+    for (Yaml item : root.items(KEY, SCRIPTS_MAX).map(SourcedValue::value).orElse(List.of())) {
+      root.value(KEY, item, path -> listed(path, item.at(), scripts.keySet()))
+          .map(SourcedValue::value)
+          .ifPresent(script -> scripts.put(script.name().text(), script));
+    }
+    return List.copyOf(scripts.values());
+  }
+
+  private static Decoded<Listed> listed(String path, Origin at, Set<String> taken) {
+    String name = path.replaceFirst(".*/", "").replaceFirst("\\.[a-z0-9]+$", "");
+    boolean builtIn =
+        Orders.isBuiltIn(name)
+            || ActionCatalog.builtIn("/").stream()
+                .anyMatch(action -> action.name().text().equals(name));
+    if (!ActionName.isLegal(name)) {
+      return new Decoded.Rejected<>(
+          Wording.shown(name)
+              + " is no name of an action: up to 32 letters a-z, digits and hyphens; rename the file");
+    }
+    return builtIn || taken.contains(name)
+        ? new Decoded.Rejected<>("there is an action " + name + " already; rename the file")
+        : new Decoded.Accepted<>(new Listed(new ActionName(name), path, at));
+  }
+
+  /** Checks the texts of the scripts before they are shared. */
+  public static void check(
+      List<Listed> listed, Map<String, String> texts, Origin file, Faults faults) {
+    Set<String> unlisted = new TreeSet<>(texts.keySet());
+    for (Listed script : listed) {
+      unlisted.remove(script.name().text());
+      String text = texts.getOrDefault(script.name().text(), "");
+      if (text.isBlank() || text.contains("\0")) {
+        faults.add(script.at(), KEY + ": " + script.path() + " is empty, missing or not text");
+      } else if (SharedScript.order(script.name(), text)
+          instanceof Decoded.Rejected<Action> fault) {
+        faults.add(Origin.file(script.path()), fault.reason());
+      }
+      String literal =
+          COMPUTED.matcher(text).replaceAll(value -> " ".repeat(value.group().length()));
+      SharedReader.refuseSecrets(
+          script.path(), literal, "let the script read it from a file on each machine", faults);
+    }
+    unlisted.forEach(name -> faults.add(file, "does not name the script " + name));
+  }
+}

@@ -1,0 +1,80 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.OrderSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.SharedScript;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Collects the scripts of shared texts that one machine takes. A later one replaces its namesake.
+ */
+final class SharedScripts {
+  private final Settings own;
+  private final Map<String, EffectiveSetting> chosen;
+  private final SortedMap<ActionName, Action> scripts = new TreeMap<>();
+
+  /** {@code chosen} gets the source of each script. */
+  SharedScripts(Settings own, Map<String, EffectiveSetting> chosen) {
+    this.own = own;
+    this.chosen = chosen;
+  }
+
+  /**
+   * Takes the scripts of a text, and returns what is left out.
+   *
+   * @param isAction whether the machine has an action of this name
+   */
+  List<String> add(
+      List<ScriptList.Listed> listed, SharedText text, Predicate<ActionName> isAction) {
+    List<String> remarks = new ArrayList<>();
+    for (ScriptList.Listed script : listed) {
+      ActionName name = script.name();
+      String content = text.scripts().get(name.text());
+      Decoded<Action> order;
+      if (isAction.test(name) || isLocal(name)) {
+        order = new Decoded.Rejected<>("this machine has an action of that name");
+      } else {
+        order =
+            content == null
+                ? new Decoded.Rejected<>("it was not sent")
+                : SharedScript.order(name, content);
+      }
+      if (order instanceof Decoded.Accepted<Action> good) {
+        scripts.put(name, good.value());
+        chosen.put(
+            ScriptList.KEY + "." + name, new EffectiveSetting(good.value().help(), script.at()));
+      } else {
+        remarks.add("the script " + name + " is left out: " + order.fold(any -> "", why -> why));
+      }
+    }
+    return remarks;
+  }
+
+  /** Whether the machine has a script of this name, its own or a shared one. */
+  boolean has(ActionName name) {
+    return scripts.containsKey(name) || isLocal(name);
+  }
+
+  private boolean isLocal(ActionName name) {
+    return Files.exists(own.remediation().orders().scripts(own.dataDir()).resolve(name.text()));
+  }
+
+  /** Returns the orders of the machine with these scripts. */
+  OrderSetting orders() {
+    OrderSetting before = own.remediation().orders();
+    List<Action> all = Stream.concat(before.actions().stream(), scripts.values().stream()).toList();
+    return new OrderSetting(before.accepted(), all, before.installed());
+  }
+}

@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.Optional;
+
+/**
+ * Finds scripts that were shared with a machine so lately that its reports cannot list them yet.
+ */
+public final class ArrivingScripts {
+  /** A machine reports its actions within 30 s after they have changed. */
+  private static final long REPORT_MILLIS = 30_000;
+
+  private ArrivingScripts() {}
+
+  /** Whether a script of this name is on its way to a member. On the node's thread. */
+  public static boolean include(SwarmNode node, Author target, ActionName script) {
+    Optional<Member> member = node.roster().member(target);
+    return member.isPresent()
+        && SharedVersions.recent(node).byLabel().values().stream()
+            .map(shares -> shares.get(0))
+            .filter(
+                share ->
+                    share.scripts().isPresent()
+                        && SharedReport.has(node, member.get(), share.label()))
+            .filter(share -> mayBeUnreported(share, target, node))
+            .flatMap(share -> share.intactContent(node).stream())
+            .anyMatch(content -> content.scripts().containsKey(script.text()));
+  }
+
+  private static boolean mayBeUnreported(Rollout share, Author target, SwarmNode node) {
+    RolloutAnswer answer = RolloutAnswer.to(share, node).get(target);
+    if (answer == null || answer.state() == RolloutAnswer.State.WAITING) {
+      return true;
+    }
+    return answer.says(RolloutAnswer.READ_ALL)
+        && node.now().wallMillis() - share.time().wallMillis() < REPORT_MILLIS;
+  }
+}

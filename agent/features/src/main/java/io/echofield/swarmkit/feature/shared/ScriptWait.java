@@ -1,0 +1,148 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.SharedScript;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Lets an order wait for the shared settings that were written before it. A machine that returns
+ * receives both together, and would otherwise refuse a new script, or run an old version.
+ *
+ * <p>All on the node's thread, so that orders are released together and keep their sequence.
+ */
+final class ScriptWait implements ExecutionHook {
+  static final String REASON = "shared settings may bring or change its script";
+
+  /** How long earlier entries of an order's author may be missing; a radio may never bring them. */
+  static final long KNOWN_MILLIS_MAX = 120_000;
+
+  /** The same for an action that the machine does not have, so that the task would fail. */
+  static final long UNKNOWN_MILLIS_MAX = 1_800_000;
+
+  /** Further tasks wait until there is room, or are examined again. */
+  private static final int TASKS_MAX = 4_096;
+
+  /** A task in one generation. */
+  record Order(TaskKey key, int gen) {}
+
+  private record Waiting(Entry create, long sinceMillis, long millisMax) {}
+
+  private final LongSupplier monoMillis;
+  private final Map<Order, Waiting> waiting = new LinkedHashMap<>();
+  private final Set<Order> released = new LinkedHashSet<>();
+
+  /** For each log, up to where missing entries are no longer awaited. */
+  private final Map<LogId, Long> givenUp = new TreeMap<>();
+
+  private boolean applying;
+
+  // any thread
+  private volatile boolean used = true;
+  private volatile Runnable look = () -> {};
+
+  ScriptWait(LongSupplier monoMillis) {
+    this.monoMillis = monoMillis;
+  }
+
+  /** Sets what asks for a look at the ledger. Orders wait from the node's start until then. */
+  void onWaiting(Runnable plan) {
+    look = plan;
+  }
+
+  /** For a node that gets no shared settings. */
+  void switchOff() {
+    used = false;
+  }
+
+  @Override
+  public Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
+    if (!used) {
+      return Optional.empty();
+    } else if (order.isPresent() && !SharedScript.is(order.get())) {
+      return waiting.values().stream().anyMatch(other -> isBefore(other.create(), task.create()))
+          ? Optional.of("an earlier order waits for shared settings")
+          : Optional.empty();
+    }
+    Order asked = new Order(task.id().key(), task.gen());
+    if (!applying && released.contains(asked)) {
+      return Optional.empty();
+    } else if (waiting.size() < TASKS_MAX) {
+      long millisMax = order.isPresent() ? KNOWN_MILLIS_MAX : UNKNOWN_MILLIS_MAX;
+      waiting.putIfAbsent(asked, new Waiting(task.create(), monoMillis.getAsLong(), millisMax));
+    }
+    look.run();
+    return Optional.of(REASON);
+  }
+
+  private static boolean isBefore(Entry one, Entry other) {
+    return one.hlc().compareTo(other.hlc()) < 0;
+  }
+
+  /**
+   * Begins a look at the ledger, and returns the orders that it covers.
+   *
+   * @param news whether the settings may change
+   */
+  List<Order> begin(boolean news) {
+    applying |= news;
+    return List.copyOf(waiting.keySet());
+  }
+
+  /**
+   * Ends the look.
+   *
+   * @param current whether the node runs with the newest settings that it knows of
+   * @param held returns the entries that the node has of a log
+   * @param isOpen whether a task may still run
+   */
+  void end(
+      List<Order> covered,
+      boolean current,
+      Function<LogId, SeqRanges> held,
+      Predicate<TaskKey> isOpen) {
+    applying = !current;
+    for (Order order : covered) {
+      if (!isOpen.test(order.key())) {
+        waiting.remove(order);
+      } else if (current && !awaitsEntries(waiting.get(order), held)) {
+        waiting.remove(order);
+        released.add(order);
+      }
+    }
+    while (released.size() > TASKS_MAX) {
+      released.remove(released.iterator().next());
+    }
+  }
+
+  /** Whether some order waits, so that further looks are needed. */
+  boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  private boolean awaitsEntries(Waiting order, Function<LogId, SeqRanges> held) {
+    LogId log = order.create().log();
+    long seq = order.create().seq();
+    if (held.apply(log).missing(givenUp.getOrDefault(log, 0L) + 1, seq, 1).isEmpty()) {
+      return false;
+    } else if (monoMillis.getAsLong() - order.sinceMillis() < order.millisMax()) {
+      return true;
+    }
+    givenUp.merge(log, seq, Math::max);
+    return false;
+  }
+}
