@@ -409,7 +409,8 @@ class SharedSettingsIT {
   private static String result(Agent agent, String id) {
     ApiAnswer shown = ended(agent, id);
     assertThat(shown.text("task", "status")).as("%s", shown).isEqualTo("done");
-    return shown.text("task", "result");
+    Object remarks = ((Map<?, ?>) shown.document().get("task")).get("remarks");
+    return String.valueOf(((Map<?, ?>) ((List<?>) remarks).get(0)).get("text"));
   }
 
   @Test
