@@ -87,6 +87,6 @@ function note(row, today) {
     isOld && row.reported && `as reported at ${moment(row.reported, today)}`,
   ]
     .filter(Boolean)
-    .map(sentence)
+    .map((text) => sentence(text))
     .join(' ');
 }

@@ -126,9 +126,7 @@ final class HealthProblems {
       if (!reading.equals(bad.get(0))) {
         problem.and(ReadingReasons.of(machine.name(), reading));
       }
-      Optional<StalledTask> failedRun = takeFailedRun(machine.id(), reading);
-      failedRun.ifPresent(task -> withFailedRun(problem, task, reading.equals(bad.get(0))));
-      cause(reading).filter(text -> isSelf && failedRun.isEmpty()).ifPresent(problem::and);
+      cause(reading).filter(any -> isSelf).ifPresent(problem::and);
     }
     boolean isDue =
         repair.isEmpty()
@@ -144,6 +142,10 @@ final class HealthProblems {
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
     }
+    bad.stream()
+        .findFirst()
+        .flatMap(worst -> takeFailedRun(machine.id(), worst))
+        .ifPresent(task -> withFailedRun(problem, task));
     takeStalledRepair(machine.id(), bad.stream().findFirst())
         .ifPresentOrElse(
             stalled -> withStalledTask(problem, stalled, machine),
@@ -245,14 +247,13 @@ final class HealthProblems {
     return first;
   }
 
-  private static void withFailedRun(Problem problem, StalledTask task, boolean isWorst) {
+  private static void withFailedRun(Problem problem, StalledTask task) {
     Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
-    problem.and(reason).about(Acknowledgement.task(task.task()), HealthState.DEGRADED);
-    if (isWorst) {
-      problem
-          .advise(task.mine() ? Responsible.YOU : Responsible.ON_SITE, reason)
-          .stuck(task.kind().word());
-    }
+    problem
+        .and(reason)
+        .about(Acknowledgement.task(task.task()), HealthState.DEGRADED)
+        .advise(task.mine() ? Responsible.YOU : Responsible.ON_SITE, reason)
+        .stuck(task.kind().word());
   }
 
   private static void withStalledTask(

@@ -111,8 +111,8 @@ public final class HostJobs implements Jobs {
       text = TimedCalls.describe(cause);
     }
     LOG.info(
-        "task={} action={} done={} dry_run={} text=\"{}\"",
-        job.task(),
+        "{} action={} done={} dry_run={} text=\"{}\"",
+        job.term() == Job.RunRemedy.NO_TASK ? "run=scheduled" : "task=" + job.task(),
         job.action(),
         done,
         job.dryRun(),

@@ -60,6 +60,9 @@ final class Scheduler {
     final RunLog log;
     Optional<Reason> waits = Optional.empty();
 
+    /** Whether a due time has passed during the current run. */
+    boolean overlapped;
+
     Kept(ScheduledAction schedule, DueTimes times, RunLog log) {
       this.schedule = schedule;
       this.times = times;
@@ -266,6 +269,7 @@ final class Scheduler {
   }
 
   private void finish(Kept one, RunResult result) {
+    one.overlapped = false;
     one.log.running = Optional.empty();
     one.log.ended(one.log.startedMillis, result, false);
     changed = true;
@@ -277,18 +281,26 @@ final class Scheduler {
     boolean late = due.missed() || clockMillis - due.millis() > RESTART_LATE_MILLIS;
     one.waits = Optional.empty();
     if (one.log.running.isPresent() || one.log.asked.isPresent()) {
-      leaveOut(one, "the run before it has not ended");
+      overlaps(one);
     } else if (late && runs.restarts(one.schedule)) {
-      leaveOut(one, "a restart is never made up");
+      LOG.info(
+          "schedule={} run=left-out reason=\"a restart is never made up\"", one.schedule.name());
+      one.times.settle();
+      changed = true;
     } else if (now.monoMillis() >= due.fromMono()) {
       obey(one, runs.judge(one.schedule));
     }
   }
 
-  private void leaveOut(Kept one, String reason) {
-    LOG.info("schedule={} run=left-out reason=\"{}\"", one.schedule.name(), reason);
+  /** Leaves a run out. That is stored with the end of the run before it. */
+  private static void overlaps(Kept one) {
+    if (!one.overlapped) {
+      LOG.info(
+          "schedule={} run=left-out reason=\"the run before it has not ended\"",
+          one.schedule.name());
+    }
+    one.overlapped = true;
     one.times.settle();
-    changed = true;
   }
 
   private void obey(Kept one, ExecutionGate.Verdict verdict) {

@@ -31,6 +31,10 @@ public final class ScheduleFormatter {
       lines.all(
           table.keepIf(rows.stream().anyMatch(row -> !note(row, now).isEmpty()), "NOTE").lines());
     }
+    lines.addIf(
+        rows.stream().anyMatch(row -> row.number("failures") > 0),
+        "",
+        "See the causes and their tasks: echofield status");
     if (!incomplete.isEmpty()) {
       lines.add(
           "",
