@@ -97,6 +97,9 @@ accept:
   repairs: []
   # "echofield config accept" shows what "echofield join --accept" has added to these.
 
+# Scripts and actions that run at set times, also without a link. See them with: echofield schedule list
+#schedules: [{do: collect-diagnostics, at: "03:00", weekdays: mon-fri}, {do: notify, params: {text: alive}, every: 12h}]
+
 # Settings of this file that shared ones do not change.
 #keep: [health.checks.memory, remediation.limits]
 

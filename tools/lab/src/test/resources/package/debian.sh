@@ -190,6 +190,23 @@ said=$(echofield task add home --wait) || fail "the order failed: $said"
 [[ $said == /var/lib/echofield ]] || fail "the order shows $said"
 rm $scripts/*
 
+step 'keep a schedule as root within its limit, although its script restarts the agent'
+script nightly '# as: root' 'id -un >>/run/nightly' '[ "$(wc -l </run/nightly)" != 1 ] || systemctl restart echofield'
+cp /etc/echofield/service.yaml /tmp/unscheduled.yaml
+echo 'schedules: [{do: nightly, every: 1s}]' >>/etc/echofield/service.yaml
+said=$(echofield config check /etc/echofield/service.yaml 2>&1) && fail 'a schedule beyond its limit is valid'
+[[ $said == *'nightly would start up to'* ]] || fail "$said"
+systemctl reload echofield
+nightly_tasks() { echofield task list -o jsonl 2>&1 | grep '"action":"nightly"'; }
+await nightly_tasks
+[[ $(nightly_tasks) == *'the limit of nightly is'* && $(nightly_tasks | wc -l) == 1 ]] || fail "$(nightly_tasks)"
+[[ $(</run/nightly) == $'root\nroot\nroot' ]] || fail "the schedule wrote $(</run/nightly)"
+cp /tmp/unscheduled.yaml /etc/echofield/service.yaml
+systemctl reload echofield
+is_cancelled() { [[ $(nightly_tasks) == *'"status":"cancelled"'* ]]; }
+await is_cancelled
+rm $scripts/nightly
+
 step 'reboot up to the call, and not soon after a start'
 answers reboot-machine 'untried refused: this machine started * min ago; not before 10 min'
 awk '{ $22 = 0; print }' /proc/1/stat >/run/first-process

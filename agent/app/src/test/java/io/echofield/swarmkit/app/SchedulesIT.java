@@ -5,7 +5,9 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ class SchedulesIT {
   @TempDir Path folder;
 
   @Test
+  @Shows("A-6")
   void onlyAFailureAndItsRecoveryReachTheLedgerAndAnotherMachineShowsAll() throws Exception {
     Path fault = folder.resolve("fault");
     Path alerts = Files.createFile(folder.resolve("alerts"));
@@ -63,6 +66,10 @@ class SchedulesIT {
       assertThat(state(base)).isEqualTo("failed");
       assertThat(problems(base)).contains("schedule-failed").doesNotContain("task-failed");
       assertThat(tasks(base)).hasSize(before.size() + 1).containsOnlyOnce("failed");
+
+      assertThat(base.node().driver().query(core -> StalledTask.all(core, Long.MAX_VALUE)).join())
+          .as("a failure does not grow old while it lasts")
+          .hasSize(1);
 
       Files.delete(fault);
       until(

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,18 @@ class ScoringTest {
     List<Reading> list = new ArrayList<>();
     readings.chars().forEach(c -> list.add(new Reading("r" + list.size(), 0, state(c))));
     assertThat(Scoring.of(list)).isEqualTo(new Scoring(state, score));
+  }
+
+  @Test
+  void aFullReportLeavesOutTheTimesOfSchedulesFirst() {
+    List<Reading> measured =
+        IntStream.range(0, HealthReport.READINGS_MAX)
+            .mapToObj(i -> new Reading("web" + i, 0, HealthState.OK))
+            .toList();
+    Reading time = ScheduleReading.NEXT_RUN.of("backup", 1);
+
+    assertThat(Scoring.forReport(Stream.concat(Stream.of(time), measured.stream()).toList()))
+        .containsExactlyInAnyOrderElementsOf(measured);
   }
 
   @Test
