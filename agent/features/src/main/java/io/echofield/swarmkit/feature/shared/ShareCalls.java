@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -14,6 +15,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -21,16 +23,19 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Answers {@code config.share} and {@code config.shared}. Any thread but the node's own. */
 final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
+  private static final String NODE = NodeSettings.NODE_LABEL + "=";
 
   private final FeatureContext context;
   private final NodeConfiguration configuration;
@@ -57,8 +62,49 @@ final class ShareCalls {
   synchronized Map<String, Object> share(Arguments arguments) {
     NodeDriver driver = closedSwarm();
     requireOperator(driver);
-    String label = label(arguments);
     SharedVersions versions = SharedVersions.read(driver);
+    MachineChoice choice = MachineChoice.of(arguments);
+    boolean byLabel = choice.labels().size() <= 1 && List.of("*").containsAll(choice.names());
+    if (!choice.isEmpty() && arguments.optionalText("label").isPresent()) {
+      throw new IllegalArgumentException("`label` cannot be combined with `all`, `on` or `labels`");
+    } else if (byLabel) {
+      return share(arguments, label(arguments), versions, new HashMap<>());
+    }
+    // Released nodes know one label for a text, so each machine gets a head of its own.
+    List<String> names =
+        SharedVersions.ask(
+            driver, node -> choice.among(node).machines().stream().map(node::nameOf).toList());
+    List<String> changed =
+        names.stream()
+            .filter(
+                name ->
+                    arguments.optionalText("text").isPresent()
+                        || versions.isShared(NODE + name, arguments.flag("previous")))
+            .toList();
+    Map<Optional<SharedContent>, SortedMap<String, String>> written = new HashMap<>();
+    Map<String, Object> document = Map.of();
+    for (String name : changed.isEmpty() ? names : changed) {
+      document = share(arguments, NODE + name, versions, written);
+      if (!document.containsKey("nodes")) {
+        return document;
+      }
+    }
+    if (changed.size() > 1) {
+      document.put("label", changed.size() + " machines");
+      document.put("nodes", changed);
+    }
+    return document;
+  }
+
+  /**
+   * {@code written}: the parameters of a head for each content whose parts this call has written.
+   */
+  private Map<String, Object> share(
+      Arguments arguments,
+      String label,
+      SharedVersions versions,
+      Map<Optional<SharedContent>, SortedMap<String, String>> written) {
+    NodeDriver driver = context.driver();
     List<Rollout> earlier = versions.byLabel().getOrDefault(label, List.of());
     Draft draft = draft(arguments, earlier, driver);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
@@ -72,7 +118,11 @@ final class ShareCalls {
     }
     document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
-    if (!arguments.flag("check")) {
+    if (written.containsKey(draft.content())) {
+      SortedMap<String, String> head = new TreeMap<>(written.get(draft.content()));
+      head.put("label", label);
+      document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
+    } else if (!arguments.flag("check")) {
       Optional<SplitText> split =
           draft.content().map(content -> configuration.split(content.yaml()));
       List<TaskKey> keys = new ArrayList<>();
@@ -89,6 +139,7 @@ final class ShareCalls {
           .content()
           .flatMap(content -> writeScripts(driver, content, earlier))
           .ifPresent(first -> head.put(Rollout.SCRIPTS, first.bytes().hex()));
+      written.put(draft.content(), head);
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
     return document.with(
@@ -194,8 +245,16 @@ final class ShareCalls {
   }
 
   private static String label(Arguments arguments) {
-    String label = arguments.optionalText("label").orElse("");
-    if (arguments.optionalText("label").isPresent() && !Rollout.LABEL.matcher(label).matches()) {
+    Optional<String> given =
+        arguments
+            .optionalText("label")
+            .or(
+                () ->
+                    arguments.texts("labels").entrySet().stream()
+                        .map(one -> one.getKey() + "=" + one.getValue())
+                        .findFirst());
+    String label = given.orElse("");
+    if (given.isPresent() && !Rollout.LABEL.matcher(label).matches()) {
       throw new IllegalArgumentException(
           "a label is written like site=north or node=van-1, not " + Wording.shown(label));
     }

@@ -45,6 +45,7 @@ final class SharedSettingsFeature implements Feature {
                 Argument.flag("previous"),
                 Argument.flag("stop"),
                 Argument.flag("check"))
+            .forMachines()
             .changing("change the shared settings");
     return List.of(
         Call.of(share, calls::share).withDryRun("check"),

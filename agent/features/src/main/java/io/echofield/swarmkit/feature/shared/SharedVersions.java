@@ -93,6 +93,14 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
         .collect(Collectors.groupingBy(Rollout::label, TreeMap::new, Collectors.toList()));
   }
 
+  /** Whether a label has something to stop, or with {@code orStopped} something to undo. */
+  boolean isShared(String label, boolean orStopped) {
+    return shares.stream()
+        .filter(share -> share.label().equals(label))
+        .limit(1)
+        .anyMatch(share -> orStopped || !share.isStop());
+  }
+
   long nextNumber() {
     return shares.isEmpty() ? 1 : Math.min(Rollout.NUMBER_MAX, shares.get(0).number() + 1);
   }

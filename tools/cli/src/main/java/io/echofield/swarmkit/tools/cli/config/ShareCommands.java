@@ -9,8 +9,10 @@ import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -18,10 +20,12 @@ import io.echofield.swarmkit.tools.show.SharedFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,7 +34,10 @@ public final class ShareCommands {
   private ShareCommands() {}
 
   @Command(
-      customSynopsis = "echofield config share FILE | --previous | --stop [--label KEY=VALUE]",
+      customSynopsis = {
+        "echofield config share FILE | --previous | --stop",
+        "                            [--on NODE | --all] [--label KEY=VALUE]"
+      },
       description = {
         "Gives the checks, rules, scripts and schedules of a file to a closed swarm.",
         "The machines apply them without a restart, those that are away when they return.",
@@ -43,6 +50,7 @@ public final class ShareCommands {
       footer = {
         "  echofield config share checks.yaml",
         "  echofield config share north.yaml --label site=north",
+        "  echofield config share checks.yaml --on van-1,van-2",
         "  echofield config share --stop --label site=north"
       })
   public static final class Share extends Subcommand {
@@ -52,11 +60,7 @@ public final class ShareCommands {
         description = "health, remediation, schedules and scripts")
     private Path file;
 
-    @Option(
-        names = "--label",
-        paramLabel = "KEY=VALUE",
-        description = "only for machines with this label; node=NAME is one machine")
-    private String label;
+    @Mixin private MachineOptions machines;
 
     @Option(names = "--previous", description = "undo the last change for these machines")
     private boolean previous;
@@ -81,8 +85,14 @@ public final class ShareCommands {
             .with("text", text)
             .withIf(!scripts.isEmpty(), "scripts", scripts);
       }
+      if (machines.labels().size() > 1 || !machines.names().equals("*")) {
+        // An older agent would share it with all.
+        List<String> unused = machines.match(globals);
+        machines.addTo(request).effort(AgentRequirement.MANY_MACHINES);
+      } else {
+        machines.labels().forEach((name, value) -> request.with("label", name + "=" + value));
+      }
       return request
-          .with("label", label)
           .with("previous", previous)
           .with("stop", stop)
           .with("check", globals.isDryRun())
