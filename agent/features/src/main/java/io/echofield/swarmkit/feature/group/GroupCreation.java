@@ -20,7 +20,6 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.remedy.Orders;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,17 +45,21 @@ final class GroupCreation {
   private final FeatureContext context;
   private final NodeClient client;
   private final GroupRunner runner;
+  private final EarlierRolls rolls;
 
   GroupCreation(FeatureContext context, NodeClient client, GroupRunner runner) {
     this.context = context;
     this.client = client;
     this.runner = runner;
+    this.rolls = new EarlierRolls(context, client, runner);
   }
 
   /** Checks the order, and returns the machines in the order in which they would get it. */
   Row check(Arguments arguments) {
     List<String> notices = new ArrayList<>();
-    return document("task.check", plan(arguments, notices), notices);
+    GroupPlan plan = plan(arguments, notices);
+    rolls.replacedBy(plan).forEach(roll -> notices.add(replaces(roll)));
+    return document("task.check", plan, notices);
   }
 
   /** Adds the group, unless an earlier call with the same request did. */
@@ -77,6 +80,7 @@ final class GroupCreation {
 
   private GroupReader write(Arguments arguments, Optional<String> request, List<String> notices) {
     GroupPlan plan = plan(arguments, notices);
+    List<GroupReader> replaced = rolls.replacedBy(plan);
     if (plan.awaitsBoot() && !arguments.flag("risked")) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -85,8 +89,18 @@ final class GroupCreation {
               + " machines, one at a time; nothing was changed",
           "confirm it with --yes");
     }
-    return GroupReader.of(client, plan.write(request, new GroupWriter(client)::write).key())
-        .orElseThrow();
+    TaskKey head = plan.write(request, new GroupWriter(client)::write).key();
+    for (GroupReader roll : replaced) {
+      Row unused =
+          runner.between(
+              () -> new GroupChanges(client, roll).cancel("replaced by " + head.brief()));
+      notices.add(replaces(roll));
+    }
+    return GroupReader.of(client, head).orElseThrow();
+  }
+
+  private static String replaces(GroupReader roll) {
+    return "this replaces the roll " + roll.key().brief() + ", which waited for absent machines";
   }
 
   private Optional<GroupReader> find(String request) {
@@ -163,9 +177,6 @@ final class GroupCreation {
             ordered,
             reachable.get(true).size());
     client.command(new Command.CheckTask(plan.task(TaskKey.ROSTER, 0)), "task.check").orRefuse();
-    if (plan.isRoll()) {
-      requireNoOtherRoll(plan);
-    }
     return plan;
   }
 
@@ -267,43 +278,5 @@ final class GroupCreation {
             reboot ->
                 reboot.parameters().stream().anyMatch(one -> one.name().equals(Orders.CONFIRM)))
         .orElseGet(() -> Contact.of(node, machine, nowMillis) != Contact.INDIRECT);
-  }
-
-  /** Two rolls of one order would take more machines at a time than either may. */
-  private void requireNoOtherRoll(GroupPlan plan) {
-    if (!context.isLive()) {
-      throw new CallRefusal(
-          Exit.UNAVAILABLE,
-          context.name() + " is not running, so it cannot lead a roll",
-          "start it: echofield agent run");
-    }
-    runner.recover();
-    for (TaskKey key : runner.unfinished()) {
-      GroupReader other = GroupReader.of(client, key).orElseThrow();
-      GroupPlan its = other.plan();
-      if (!its.isRoll()
-          || !its.action().equals(plan.action())
-          || !its.spec().parameters().equals(plan.spec().parameters())
-          || Collections.disjoint(Set.copyOf(its.machines()), plan.machines())) {
-        continue;
-      }
-      Roll roll = other.read();
-      String id = key.brief();
-      if (other.notes().cancel().isPresent()) {
-        continue;
-      } else if (other.notes().stop().isPresent() || roll.failure().isPresent()) {
-        throw new CallRefusal(
-            Exit.FAILED,
-            "an earlier roll of " + plan.action() + " has stopped",
-            "continue it: echofield task retry " + id + "; or end it: echofield task cancel " + id);
-      } else if (!roll.next().isEmpty()
-          || !roll.missing().isEmpty()
-          || roll.members().stream().anyMatch(roll::holdsBatch)) {
-        throw new CallRefusal(
-            Exit.FAILED,
-            "an earlier roll of " + plan.action() + " is still running",
-            "follow it: echofield task show " + id + " --wait");
-      }
-    }
   }
 }

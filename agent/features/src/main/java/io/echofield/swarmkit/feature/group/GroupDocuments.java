@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.api.Row;
@@ -39,6 +40,9 @@ final class GroupDocuments {
   /** The entries of a task that are searched for the start of its last attempt. */
   private static final int HISTORY_MAX = 64;
 
+  /** A machine that was reachable when the order came may be restarting its agent for so long. */
+  private static final long RESTART_MILLIS = 120_000;
+
   private static final Pattern EXIT = Pattern.compile("the script ended with exit code (-?[0-9]+)");
 
   private final NodeClient client;
@@ -73,7 +77,7 @@ final class GroupDocuments {
             && group.notes().stop().isEmpty()
             && group.notes().cancel().isEmpty()
             && !group.isOver();
-    if (continues || stops || roll.members().stream().anyMatch(roll::holdsBatch)) {
+    if (continues || stops || mayRestart() || roll.members().stream().anyMatch(roll::holdsBatch)) {
       return "running";
     } else if (group.notes().cancel().isPresent() && !has(state -> state == State.DONE, true)) {
       return "cancelled";
@@ -86,6 +90,20 @@ final class GroupDocuments {
       return "open";
     }
     return has(state -> state == State.DONE, true) ? "done" : "cancelled";
+  }
+
+  private boolean mayRestart() {
+    List<GroupMember> gone =
+        roll.members().stream()
+            .limit(roll.present())
+            .filter(one -> !group.plan().isRoll() && one.isUnderWay())
+            .toList();
+    return !gone.isEmpty()
+        && client.ask(
+            node ->
+                gone.stream()
+                    .flatMap(one -> node.board().peer(one.machine()).stream())
+                    .anyMatch(peer -> nowMillis - peer.heardWallMillis() < RESTART_MILLIS));
   }
 
   private boolean has(Predicate<State> test, boolean all) {
@@ -107,6 +125,20 @@ final class GroupDocuments {
         counts().entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", "));
+    List<GroupMember> silent =
+        roll.missing().stream().filter(one -> !isHalted && isLed && !one.isReachable()).toList();
+    if (!silent.isEmpty()) {
+      String names =
+          client.ask(
+              node ->
+                  MessageCatalog.names(
+                      silent.stream().map(one -> node.nameOf(one.machine())).toList()));
+      return counts
+          + ". The roll waits for "
+          + names
+          + (silent.size() == 1 ? ", which is" : ", which are")
+          + " silent.";
+    }
     return counts
         + "."
         + group.notes().stop().map(cause -> " The roll stopped: " + cause + ".").orElse("");

@@ -75,9 +75,12 @@ final class GroupFeature implements Feature {
       case "task.show" -> new GroupDocuments(client, node.api().tasks(), group).show();
       case "why.task" -> new GroupDocuments(client, node.api().tasks(), group).why();
       case "task.cancel" ->
-          new GroupChanges(client, group).cancel(arguments.optionalText("reason").orElse(""));
-      case "task.retry" -> new GroupChanges(client, group).retry();
-      case "task.approve" -> new GroupChanges(client, group).approve();
+          runner.between(
+              () ->
+                  new GroupChanges(client, group)
+                      .cancel(arguments.optionalText("reason").orElse("")));
+      case "task.retry" -> runner.between(() -> new GroupChanges(client, group).retry());
+      case "task.approve" -> runner.between(() -> new GroupChanges(client, group).approve());
       default ->
           throw new CallRefusal(
               Exit.FAILED,

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +98,11 @@ final class GroupRunner implements AutoCloseable {
       timer.plan(pauseMillis);
     }
     step(watched);
+  }
+
+  /** Changes a group between two steps, so that none acts on what it read before. */
+  synchronized Row between(Supplier<Row> change) {
+    return change.get();
   }
 
   /** Finds the unfinished groups of earlier processes. All others are never listed again. */

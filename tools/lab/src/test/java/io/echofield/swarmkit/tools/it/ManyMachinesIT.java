@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,7 @@ class ManyMachinesIT {
   }
 
   @Test
+  @Shows("G-1")
   void aRepeatedRequestAddsOneGroupAndPagesListEveryTaskOnce() throws Exception {
     start("", "");
     // Its text needs parts beside the head.
@@ -155,6 +157,7 @@ class ManyMachinesIT {
   }
 
   @Test
+  @Shows("G-3")
   void aRollOutlastsItsBaseAndTakesAbsentMachinesLast() throws Exception {
     start("", "", "", "remediation: {mode: approve}");
     leave("van-1");
@@ -170,10 +173,13 @@ class ManyMachinesIT {
     assertThat(fleet.type("task show " + id + " --wait").exit()).isEqualTo(Exit.DEGRADED);
     assertThat(fleet.runs()).containsExactly(0, 1, 1);
 
+    String again = fleet.add("task add update-maps --on van-1,van-2 --batch 1");
+    fleet.awaitStates(id, "cancelled", "done", "done");
+    fleet.awaitStates(again, "waiting", "done");
     leave("van-2");
     fleet.start("van-1");
-    fleet.awaitStates(id, "done", "done", "done");
-    assertThat(fleet.runs()).containsExactly(1, 1, 1);
+    fleet.awaitStates(again, "done", "done");
+    assertThat(fleet.runs()).containsExactly(1, 2, 1);
   }
 
   @Test
@@ -224,6 +230,7 @@ class ManyMachinesIT {
   }
 
   @Test
+  @Shows("G-4")
   void machinesRebootOneAtATimeAndCountWhenTheyAreBack() throws Exception {
     String accepts =
         "accept: {orders: true}\nremediation: {actions: {reboot: {handler: reboot, program: /bin/true}}}";
@@ -263,8 +270,32 @@ class ManyMachinesIT {
   }
 
   @Test
-  void operatorsPauseAndExcuseSeveralMachines() throws Exception {
+  @Shows("G-5")
+  void otherCommandsNameMachinesInTheSameWay() throws Exception {
     start("", NORTH, NORTH, "");
+    Path checks =
+        Files.writeString(
+            folder.resolve("checks.yaml"),
+            "health: {checks: {memory: {degraded: 98, critical: 99}}}");
+    assertThat(fleet.type("config share " + checks + " --on van-1,van-3").out())
+        .contains("2 machines: van-1, van-3");
+    assertThat(fleet.ask("task.list", Map.of("action", "swarm-settings-part")).docs("tasks"))
+        .hasSize(1);
+    await(PATIENCE)
+        .until(
+            () ->
+                fleet.ask("config.shared", Map.of()).docs("settings").stream()
+                    .flatMap(one -> one.docs("nodes").stream())
+                    .map(one -> one.text("node") + " " + one.text("state"))
+                    .sorted()
+                    .toList(),
+            List.of("van-1 applied", "van-3 applied")::equals);
+    assertThat(fleet.type("config share --stop --on van-*").out())
+        .contains("Stopped", "van-1, van-3");
+    assertThat(fleet.type("config share --stop --on van-*").exit()).isEqualTo(Exit.FAILED);
+    assertThat(fleet.type("config share " + checks + " --all --label site=north --dry-run").out())
+        .contains("site=north: van-1, van-2");
+
     leave("van-2");
     leave("van-3");
     await(PATIENCE)

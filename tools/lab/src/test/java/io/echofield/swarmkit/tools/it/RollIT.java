@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An order for all, rolled in batches with a failure in the third. {@code
  * -Dechofield.roll.machines=100} makes batches of 10.
  */
-@Needs.Nothing
+@Needs.Time
 @Campaign
 class RollIT {
   private static final int SIZE = Sizes.of("roll.machines", 4, 100);

@@ -124,6 +124,9 @@ public final class TaskAddCommand extends Subcommand {
           Exit.USAGE,
           "--batch needs several machines and a number from 1 on",
           "for example: echofield task add " + action + " --all --batch 10");
+    } else if (any && machines.isSeveral()) {
+      throw new Failure(
+          Exit.USAGE, "a task is for several machines or for any one, not both", "leave out --any");
     } else if (machines.hasNames()
         && (any || (!machines.isSeveral() && !machines.labels().isEmpty()))) {
       throw new Failure(

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Compares a new roll with this node's unfinished ones of the same order. Any thread but the node's
+ * own.
+ */
+record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runner) {
+  /**
+   * Returns the rolls that wait only for absent machines of a new one. Otherwise a nightly roll
+   * would pile up for as long as a machine is away.
+   *
+   * @throws CallRefusal if one is running or stopped: two would take more machines at a time than
+   *     either may
+   */
+  List<GroupReader> replacedBy(GroupPlan plan) {
+    if (!plan.isRoll()) {
+      return List.of();
+    } else if (!context.isLive()) {
+      throw new CallRefusal(
+          Exit.UNAVAILABLE,
+          context.name() + " is not running, so it cannot lead a roll",
+          "start it: echofield agent run");
+    }
+    runner.recover();
+    Set<Author> machines = Set.copyOf(plan.machines());
+    List<GroupReader> replaced = new ArrayList<>();
+    for (TaskKey key : runner.unfinished()) {
+      GroupReader other = GroupReader.of(client, key).orElseThrow();
+      if (isSameOrder(other.plan(), plan)
+          && other.notes().cancel().isEmpty()
+          && !Collections.disjoint(machines, other.plan().machines())) {
+        Roll roll = other.read();
+        requireAtRest(other, roll);
+        List<GroupMember> open =
+            roll.members().stream().filter(one -> one.state().isOpen()).toList();
+        if (!open.isEmpty() && open.stream().allMatch(one -> machines.contains(one.machine()))) {
+          replaced.add(other);
+        }
+      }
+    }
+    return replaced;
+  }
+
+  private static boolean isSameOrder(GroupPlan one, GroupPlan other) {
+    return one.isRoll()
+        && one.action().equals(other.action())
+        && one.spec().parameters().equals(other.spec().parameters());
+  }
+
+  private static void requireAtRest(GroupReader group, Roll roll) {
+    String id = group.key().brief();
+    String earlier = "an earlier roll of " + group.plan().action();
+    if (group.notes().stop().isPresent() || roll.failure().isPresent()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          earlier + " has stopped",
+          "continue it: echofield task retry " + id + "; or end it: echofield task cancel " + id);
+    } else if (!roll.next().isEmpty()
+        || !roll.missing().isEmpty()
+        || roll.members().stream().anyMatch(roll::holdsBatch)) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          earlier + " is still running",
+          "follow it: echofield task show " + id + " --wait");
+    }
+  }
+}
