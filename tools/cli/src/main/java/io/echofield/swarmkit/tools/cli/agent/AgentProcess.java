@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.Daemons;
@@ -121,8 +122,8 @@ final class AgentProcess {
   private synchronized Agent start() {
     // Opening a store may take the most heap. Nothing may be written below a bare mount point.
     Path data = loaded.settings().dataDir();
-    if (Files.isDirectory(new NodeFolders(data).store())
-        && new FolderDisk(data).missing().isEmpty()) {
+    boolean mounted = new FolderDisk(data).missing().isEmpty();
+    if (mounted && Files.isDirectory(new NodeFolders(data).store())) {
       lastRun.begin(System.currentTimeMillis());
     }
     try {
@@ -132,6 +133,10 @@ final class AgentProcess {
               RunningAgents.of(Surroundings.ofThisProcess()),
               Optional.of(ChildBroker::new));
       agent.reloadFrom(() -> RequiredSettings.read(flags));
+      if (!mounted && Files.exists(ConsentFile.in(data).path())) {
+        // The settings were read before that file's disk was there. A refusal is logged.
+        ApiAnswer unused = agent.api().call("agent.reload", Map.of());
+      }
       lastRun.begin(System.currentTimeMillis());
       String status = agent.name() + " accepts commands";
       manager.ifPresent(service -> service.ready(status, agent::alive));
