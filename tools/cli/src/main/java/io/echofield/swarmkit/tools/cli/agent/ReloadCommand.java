@@ -12,9 +12,9 @@ import picocli.CommandLine.Command;
 @Command(
     customSynopsis = "echofield agent reload [-n NODE] [-o json]",
     description = {
-      "Makes a running node apply its changed configuration file. It refuses a file with errors,",
-      "and keeps running. An action that runs is finished first; links reconnect.",
-      "For the service, \"systemctl reload echofield\" does the same."
+      "Makes a running node apply its changed configuration file.",
+      "It refuses a file with errors, and keeps running. An action that runs is finished first;",
+      "links reconnect. For the service, \"systemctl reload echofield\" does the same."
     },
     footerHeading = "%nExit code 78 when the file is refused.%n%nExamples%n",
     footer = {"  sudo echofield agent reload", "  echofield agent reload -n node-a --dry-run"})
