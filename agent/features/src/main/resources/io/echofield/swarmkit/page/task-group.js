@@ -21,8 +21,8 @@ export function groupDetail(task, machines, back) {
   return html`<h2 tabindex="-1">${task.action} <small>${task.id.slice(0, 8)}</small></h2>
     ${gist(task)}
     <p>
-      ${standing(task)} for ${task.target}${task.batch && `, ${number(task.batch)} at a time`}:
-      ${unbroken(task.why)}
+      For ${task.target}${task.batch && `, ${number(task.batch)} at a time`}.<br />
+      ${standing(task)}: ${unbroken(task.why)}
     </p>
     ${advice(task.next)}
     <ul class="group">

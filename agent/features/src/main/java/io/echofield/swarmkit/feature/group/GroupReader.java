@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
  * can still change. One thread at a time, but not the node's.
  */
 final class GroupReader {
+  /** Entries of a task that are searched for its DONE: enough for its 255 attempts. */
+  private static final int HISTORY_MAX = 1_024;
+
   private final NodeClient client;
   private final TaskView head;
   private final GroupPlan plan;
@@ -140,7 +143,8 @@ final class GroupReader {
     if (!plan.isRoll() || plan.awaitsBoot()) {
       return !plan.isRoll();
     }
-    return node.ledger().reader().live(task.id().key()).stream()
+    // Not the live entries: there a forged DONE may displace the true one.
+    return node.ledger().reader().history(task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> task.target().equals(Optional.of(entry.author())))
         .filter(

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
-import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +52,6 @@ class RollTest {
         .collect(Collectors.joining(" "));
   }
 
-  @Shows("G-2")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "without a batch all get it, 0, 1, due due:away, 0 1, ''",

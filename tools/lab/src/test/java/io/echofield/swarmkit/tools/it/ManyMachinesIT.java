@@ -6,19 +6,36 @@ import static io.echofield.swarmkit.tools.it.OrderedFleet.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Draft;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -207,6 +224,79 @@ class ManyMachinesIT {
     fleet.ask("swarm.remove", Map.of("node", "van-3"));
     assertThat(fleet.type("task retry " + id).out()).startsWith("continued");
     fleet.awaitStates(id, "done", "done", "removed", "done");
+  }
+
+  @Test
+  @Shows("G-1")
+  void aCrashBetweenTheTasksIsCompletedAtTheNextStart() throws Exception {
+    start("", "", "");
+    NodeClient base = new NodeClient(fleet.agent(BASE).node().driver());
+    List<Author> vans =
+        fleet.vans().stream()
+            .map(van -> fleet.agent(van).node().identity().signer().author())
+            .toList();
+    String keys =
+        Base64.getUrlEncoder()
+            .encodeToString(vans.get(0).bytes().concat(vans.get(1).bytes()).toArray());
+    // What a base has written that dies after its first task.
+    Map<String, String> head =
+        Map.of(
+            "action",
+            "update-maps",
+            "plan",
+            "attempts=1&batch=0&not_after=0&present=2&priority=4&machines=" + keys);
+    String id =
+        base.command(
+                new Command.RecordTask(new ActionName("swarm-group"), new TreeMap<>(head)), "head")
+            .text("id");
+    TaskKey key = new TaskId(Bytes.ofHex(id)).key();
+    Command.AddTask first =
+        new Command.AddTask(
+            new ActionName("update-maps"),
+            Optional.of(vans.get(0)),
+            List.of(),
+            Optional.empty(),
+            Spec.of(Map.of()),
+            false,
+            false,
+            Optional.of(Bytes.ofHex(key + "6772757000000000")));
+    base.command(
+            new Command.AddTasks(List.of(first), key, added -> "added 0:" + added.get(0)), "first")
+        .orRefuse();
+    fleet.awaitStates(id, "done", "waiting");
+
+    fleet.stop(BASE);
+    fleet.start(BASE);
+
+    fleet.awaitStates(id, "done", "done");
+    assertThat(fleet.runs()).containsExactly(1, 1);
+    assertThat(fleet.ask("task.list", Map.of("action", "update-maps")).docs("tasks")).hasSize(2);
+  }
+
+  @Test
+  @Shows("G-2")
+  void aDoneThatItsMachineHasNotSignedReleasesNothing() throws Exception {
+    start("notices: {silent_after: 10s}", "", "");
+    Path hold = Files.createFile(fleet.file("van-1", "hold"));
+    String id = fleet.add("task add update-maps --all --batch 1");
+    fleet.awaitStates(id, "running", "waiting");
+    Bytes task = Bytes.ofHex(fleet.group(id).docs("machines").get(0).text("id"));
+    Identity forger = fleet.agent("van-2").node().identity();
+    LogId log = new LogId(fleet.agent("van-1").node().identity().signer().author(), 7);
+    Entry done =
+        new EntryWire(forger.hash())
+            .compose(
+                new Draft(log, 1, 0, task, HybridTime.ZERO, TaskSteps.done(0, 1)), forger.signer());
+    new NodeClient(fleet.agent(BASE).node().driver())
+        .command(new Command.ImportEntries(List.of(done)), "import")
+        .orRefuse();
+
+    await(PATIENCE)
+        .until(
+            () -> fleet.group(id).doc("task").text("reason"),
+            "van-1 sent no verified result"::equals);
+    Files.delete(hold);
+    assertThat(fleet.group(id).docs("machines").get(1).has("id")).isFalse();
   }
 
   @Test
