@@ -19,7 +19,7 @@ public final class MachineOptions {
   @Option(
       names = "--on",
       paramLabel = "NODE",
-      description = "this machine, or several: van-1,van-2 or 'van-*'; '!van-3' leaves one out")
+      description = "one machine, or several: van-1,van-2 or 'van-*'; to leave one out: '!van-3'")
   private List<String> on = new ArrayList<>();
 
   @Option(

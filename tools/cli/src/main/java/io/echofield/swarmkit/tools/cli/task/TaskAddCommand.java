@@ -30,10 +30,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     customSynopsis = {
-      "echofield task add ACTION [--on NODE | --all | --any] [--label KEY=VALUE]...",
+      "echofield task add ACTION [--on NODE | --all | --any] [--batch N]",
       "                        [--param KEY=VALUE]... [--priority N] [--expires TIME]",
       "                        [--after ID] [--idempotent | --exclusive] [--unchecked]",
-      "                        [--batch N] [--wait]"
+      "                        [--label KEY=VALUE]... [--wait]"
     },
     description = {
       "Adds a task. When the command returns, the task is stored on this node's disk.",
