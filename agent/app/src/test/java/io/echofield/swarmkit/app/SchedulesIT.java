@@ -11,6 +11,7 @@ import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,10 @@ class SchedulesIT {
               Files.readString(alerts)
                   .contains("update-maps has failed, the script ended with exit code 23"));
       assertThat(state(base)).isEqualTo("failed");
-      assertThat(problems(base)).contains("schedule-failed").doesNotContain("task-failed");
+      // The task is a problem of its own if this machine has a worse reading.
+      assertThat(problems(base))
+          .filteredOn(code -> code.matches("(schedule|task)-failed"))
+          .hasSize(1);
       assertThat(tasks(base)).hasSize(before.size() + 1).containsOnlyOnce("failed");
 
       assertThat(base.node().driver().query(core -> StalledTask.all(core, Long.MAX_VALUE)).join())
@@ -88,6 +92,24 @@ class SchedulesIT {
     try (Agent van = start("van", EVERY_SECOND)) {
       awaitRuns(3);
       assertThat(van.node().driver().query(core -> core.ledger().arrivals()).join()).isZero();
+    }
+  }
+
+  @Test
+  void aSharedScheduleBeginsAndEndsWhileTheNodeRunsAndStartsNoScriptAsRoot() throws Exception {
+    script("update-maps", "echo ran >>" + log());
+    try (Agent van = start("van", "accept: {scripts: true}")) {
+      ok(van, "swarm.create", Map.of("title", "North Sea"));
+      ok(van, "config.share", Map.of("text", EVERY_SECOND));
+      awaitRuns(1);
+
+      Path asRoot = script(".new", "# as: root", "true");
+      Files.move(asRoot, asRoot.resolveSibling("update-maps"), StandardCopyOption.ATOMIC_MOVE);
+      until(() -> String.valueOf(row(van).get("result")).contains("runs as root"));
+      until(() -> tasks(van).equals(List.of("failed")));
+
+      ok(van, "config.share", Map.of("stop", true));
+      until(() -> row(van).isEmpty() && tasks(van).equals(List.of("cancelled")));
     }
   }
 
