@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running agent applies its changed file, or refuses it and keeps running. */
+@Needs.Nothing
 class ReloadIT {
   @TempDir Path folder;
   private Agent agent;
