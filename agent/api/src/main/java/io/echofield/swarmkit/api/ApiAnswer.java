@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.api;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +26,6 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
    *
    * @throws CallRefusal if it is an error
    */
-  @CanIgnoreReturnValue
   public ApiAnswer orRefuse() {
     if (isError()) {
       throw new CallRefusal(exit, text("error"), String.valueOf(document.getOrDefault("next", "")));
