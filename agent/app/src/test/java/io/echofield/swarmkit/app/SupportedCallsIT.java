@@ -15,7 +15,6 @@ import io.echofield.swarmkit.api.call.IdempotentCalls;
 import io.echofield.swarmkit.api.call.SupportedCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.feature.pause.Pauses;
-import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.BufferedReader;
@@ -25,7 +24,6 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,10 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The calls of docs/scripts.md, on a running node. */
+/** The calls of docs/reference/http.md, on a running node. */
 @Needs.Nothing
 class SupportedCallsIT {
-  private static final Path PAGE = Checkout.ROOT.resolve("docs/scripts.md");
   private static final Pattern FIELD = Pattern.compile("`(\\w+)`");
   private static final Map<String, Object> WAITING =
       Map.of("action", "clean-own-temp", "labels", Map.of("site", "far"));
@@ -60,39 +57,6 @@ class SupportedCallsIT {
   @AfterAll
   static void stop() {
     agent.close();
-  }
-
-  @Test
-  void thePageListsAllCalls() throws IOException {
-    StringBuilder made = new StringBuilder("\n| call | answer |\n|---|---|\n");
-    SupportedCalls.ALL.forEach(
-        call -> made.append("| `" + call.name() + "` | " + call.answer() + " |\n"));
-    made.append("\n| call | argument | type | meaning |\n|---|---|---|---|\n");
-    for (CallSignature call : SupportedCalls.ALL) {
-      String name = "`" + call.name() + "` ";
-      for (CallSignature.Argument one : call.arguments()) {
-        made.append(
-            "| "
-                + name
-                + "| `"
-                + one.name()
-                + "` | "
-                + one.type().word()
-                + " | "
-                + one.help()
-                + " |\n");
-        name = "";
-      }
-    }
-    String page = Files.readString(PAGE);
-    int from = page.indexOf('\n', page.indexOf("<!-- Made from")) + 1;
-    String wanted =
-        page.substring(0, from) + made + "\n" + page.substring(page.indexOf("<!-- End of"));
-    if (Boolean.getBoolean("echofield.golden.write")) {
-      Files.writeString(PAGE, wanted);
-    }
-
-    assertThat(PAGE).hasContent(wanted);
   }
 
   @Test

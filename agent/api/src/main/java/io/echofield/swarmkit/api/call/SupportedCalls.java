@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.CallSignature.JsonType;
 import java.util.List;
 
-/** The calls for other programs. The tables of docs/scripts.md are made from them. */
+/** The calls for other programs. docs/reference/http.md is made from them. */
 public final class SupportedCalls {
   /** Each word of a search is compared with the name of every node. */
   private static final int SEARCH_CHARACTERS_MAX = 1_024;

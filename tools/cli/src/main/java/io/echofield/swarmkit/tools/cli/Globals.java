@@ -136,7 +136,7 @@ public final class Globals implements Runnable {
     terminal.out().print(overview());
   }
 
-  /** Returns the overview of all commands. */
+  /** Returns the commands of a first day, on one screen. */
   public static String overview() {
     return ResourceText.of(Globals.class, "help.txt");
   }

@@ -73,6 +73,14 @@ public final class CommandLineRun {
   }
 
   private static int run(String[] arguments, Globals globals) {
+    Optional<String> topic =
+        arguments.length == 2 && arguments[0].equals("help")
+            ? HelpTopics.of(arguments[1])
+            : Optional.empty();
+    if (topic.isPresent()) {
+      globals.terminal().out().print(topic.get());
+      return Exit.OK;
+    }
     List<String> words = CheckCommand.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
     // picocli would warn about a text with one quote in it, which it then reads correctly.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
@@ -148,7 +156,7 @@ public final class CommandLineRun {
         .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandLineRun::ownOptions);
     command.usage(stream);
     stream.println();
-    stream.println("Options of every command, and exit codes: echofield help");
+    stream.println("Options of every command, and exit codes: echofield help all");
   }
 
   /**

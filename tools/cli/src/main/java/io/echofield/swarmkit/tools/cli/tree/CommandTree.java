@@ -217,10 +217,13 @@ final class CommandTree {
   /** Registers the commands that these arguments may mean. */
   static void register(CommandLine root, Globals globals, List<String> arguments) {
     List<String> words = words(arguments);
-    boolean own =
-        OWN.stream()
-            .anyMatch(command -> words.stream().findFirst().equals(Optional.of(command.name())));
+    boolean own = !words.isEmpty() && isOwn(words.get(0));
     register(root, globals, own ? OWN : all(), words);
+  }
+
+  /** Returns whether a word begins a command of this jar. */
+  static boolean isOwn(String word) {
+    return OWN.stream().anyMatch(command -> command.name().equals(word));
   }
 
   /** Includes the commands of other jars, which take time to find. */

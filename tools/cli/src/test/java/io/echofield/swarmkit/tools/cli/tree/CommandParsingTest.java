@@ -43,6 +43,7 @@ class CommandParsingTest {
   void withoutACommandTheOverviewIsPrinted() {
     assertThat(run()).isZero();
     assertThat(out()).contains("Start here").contains("echofield demo");
+    assertThat(out().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
   }
 
   @ParameterizedTest
@@ -59,7 +60,7 @@ class CommandParsingTest {
         .as("examples are not broken")
         .allMatch(line -> line.startsWith("  "));
     assertThat(out()).containsPattern("\nExamples\n  .*echofield |Not installed here");
-    assertThat(run("help")).isZero();
+    assertThat(run("help", "all")).isZero();
     assertThat(out().lines()).allMatch(line -> line.length() <= 80);
     assertThat(out()).containsPattern("(?m)^ +" + command.replace(" ", "[^\\n]* ") + "\\b");
   }
@@ -69,7 +70,7 @@ class CommandParsingTest {
   }
 
   /** Returns the full name of each command below a word: {@code task add}. */
-  private static Stream<String> names(CommandEntry command) {
+  static Stream<String> names(CommandEntry command) {
     return command.below().isEmpty()
         ? Stream.of(command.name())
         : command.below().stream()
@@ -101,6 +102,19 @@ class CommandParsingTest {
   void versionIsACommandAndAnOption(String words) {
     assertThat(run(words.split(" "))).isZero();
     assertThat(out()).startsWith(words.endsWith("json") ? "{\"schema\"" : "echofield ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "settings, sync.lease",
+    "sync.lease, claim",
+    "accept, accept.orders",
+    "health.checks.service.web, systemd unit",
+    "notices, Usage: echofield notices"
+  })
+  void helpExplainsSettings(String word, String said) {
+    assertThat(run("help", word)).isZero();
+    assertThat(out()).contains(said);
   }
 
   @Test
