@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The rules that let the tests of all modules pass on any machine; see docs/testing.md. */
+/** The rules that let the tests of all modules pass on any machine; see tools/TESTING.md. */
 class TestConventionsTest {
   private static final Path ROOT = Checkout.ROOT;
 

@@ -38,7 +38,7 @@ class TestsInDocumentsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"docs/SECURITY.md", "docs/testing.md", "docs/contributing.md", "tools/check"})
+      strings = {"docs/SECURITY.md", "tools/TESTING.md", "docs/contributing.md", "tools/check"})
   void everyTestThatAPageNamesExists(String page) throws IOException {
     SortedSet<String> named = named(Files.readString(ROOT.resolve(page)));
     assertThat(named).isNotEmpty();

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The templates in docs/notices.md, as they stand there, against what the documentation of each
+ * The templates in docs/alerts.md, as they stand there, against what the documentation of each
  * service demands.
  */
 class NoticeManualTest {
-  private static final Path PAGE = Checkout.ROOT.resolve("docs/notices.md");
+  private static final Path PAGE = Checkout.ROOT.resolve("docs/alerts.md");
 
   private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
 

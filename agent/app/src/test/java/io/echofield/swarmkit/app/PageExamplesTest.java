@@ -18,7 +18,8 @@ class PageExamplesTest {
   private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
 
   @ParameterizedTest
-  @ValueSource(strings = {"configuration.md", "healing.md", "integrations.md"})
+  @ValueSource(
+      strings = {"configuration.md", "dashboard.md", "healing.md", "integrations.md", "radio.md"})
   void everyExampleIsValid(String page, @TempDir Path folder) throws Exception {
     assertThat(YAML.matcher(Files.readString(DOCS.resolve(page))).results())
         .isNotEmpty()

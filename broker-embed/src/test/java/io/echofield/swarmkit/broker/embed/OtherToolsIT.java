@@ -55,7 +55,7 @@ class OtherToolsIT {
     broker.stop();
   }
 
-  /** The configuration from docs/fleet.md; older brokers use 3.1.1 by default. */
+  /** The configuration from docs/integrations.md; older brokers use 3.1.1 by default. */
   @ParameterizedTest
   @ValueSource(
       strings = {

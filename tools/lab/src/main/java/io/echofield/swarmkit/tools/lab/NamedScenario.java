@@ -48,6 +48,6 @@ final class NamedScenario {
 
   static Failure meaningless(ScenarioException e) {
     return new Failure(
-        Exit.USAGE, e.getMessage(), "docs/testing.md explains the scenario language", e);
+        Exit.USAGE, e.getMessage(), "tools/TESTING.md explains the scenario language", e);
   }
 }

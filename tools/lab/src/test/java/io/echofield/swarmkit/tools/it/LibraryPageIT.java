@@ -18,16 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Works through docs/library.md from top to bottom as a reader would: writes its files, types its
+ * Works through docs/library.md from top to bottom as a reader would: copies its files, types its
  * commands and compares what they print.
  *
  * <p>Maven works offline, so a version range or a library that the build itself does not use fails.
  */
 @Needs.Time
 class LibraryPageIT {
-  /** A code block, with the file that it belongs to if the text before it ends with one. */
+  /** A link to a file of the example project, or a code block. */
   private static final Pattern BLOCK =
-      Pattern.compile("(?ms)(?:`([^`\\n]+)`:\\n\\n)?^```(\\w+)\\n(.*?)^```$");
+      Pattern.compile("(?ms)\\]\\(examples/library/([^)]+)\\)|^```(\\w+)\\n(.*?)^```$");
 
   private static final String INSTALL = "mvn install ";
   private static final String GROUP = "io/echofield/swarmkit";
@@ -48,7 +48,7 @@ class LibraryPageIT {
         if (block.group(1) != null) {
           Path file = project.resolve(block.group(1));
           Files.createDirectories(file.getParent());
-          Files.writeString(file, text);
+          Files.copy(checkout.resolve("docs/examples/library").resolve(block.group(1)), file);
         } else if (text.startsWith("$ " + INSTALL)) {
           useRepository(project, install(lab, checkout));
         } else if (block.group(2).equals("console")) {

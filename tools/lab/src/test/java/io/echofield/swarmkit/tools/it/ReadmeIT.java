@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -26,8 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs.Nothing
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```shell\\n(.*?)^```$");
-  private static final Pattern PYTHON =
-      Pattern.compile("(?ms)`([^`\\n]+)`:\\n\\n```python\\n(.*?)^```$");
 
   /** The comment behind a script's command is a line that it prints. */
   private static final Pattern PRINTS = Pattern.compile("(?m)^python3 .*? # (.*)$");
@@ -64,7 +61,7 @@ class ReadmeIT {
         "docs/configuration.md",
         "docs/operations.md",
         "docs/scripts.md",
-        "docs/testing.md"
+        "tools/TESTING.md"
       })
   void everyCommandOfTheManualWorks(String page, @TempDir Path folder) throws Exception {
     run(page, folder);
@@ -74,10 +71,8 @@ class ReadmeIT {
     try (Lab lab = new Lab(folder)) {
       Path project = lab.home().resolve("../../..").toRealPath();
       Path tools = Files.createSymbolicLink(folder.resolve("tools"), project.resolve("tools"));
+      Path docs = Files.createSymbolicLink(folder.resolve("docs"), project.resolve("docs"));
       String text = Files.readString(project.resolve(page));
-      for (MatchResult file : PYTHON.matcher(text).results().toList()) {
-        Files.writeString(folder.resolve(file.group(1)), file.group(2));
-      }
       List<String> blocks = blocks(text, folder);
       assertThat(blocks).isNotEmpty();
       int running = 0;
@@ -93,6 +88,7 @@ class ReadmeIT {
         awaitAgents(lab, running);
       }
       Files.delete(tools);
+      Files.delete(docs);
       assertThat(running).as("agents that the page leaves running").isZero();
       assertThat(Files.readAllLines(folder.resolve("book")))
           .isNotEmpty()

@@ -29,7 +29,7 @@ class DocumentedRulesTest {
 
   private static final String CHECKS =
       """
-      service: {web: "http://127.0.0.1:8080/", telemetry: running}
+      service: {web: "http://127.0.0.1:8080/", telemetry: running, nginx: running}
           reach: {wan: 1.1.1.1}
           plugin: {flow: /usr/lib/nagios/plugins/check_dummy 0}\
       """;
