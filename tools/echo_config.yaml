@@ -32,7 +32,7 @@ broker:
   anonymous: health
   insecure: false
 
-# Links to other nodes, at most 16. "files" names a folder on a shared disk or a USB stick.
+# Links to other nodes, at most 16. "files" names a folder on a shared disk or a USB drive.
 # mqtts:// is encrypted (port 8883) and checks the broker's certificate and host name. If this machine does not know the
 # certificate's authority, add ca_file: FILE (PEM). For a broker of your own swarm give its key as pin; the node logs in
 # with its own key. If you pay by the megabyte, add metered: true, or the budget of a month.
@@ -47,7 +47,7 @@ broker:
 #  - {name: van, http: "https://192.0.2.9:8480", pin: aFxJ1kWvJw0cWm3kTq0pZt7oG5uYb2nS9dRlH4eXyQA}
 #  - {name: drop, files: /srv/swarm_sync}
 
-# The proxy through which this node reaches others: links, and messages for people except mails. "none" for no proxy. By
+# The proxy through which this node reaches others: links, and alerts except mails. "none" for no proxy. By
 # default the variables https_proxy, http_proxy, all_proxy and no_proxy decide, which a service mostly does not have.
 #proxy: http://rover-07@proxy.example.org:3128
 #proxy_password_file: /etc/echofield/proxy.password
@@ -127,7 +127,7 @@ remediation:
   # While one of these files exists, nothing disruptive starts.
 #  hold: [/run/update.lock]
 
-# Where messages for people go when a machine falls silent, needs help or is back: one address or a list. Everybody on this
+# Where alerts go when a machine falls silent, needs help or is back: one address or a list. Everybody on this
 # machine can read this file, so write secret addresses into another one and give file:/PATH. silent_after: how long a
 # machine is silent before that is a message. alive: a URL that this node calls while all is well.
 # shutdowns: whether a machine that shuts down and stays away is an alert; agent stop never is.
@@ -140,7 +140,7 @@ remediation:
 #  repairs: false
 #  alive: "https://uptime.example.org/api/push/KEY"
 
-# Whether this machine is always there. If it comes and goes, like a van, write sometimes: its absence is no alarm then.
+# Whether this machine is always there. If it comes and goes, like a van, write sometimes: its absence is no alert then.
 #presence: always
 
 # The local interface that the echofield command uses; loopback only. Port 0: any free port, which the command finds.
@@ -151,7 +151,7 @@ http:
   # pin (the key in "echofield broker certificate -o json"). "insecure: true" turns TLS off: others can read messages.
 #  links: 0.0.0.0:8480
   insecure: false
-  # Where browsers on other machines reach this node's web page, encrypted. "echofield open" shows its address and key.
+  # Where browsers on other machines reach this node's dashboard, encrypted. "echofield open" shows its address and key.
 #  page: 0.0.0.0:8443
   # Whether GET /metrics answers Prometheus.
   metrics: true

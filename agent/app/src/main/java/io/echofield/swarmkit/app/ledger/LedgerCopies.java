@@ -129,7 +129,7 @@ final class LedgerCopies {
     } catch (UncheckedIOException e) {
       throw unreadable(e);
     } catch (IOException e) {
-      throw notWritten(file, e, "insert the stick again; then repeat the command");
+      throw notWritten(file, e, "insert the drive again; then repeat the command");
     }
   }
 

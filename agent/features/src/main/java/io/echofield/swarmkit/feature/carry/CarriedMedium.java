@@ -35,7 +35,7 @@ final class CarriedMedium {
 
   private static final long FAILED_MILLIS_MAX = 600_000;
 
-  private static final String STAY = "leave the stick in";
+  private static final String STAY = "leave the drive in";
 
   // fixed
   private final Path place;
@@ -153,7 +153,7 @@ final class CarriedMedium {
         : new Standing(
             State.UP,
             "%s is damaged: %s%s".formatted(first.file(), first.reason(), others),
-            "take the stick to the node that wrote the file, which then writes it again");
+            "take the drive to the node that wrote the file, which then writes it again");
   }
 
   /** Returns the state of a medium that cannot be used, with the reason and what to do. */

@@ -143,7 +143,7 @@ public final class InboxLink extends RecordingLink {
   /** Marks the state as unknown: the medium may lack entries. Any thread. */
   public void doubt() {
     if (recorder.state() == State.UP) {
-      recorder.enter(State.CONNECTING, "reading the files at " + place, "leave the stick in");
+      recorder.enter(State.CONNECTING, "reading the files at " + place, "leave the drive in");
     }
   }
 
@@ -213,7 +213,7 @@ public final class InboxLink extends RecordingLink {
       recorder.enter(
           State.DOWN,
           place + " has not answered for " + silentMillis / 1_000 + " s",
-          "remove the stick and insert it again; the node keeps working meanwhile");
+          "remove the drive and insert it again; the node keeps working meanwhile");
     }
   }
 
@@ -287,7 +287,7 @@ public final class InboxLink extends RecordingLink {
                     new CarriedMedium.Standing(
                         State.AWAY,
                         "nothing is mounted at " + place,
-                        "mount a stick there; to use the folder as it is: mkdir "
+                        "mount a USB drive there; to use the folder as it is: mkdir "
                             + ShellWord.of(place.resolve(MediumFinder.FOLDER)))));
   }
 

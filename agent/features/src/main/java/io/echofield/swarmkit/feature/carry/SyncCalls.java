@@ -38,7 +38,7 @@ final class SyncCalls {
       throw new CallRefusal(
           Exit.USAGE,
           asked + " is not a folder",
-          "name the folder where a stick is mounted; for a single file: echofield sync import FILE");
+          "name the folder where a USB drive is mounted; for a single file: echofield sync import FILE");
     }
     if (!asked.isAbsolute()) {
       throw new CallRefusal(Exit.USAGE, asked + " is not an absolute path", "name the whole path");
@@ -48,7 +48,7 @@ final class SyncCalls {
       throw new CallRefusal(
           Exit.USAGE,
           place + " cannot be used: the node's own data is in " + data,
-          "name the folder where a stick is mounted");
+          "name the folder where a USB drive is mounted");
     }
     boolean isNew = !store.all().containsValue(place);
     if (isNew) {

@@ -12,7 +12,7 @@ public enum HistoryGap {
   METERED("The way to NODE leads over a metered link."),
   RADIO("NODE is reachable only by radio, which never carries a history. It needs another link."),
   UNREACHABLE("NODE is not reachable. Look again when it is back."),
-  NEVER_REACHABLE("NODE was never reachable from here. A stick carries no health history."),
+  NEVER_REACHABLE("NODE was never reachable from here. A USB drive carries no health history."),
   LIMIT("NODE, or a machine on the way, has sent as much history as it may. Look again later."),
   NOT_KEPT("NODE has no summaries of that time: it did not run, or keeps them no longer."),
   STOPPED(

@@ -106,7 +106,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
         text.append("--- ").append(file).append('\n').append(kernel(file));
       }
     }
-    text.append("--- most memory, then most processor time\n");
+    text.append("--- most memory, then most CPU time\n");
     for (TopProcesses.Usage usage : busiest()) {
       text.append(
           Texts.format(

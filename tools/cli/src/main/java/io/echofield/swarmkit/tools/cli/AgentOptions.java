@@ -73,7 +73,7 @@ public final class AgentOptions {
   @Option(
       names = "--http-page",
       paramLabel = "HOST:PORT",
-      description = "address of the web page for other machines (default: none)")
+      description = "address of the dashboard for other machines (default: none)")
   private String httpPage;
 
   @Option(

@@ -78,7 +78,7 @@ public final class SecretText {
       throw new Failure(
           Exit.USAGE,
           "there is no file " + name,
-          "check its name, and that the stick is mounted",
+          "check its name, and that the drive is mounted",
           e);
     } catch (IOException | InvalidPathException e) {
       throw new Failure(

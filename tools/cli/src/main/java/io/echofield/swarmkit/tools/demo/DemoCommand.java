@@ -84,7 +84,7 @@ public final class DemoCommand extends Subcommand {
               + " longer in all. Keep --cut shorter than N")
   private Integer seconds;
 
-  @Option(names = "--web", description = "also show the demo as a web page, and open it")
+  @Option(names = "--web", description = "also show the demo in the dashboard, and open it")
   private boolean web;
 
   @Option(

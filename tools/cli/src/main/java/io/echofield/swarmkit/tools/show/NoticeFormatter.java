@@ -61,7 +61,7 @@ public final class NoticeFormatter {
     List<String> speakers = reachable.isEmpty() ? answer.texts("speakers_unreachable") : reachable;
     String who =
         speakers.isEmpty()
-            ? "Nobody is told when a machine falls silent. To change that,"
+            ? "No alert is sent when a machine falls silent. To change that,"
             : Table.printable(String.join(" and ", speakers))
                 + (speakers.size() == 1 ? " tells" : " tell")
                 + " people when a machine falls silent"
@@ -105,11 +105,8 @@ public final class NoticeFormatter {
     return Paragraph.fit(
         List.of(
             answer.has("nodes")
-                ? are(answer) + " away until " + time + "; until then silence is no alarm"
-                : are(answer)
-                    + " away until "
-                    + time
-                    + "; nobody is told if it is silent until then",
+                ? are(answer) + " away until " + time + "; until then silence raises no alert"
+                : are(answer) + " away until " + time + "; until then its silence raises no alert",
             answer.has("nodes")
                 ? "when one is back earlier: echofield node back NODE"
                 : "when it is back earlier: echofield node back "
@@ -150,7 +147,7 @@ public final class NoticeFormatter {
     String node = Table.printable(answer.text("node"));
     return List.of(
         answer.flag("changed")
-            ? node + " is not away any more; people are told if it falls silent"
+            ? node + " is not away any more; its silence raises an alert again"
             : node + " was not away");
   }
 

@@ -89,7 +89,7 @@ public final class SyncFormatter {
     String when = start.isEmpty() ? "from now on." : "while this node runs.";
     String used = answer.flag("new") ? "are used " + when : "were used already.";
     return new Lines()
-        .all(Paragraph.lines(answer.fill("Sticks that are mounted at {folder} ") + used))
+        .all(Paragraph.lines(answer.fill("USB drives that are mounted at {folder} ") + used))
         .add(
             start
                 .map("Start this node for it: "::concat)
@@ -101,7 +101,7 @@ public final class SyncFormatter {
   public static List<String> inboxes(AnswerFields answer, Colours colours, Instant now) {
     List<AnswerFields> inboxes = answer.docs("links");
     if (inboxes.isEmpty()) {
-      return List.of("no folder for sticks; add one: echofield sync inbox DIR");
+      return List.of("no folder for USB drives; add one: echofield sync inbox DIR");
     }
     Table table = new Table(colours, "LINK", "STATE", ">SINCE", ">PENDING", "PLACE");
     Lines below = new Lines();
@@ -114,7 +114,7 @@ public final class SyncFormatter {
           inbox.has("owed") ? inbox.number("owed") : "-",
           inbox.text("address"));
       String name = inbox.text("name") + ": ";
-      String done = "the stick has everything from this node; you can unmount it";
+      String done = "the drive has everything from this node; you can unmount it";
       below
           .addIf(state.equals("up"), name + done)
           .addIf(!inbox.text("reason").isEmpty(), name + inbox.joined("; ", "reason", "next"));

@@ -48,7 +48,7 @@ class NoticeCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', Nobody is told when a machine falls silent.",
+    "'', No alert is sent when a machine falls silent.",
     "'\"mast-1\"', mast-1 tells people when a machine falls silent.",
     "'\"mast-1\",\"ship\"', mast-1 and ship tell people when a machine falls silent."
   })
@@ -152,7 +152,7 @@ class NoticeCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, van-2 is not away any more; people are told if it falls silent",
+    "true, van-2 is not away any more; its silence raises an alert again",
     "false, van-2 was not away"
   })
   void theBackCommandEndsAnAbsence(boolean changed, String told) throws IOException {

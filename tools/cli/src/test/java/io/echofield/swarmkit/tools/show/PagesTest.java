@@ -198,14 +198,14 @@ class PagesTest {
         """;
     assertThat(
             SyncFormatter.inboxes(
-                doc(inbox.formatted("connecting", "writing to /media/stick", "leave the stick in")),
+                doc(inbox.formatted("connecting", "writing to /media/stick", "leave the drive in")),
                 PLAIN,
                 NOW))
-        .endsWith("stick: writing to /media/stick; leave the stick in")
+        .endsWith("stick: writing to /media/stick; leave the drive in")
         .noneMatch(line -> line.contains("unmount"));
     assertThat(SyncFormatter.inboxes(doc(inbox.formatted("up", "b is damaged", "x")), PLAIN, NOW))
         .endsWith(
-            "stick: the stick has everything from this node; you can unmount it",
+            "stick: the drive has everything from this node; you can unmount it",
             "stick: b is damaged; x");
   }
 
@@ -403,7 +403,7 @@ class PagesTest {
     AnswerFields kept = doc("{\"folder\":\"/media/usb\",\"new\":true}");
     assertThat(SyncFormatter.inbox(kept, Optional.of("echofield agent run -n base")))
         .containsExactly(
-            "Sticks that are mounted at /media/usb are used while this node runs.",
+            "USB drives that are mounted at /media/usb are used while this node runs.",
             "Start this node for it: echofield agent run -n base");
     assertThat(SyncFormatter.inbox(kept, Optional.empty()))
         .last()

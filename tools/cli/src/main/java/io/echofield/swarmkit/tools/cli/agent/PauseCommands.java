@@ -82,7 +82,7 @@ public final class PauseCommands {
         "Keeps this node from starting actions, for example during maintenance.",
         "It still checks its health and exchanges tasks with its peers. An action that is running",
         "ends normally. The node stays paused after a restart. With --for, the pause",
-        "ends by itself, and until then nobody is told that the node is silent or in trouble.",
+        "ends by itself, and until then no alert says that the node is silent or in trouble.",
         "Operators can pause other machines; exit code 2 if some have not answered yet."
       },
       footer = {

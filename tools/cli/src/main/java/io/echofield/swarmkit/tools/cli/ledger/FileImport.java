@@ -149,7 +149,7 @@ final class FileImport {
     files.removeIf(file -> file.getFileName().toString().startsWith("."));
     if (files.isEmpty()) {
       throw new Failure(
-          Exit.USAGE, "no file of a node is in " + given, "check that the stick is mounted");
+          Exit.USAGE, "no file of a node is in " + given, "check that the drive is mounted");
     }
     files.sort(null);
     return files;
@@ -232,12 +232,12 @@ final class FileImport {
         ? new Failure(
             Exit.UNAVAILABLE,
             "cannot read %s (%s)".formatted(file, e.getClass().getSimpleName()),
-            "plug the stick in again and repeat the command: it continues where it stopped",
+            "plug the drive in again and repeat the command: it continues where it stopped",
             e)
         : new Failure(
             Exit.USAGE,
             "there is no file " + file,
-            "check its name, and that the stick is mounted",
+            "check its name, and that the drive is mounted",
             e);
   }
 }

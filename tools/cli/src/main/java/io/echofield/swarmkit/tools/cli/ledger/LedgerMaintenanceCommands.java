@@ -60,8 +60,8 @@ public final class LedgerMaintenanceCommands {
         "repair a ledger, but not restore a node."
       },
       footer = {
-        "  echofield ledger snapshot /media/stick/node-a.bundle",
-        "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
+        "  echofield ledger snapshot /media/usb/node-a.bundle",
+        "  echofield ledger repair --snapshot /media/usb/node-a.bundle"
       })
   public static final class Snapshot extends Subcommand {
 
@@ -97,7 +97,7 @@ public final class LedgerMaintenanceCommands {
           "%nExit code 0 if the repaired ledger and the snapshot are intact, else 1.%n%nExamples%n",
       footer = {
         "  echofield ledger repair -n node-a",
-        "  echofield ledger repair --snapshot /media/stick/node-a.bundle"
+        "  echofield ledger repair --snapshot /media/usb/node-a.bundle"
       })
   public static final class Repair extends Subcommand {
 

@@ -20,7 +20,7 @@ public final class SyncCommands {
   @Command(
       customSynopsis = "echofield sync now [-o json]",
       description = {
-        "Reconciles with every reachable node now, and looks for a mounted stick.",
+        "Reconciles with every reachable node now, and looks for a mounted USB drive.",
         "Nodes do this automatically; the command only saves the wait for the next beacon."
       },
       footer = "  echofield sync now")
@@ -45,9 +45,9 @@ public final class SyncCommands {
               + "%nThe list exits with 0 if every mounted disk can be unplugged, and with 2 if one"
               + "%nmust stay or is unusable, or if no agent runs.%n%nExamples%n",
       footer = {
-        "  echofield sync inbox /media/stick",
-        "  echofield sync inbox && umount /media/stick",
-        "  echofield link remove stick"
+        "  echofield sync inbox /media/usb",
+        "  echofield sync inbox && umount /media/usb",
+        "  echofield link remove usb"
       })
   public static final class Inbox extends Subcommand {
 
@@ -68,7 +68,7 @@ public final class SyncCommands {
       }
       Path place = folder.toAbsolutePath().normalize();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "exchange entries through sticks at " + place);
+        return DryRun.say(globals, "exchange entries through USB drives at " + place);
       }
       try (AgentCalls agent = globals.agent()) {
         ApiAnswer answer = agent.call("sync.inbox", Map.of("folder", place.toString()));

@@ -32,9 +32,9 @@ import picocli.CommandLine.Parameters;
       "the file is named after the node."
     },
     footer = {
-      "  echofield sync export /media/stick",
-      "  echofield sync export /media/stick/to-base.bundle --for base",
-      "  echofield sync export /media/stick --volume 700M"
+      "  echofield sync export /media/usb",
+      "  echofield sync export /media/usb/to-base.bundle --for base",
+      "  echofield sync export /media/usb --volume 700M"
     })
 public final class SyncExportCommand extends Subcommand {
   /** Ends the names of exported files; a number may follow. */
@@ -65,7 +65,7 @@ public final class SyncExportCommand extends Subcommand {
       throw new Failure(
           Exit.CANNOT_CREATE,
           "no such folder: " + folder,
-          "check that the stick is mounted, or create the folder");
+          "check that the drive is mounted, or create the folder");
     }
     requireWritable(folder);
     if (globals.isDryRun()) {

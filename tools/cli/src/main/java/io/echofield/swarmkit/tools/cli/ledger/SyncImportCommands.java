@@ -25,8 +25,8 @@ public final class SyncImportCommands {
       },
       footerHeading = EXIT_CODES + "%nExamples%n",
       footer = {
-        "  echofield sync import /media/stick/van-1.bundle",
-        "  echofield sync import /media/stick       every file there"
+        "  echofield sync import /media/usb/van-1.bundle",
+        "  echofield sync import /media/usb       every file there"
       })
   public static final class Import extends Subcommand {
 
@@ -49,7 +49,7 @@ public final class SyncImportCommands {
         "Imports nothing."
       },
       footerHeading = EXIT_CODES + "%nExamples%n",
-      footer = "  echofield sync verify /media/stick/van-1.bundle")
+      footer = "  echofield sync verify /media/usb/van-1.bundle")
   public static final class Verify extends Subcommand {
 
     @Parameters(paramLabel = "FILE|DIR", description = "a file that sync export or an inbox wrote")

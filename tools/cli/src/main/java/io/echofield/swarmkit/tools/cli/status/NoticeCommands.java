@@ -21,7 +21,7 @@ public final class NoticeCommands {
   @Command(
       customSynopsis = "echofield notices list [-o json]",
       description = {
-        "Shows where messages to people go, how many wait, and why.",
+        "Shows where alerts go, how many wait, and why.",
         "\"echofield notices\" does the same."
       },
       footer = "  echofield notices")
@@ -36,7 +36,7 @@ public final class NoticeCommands {
   @Command(
       customSynopsis = "echofield notices [list|test]",
       description = {
-        "Shows where messages to people go, how many wait, and why.",
+        "Shows where alerts go, how many wait, and why.",
         "People get a message when a machine falls silent, needs help or is back."
       },
       footer = {"  echofield notices", "  echofield notices test"})

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
     customSynopsis = "echofield open [-n NODE] [--print] [--renew] [-o json]",
     description = {
-      "Opens the web page of a running node, and prints its link.",
+      "Opens the dashboard of a running node, and prints its link.",
       "Anyone with the link can see machines and tasks, but change nothing. To use it from",
       "phones and other machines, set http.page: 0.0.0.0:8443 in the configuration."
     },

@@ -89,8 +89,8 @@ public final class AbsenceCommands {
   @Command(
       customSynopsis = "echofield node away NODE | --all | --label KEY=VALUE [--until TIME]",
       description = {
-        "Declares a machine away, so that its silence is no alarm.",
-        "If it is not back at that time, people are told. In a closed swarm, only the machine",
+        "Declares a machine away, so that its silence raises no alert.",
+        "If it is not back at that time, that is an alert. In a closed swarm, only the machine",
         "itself and operators can declare it away.",
         "Times are those of this machine. A day without an hour ends at 23:59; \"monday\" is the",
         "next Monday."

@@ -50,8 +50,8 @@ public final class InviteCommands {
         "  echofield swarm invite --uses 10          for ten machines and their names",
         "  echofield swarm invite --accept orders,scripts --accept repairs=nginx,gpsd",
         "  ssh van-2 \"$$(echofield swarm invite van-2)\"",
-        "  echofield swarm invite van-2 --file stick/van-2.code",
-        "  echofield swarm invite van-2 --file stick/van-2.key --offline"
+        "  echofield swarm invite van-2 --file usb/van-2.code",
+        "  echofield swarm invite van-2 --file usb/van-2.key --offline"
       })
   public static final class Invite extends Subcommand {
 

@@ -49,8 +49,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  echofield join CODE",
       "  sudo echofield join CODE --accept orders,scripts --label site=north",
-      "  echofield join /media/stick/van-2.code",
-      "  echofield join /media/stick/van-2.key                  without any network",
+      "  echofield join /media/usb/van-2.code",
+      "  echofield join /media/usb/van-2.key                  without any network",
       "  echofield join CODE --sync-path /srv/swarm_sync        over a shared folder",
       "  echofield join CODE --link mqtts://broker.example.org  over your own broker"
     })

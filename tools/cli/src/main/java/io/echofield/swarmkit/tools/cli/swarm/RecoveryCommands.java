@@ -30,8 +30,8 @@ public final class RecoveryCommands {
         "is a member. Only its owner can read it."
       },
       footer = {
-        "  echofield swarm backup /media/stick/north-sea.recovery",
-        "  echofield swarm recover /media/stick/north-sea.recovery   on another member"
+        "  echofield swarm backup /media/usb/north-sea.recovery",
+        "  echofield swarm recover /media/usb/north-sea.recovery   on another member"
       })
   public static final class Backup extends Subcommand {
 
@@ -65,7 +65,7 @@ public final class RecoveryCommands {
         "Use it on a member when the machine that managed the members is lost."
       },
       footer = {
-        "  echofield swarm recover /media/stick/north-sea.recovery",
+        "  echofield swarm recover /media/usb/north-sea.recovery",
         "  echofield swarm remove base            the machine that is lost"
       })
   public static final class Recover extends Subcommand {
