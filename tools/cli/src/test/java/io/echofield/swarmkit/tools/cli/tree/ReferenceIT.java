@@ -43,8 +43,9 @@ class ReferenceIT {
   private static final Path FEATURES = Checkout.ROOT.resolve("agent/features/src/main/java");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
 
-  /** Their defaults differ from machine to machine, so the text explains them. */
-  private static final Set<String> OF_THE_MACHINE = Set.of("node_id", "data_dir");
+  /** Their defaults are no single value, so the text explains them. */
+  private static final Set<String> EXPLAINED_DEFAULTS =
+      Set.of("node_id", "data_dir", "proxy", "remediation.actions.notify", "remediation.limits");
 
   @TempDir Path folder;
 
@@ -97,8 +98,8 @@ class ReferenceIT {
         SettingsManual.topics().stream().flatMap(topic -> topic.keys().stream()).toList();
     assertThat(explained).containsAll(SettingKey.values().stream().map(SettingKey::name).toList());
     assertThat(defaults.keySet()).allMatch(key -> !SettingsManual.about(key).isEmpty());
-    defaults.keySet().removeAll(OF_THE_MACHINE);
-    defaults.values().removeIf(String::isEmpty);
+    defaults.keySet().removeAll(EXPLAINED_DEFAULTS);
+    defaults.values().removeIf(value -> value.isEmpty() || value.equals("[]"));
     assertPage("settings.md", ReferencePages.settings(defaults));
   }
 
