@@ -281,12 +281,13 @@ class ManyMachinesIT {
     String id = fleet.add("task add update-maps --all --batch 1");
     fleet.awaitStates(id, "running", "waiting");
     Bytes task = Bytes.ofHex(fleet.group(id).docs("machines").get(0).text("id"));
-    Identity forger = fleet.agent("van-2").node().identity();
-    LogId log = new LogId(fleet.agent("van-1").node().identity().signer().author(), 7);
+    // A DONE has no signature of its own, so any member could write these bytes.
+    Identity van = fleet.agent("van-1").node().identity();
+    LogId log = new LogId(van.signer().author(), 7);
     Entry done =
-        new EntryWire(forger.hash())
+        new EntryWire(van.hash())
             .compose(
-                new Draft(log, 1, 0, task, HybridTime.ZERO, TaskSteps.done(0, 1)), forger.signer());
+                new Draft(log, 1, 0, task, HybridTime.ZERO, TaskSteps.done(0, 1)), van.signer());
     new NodeClient(fleet.agent(BASE).node().driver())
         .command(new Command.ImportEntries(List.of(done)), "import")
         .orRefuse();

@@ -212,8 +212,9 @@ final class OrderedFleet implements AutoCloseable {
   void awaitStates(String id, String... states) {
     await(PATIENCE)
         .until(
-            () -> group(id).docs("machines").stream().map(one -> one.text("status")).toList(),
-            List.of(states)::equals);
+            () -> group(id).docs("machines"),
+            machines ->
+                machines.stream().map(one -> one.text("status")).toList().equals(List.of(states)));
   }
 
   @Override
