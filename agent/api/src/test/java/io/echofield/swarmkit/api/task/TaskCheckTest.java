@@ -66,7 +66,7 @@ class TaskCheckTest {
         "reset-modm | - | - | van has no action \"reset-modm\" | did you mean \"reset-modem\"? All:"
             + " echofield task actions van",
         "frobnicate | - | - | van has no action \"frobnicate\" | on van, put a script at "
-            + "/etc/echofield/actions.d/frobnicate (if it is no service: actions.d in its data folder) and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
+            + "/etc/echofield/actions.d/frobnicate (if it is no service: actions.d in its data folder; for all machines: echofield config share) and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
         "reset-modem | prot | a | reset-modem has no parameter \"prot\" | did you mean \"port\"? "
             + "All: echofield task actions van",
         "reset-modem | port | c | port must be one of a, b, but this is \"c\" | "

@@ -40,6 +40,7 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
     SharedReader.Read read = SharedReader.read(file, content.yaml(), known, elsewhere, faults);
     if (faults.isEmpty()) {
       NewerKeys.check(file, content.yaml(), faults);
+      read.refuseUnknownActions(elsewhere, faults);
       ScriptList.check(read.scripts(), content.scripts(), Origin.file(file), faults);
     }
     if (faults.isEmpty() && read.layer().isEmpty() && read.scripts().isEmpty()) {

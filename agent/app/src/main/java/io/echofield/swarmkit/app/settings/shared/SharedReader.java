@@ -15,7 +15,9 @@ import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.nio.file.Path;
@@ -72,6 +74,30 @@ public final class SharedReader {
 
     public int schedules() {
       return layer.get(SettingKey.SCHEDULES).map(list -> list.value().size()).orElse(0);
+    }
+
+    /**
+     * Adds a fault for each schedule whose action nobody is known to have.
+     *
+     * @param elsewhere whether some machine has an action
+     */
+    public void refuseUnknownActions(Predicate<String> elsewhere, Faults faults) {
+      for (SourcedValue<ScheduledAction> schedule :
+          layer.get(SettingKey.SCHEDULES).map(SourcedValue::value).orElse(List.of())) {
+        String name = schedule.value().action().text();
+        if (!Orders.isBuiltIn(name)
+            && !actions.containsKey(name)
+            && !elsewhere.test(name)
+            && scripts.stream().noneMatch(script -> script.name().text().equals(name))) {
+          faults.add(
+              schedule.origin(),
+              "schedules: no machine has reported an action "
+                  + name
+                  + "; to share that script, write scripts: ["
+                  + name
+                  + "]");
+        }
+      }
     }
 
     public List<SourcedValue<Rule>> rules() {

@@ -109,6 +109,7 @@ class SharedScriptsTest {
       delimiter = '|',
       value = {
         "scripts: [maps] | curl --token $(cat /etc/t) http://a/?token=$T |",
+        "{scripts: [maps], schedules: [{do: mapps, every: 1h}]} | true | a.yaml:1:31: schedules: no machine has",
         "scripts: [maps] | curl http://a/?token=abc | maps:1:16: this looks like a secret",
         "scripts: [maps] | '# as: root' | maps: a shared script never runs as root",
         "scripts: [maps] | '# timeout: 13h' | maps: line 1: the timeout",
@@ -123,6 +124,7 @@ class SharedScriptsTest {
     Faults faults = new Faults();
     SharedReader.Read read = SharedReader.read("a.yaml", yaml, List.of(), name -> false, faults);
     NewerKeys.check("a.yaml", yaml, faults);
+    read.refuseUnknownActions(name -> false, faults);
     ScriptList.check(read.scripts(), Map.of("maps", script), Origin.file("a.yaml"), faults);
 
     assertThat(faults.inOrder())
