@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
@@ -11,30 +12,36 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WatchdogTest {
   private final List<String> order = new ArrayList<>();
+  private final ExecutorService watched = Executors.newSingleThreadExecutor();
+  private final Thread thread =
+      CompletableFuture.supplyAsync(Thread::currentThread, watched).join();
   private final Watchdog watchdog =
-      new Watchdog(
-          Thread.currentThread(), List.of(new RecordingLink()), () -> order.add("introduce"));
+      new Watchdog(thread, List.of(new RecordingLink()), () -> order.add("introduce"));
 
   @Test
   void linksAreSuspendedWhileTheNodeThreadHangs() {
-    watchdog.works(true);
+    works(true);
     look(Watchdog.LOOKS_MAX);
     assertThat(order).isEmpty();
     look(2);
     assertThat(order).containsExactly("suspend");
-    watchdog.works(false);
+    works(false);
     look(2);
     assertThat(order).containsExactly("suspend", "resume", "introduce");
   }
 
   @Test
   void aThreadThatWaitsForWorkDoesNotHang() {
-    watchdog.works(true);
-    watchdog.works(false);
+    works(true);
+    works(false);
     look(5 * Watchdog.LOOKS_MAX);
     assertThat(order).isEmpty();
   }
@@ -42,11 +49,22 @@ class WatchdogTest {
   @Test
   void aThreadWithMuchToDoDoesNotHang() {
     for (int i = 0; i < 5; i++) {
-      watchdog.works(true);
+      works(true);
       look(Watchdog.LOOKS_MAX - 1);
-      watchdog.works(false);
+      works(false);
     }
     assertThat(order).isEmpty();
+  }
+
+  @AfterEach
+  void end() {
+    watched.shutdown();
+  }
+
+  /** Returns when the thread sleeps again: a thread that uses or waits for a CPU does not hang. */
+  private void works(boolean now) {
+    CompletableFuture.runAsync(() -> watchdog.works(now), watched).join();
+    await().until(() -> thread.getState() == Thread.State.WAITING);
   }
 
   private void look(int times) {
