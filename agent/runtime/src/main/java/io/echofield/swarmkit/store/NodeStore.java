@@ -71,6 +71,11 @@ public interface NodeStore extends AutoCloseable {
    */
   default void checkDisk(boolean byWriting) throws StoreException {}
 
+  /** Returns about how much heap the latest writes take, which later ones free. Any thread. */
+  default long bufferBytes() {
+    return 0;
+  }
+
   /** Bytes on disk, for display. */
   long sizeBytes();
 

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.store.mapdb.recovery.Salvage;
 import io.echofield.swarmkit.store.mapdb.run.BatchRange;
 import io.echofield.swarmkit.store.mapdb.run.Compactor;
 import io.echofield.swarmkit.store.mapdb.run.Run;
+import io.echofield.swarmkit.store.mapdb.run.RunBuilder;
 import io.echofield.swarmkit.store.mapdb.run.RunFiles;
 import io.echofield.swarmkit.store.mapdb.table.MapDbLedger;
 import io.echofield.swarmkit.store.mapdb.table.RestoredState;
@@ -288,6 +289,11 @@ public final class MapDbStore implements NodeStore {
   }
 
   @Override
+  public synchronized long bufferBytes() {
+    return open.map(ledger -> ledger.tables().cells().bufferBytes()).orElse(0L);
+  }
+
+  @Override
   public Compacted compact() throws StoreException {
     return compact(Progress.NONE);
   }
@@ -327,6 +333,11 @@ public final class MapDbStore implements NodeStore {
     OpenLedger ledger = usable();
     compactor.stop();
     ledger.flushUnlessSmall();
+    long needed = ledger.runs().size() > 1 ? RunBuilder.bytesToMerge(ledger.runs()) : 0;
+    long free = disk.freeBytes(folder.root());
+    if (needed > free) {
+      throw StoreFailures.noSpaceToCompact(folder.root(), needed, free);
+    }
     return ledger;
   }
 

@@ -11,7 +11,11 @@ import java.util.TreeMap;
  * thread.
  */
 public final class Memtable {
+  /** Heap of a cell besides its bytes: the map's entry, the key, and the heads of two arrays. */
+  private static final int CELL_OVERHEAD_BYTES = 96;
+
   private final NavigableMap<Key, byte[]> cells = new TreeMap<>();
+  private long heapBytes;
 
   /** A key with its first bytes as a number, so that most comparisons need nothing else. */
   private static final class Key implements Comparable<Key> {
@@ -38,7 +42,13 @@ public final class Memtable {
 
   /** Stores a value; an empty one marks the key as removed. */
   public void put(byte[] key, byte[] value) {
-    cells.put(new Key(key), value);
+    byte[] old = cells.put(new Key(key), value);
+    heapBytes += value.length + (old == null ? CELL_OVERHEAD_BYTES + key.length : -old.length);
+  }
+
+  /** Returns about how much heap the cells take. */
+  public long heapBytes() {
+    return heapBytes;
   }
 
   /** Returns the value, {@link Cell#REMOVED} if the key was removed, null if it is unknown here. */

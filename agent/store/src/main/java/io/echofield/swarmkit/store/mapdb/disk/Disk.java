@@ -41,6 +41,9 @@ public interface Disk {
    */
   List<Path> list(Path folder, String suffix) throws IOException;
 
+  /** Returns how many more bytes a folder can take; {@link Long#MAX_VALUE} if that is unknown. */
+  long freeBytes(Path folder);
+
   /** Creates a folder and its missing parents. */
   void makeFolder(Path folder) throws IOException;
 

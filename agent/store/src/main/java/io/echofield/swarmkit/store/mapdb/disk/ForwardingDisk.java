@@ -48,6 +48,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public long freeBytes(Path folder) {
+    return disk.freeBytes(folder);
+  }
+
+  @Override
   public void rename(Path from, Path to) throws IOException {
     disk.rename(from, to);
   }

@@ -53,6 +53,12 @@ final class RealDisk implements Disk {
   }
 
   @Override
+  public long freeBytes(Path folder) {
+    // Some network file systems report no size, and so no free space.
+    return folder.toFile().getTotalSpace() > 0 ? folder.toFile().getUsableSpace() : Long.MAX_VALUE;
+  }
+
+  @Override
   public byte[] read(Path file) throws IOException {
     return Files.readAllBytes(file);
   }

@@ -34,6 +34,16 @@ public final class StoreFailures {
         cause);
   }
 
+  /** The refusal of a compaction that would fill the disk. */
+  public static StoreException noSpaceToCompact(Path folder, long neededBytes, long freeBytes) {
+    return new StoreException(
+        StoreException.Reason.NO_SPACE,
+        Texts.format(
+            "compacting the ledger in %s needs %d MB for a copy, but only %d MB are free;"
+                + " nothing was lost",
+            folder, neededBytes / 1_000_000 + 1, freeBytes / 1_000_000));
+  }
+
   private static boolean hasBytes(Path folder) {
     try {
       return Files.getFileStore(folder).getUsableSpace() > AMPLE_BYTES;

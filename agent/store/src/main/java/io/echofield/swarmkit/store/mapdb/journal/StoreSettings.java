@@ -35,10 +35,17 @@ public record StoreSettings(
     }
   }
 
+  /** Returns the defaults for the heap of this process. */
+  public static StoreSettings of(String holder) {
+    return of(holder, Runtime.getRuntime().maxMemory());
+  }
+
   /**
    * Returns the defaults: 4 MiB segments that grow by 1 MiB; 64 MiB of journal for pending entries.
+   * The memtables take up to four times a segment, so a heap below 256 MiB gets smaller segments.
    */
-  public static StoreSettings of(String holder) {
-    return new StoreSettings(holder, 4 << 20, 1 << 20, 64 << 20);
+  static StoreSettings of(String holder, long heapBytes) {
+    int segment = (int) Math.max(512 << 10, Math.min(4 << 20, (heapBytes / 64) >> 16 << 16));
+    return new StoreSettings(holder, segment, Math.min(segment, 1 << 20), 64 << 20);
   }
 }

@@ -33,6 +33,11 @@ public final class LayeredCells {
     return memtable;
   }
 
+  /** Returns about how much heap the cells take that are in no run yet. */
+  public long bufferBytes() {
+    return memtable.heapBytes() + flushing.map(Memtable::heapBytes).orElse(0L);
+  }
+
   public List<Run> runs() {
     return runs;
   }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.mapdb.BTreeMap;
 import org.mapdb.DB;
@@ -28,7 +29,6 @@ import org.mapdb.volume.Volume;
 public final class RunBuilder {
   private static final int PAGE_SHIFT = 20;
   private static final int PAGE_BYTES = 1 << PAGE_SHIFT;
-  private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
   /** The smallest size of a run. */
   public static final long LEAST_BYTES = 2L << 20;
@@ -79,6 +79,14 @@ public final class RunBuilder {
       BooleanSupplier cancelled)
       throws IOException {
     return new RunBuilder(files, span, cancelled).build(cells, bloomKeysMax);
+  }
+
+  /** Returns the disk space that is enough to merge these runs, which stay until it is done. */
+  public static long bytesToMerge(List<Run> runs) {
+    // A Bloom filter has 10 bits a key, and gets room for twice its size.
+    return runs.stream().mapToLong(run -> run.bytes() + 2 * run.bloomKeys()).sum()
+        + FIRST_BYTES
+        + PAGE_BYTES;
   }
 
   /** Builds and seals a run with all cells of a memtable, which does not change. */
@@ -183,6 +191,7 @@ public final class RunBuilder {
   /** Allocates space ahead by writing zeros. */
   private static final class Space {
     private final DiskFile file;
+    private final byte[] zeros = new byte[PAGE_BYTES];
     private long allocated;
 
     Space(DiskFile file) {
@@ -191,7 +200,7 @@ public final class RunBuilder {
 
     void upTo(long bytes) throws IOException {
       while (allocated < bytes) {
-        file.write(allocated, ZEROS, 0, PAGE_BYTES);
+        file.write(allocated, zeros, 0, PAGE_BYTES);
         allocated += PAGE_BYTES;
       }
     }

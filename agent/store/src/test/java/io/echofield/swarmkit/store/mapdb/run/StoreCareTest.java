@@ -23,6 +23,7 @@ import io.echofield.swarmkit.store.mapdb.cell.Cell;
 import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
@@ -285,6 +286,42 @@ final class StoreCareTest {
           .isInstanceOfSatisfying(
               StoreException.class,
               e -> assertThat(e.reason()).isEqualTo(StoreException.Reason.HELD));
+    }
+  }
+
+  @Test
+  void compactingIsRefusedBeforehandIfTheCopyWouldNotFit() throws Exception {
+    Disk tight =
+        new ForwardingDisk(Disk.real()) {
+          @Override
+          public long freeBytes(Path folder) {
+            return 5_200_000;
+          }
+        };
+    try (MapDbStore store =
+        new MapDbStore(
+            root.resolve("store"), NodeStoreContract.CODEC, SMALL, tight, Runnable::run)) {
+      store.open();
+      writeUntilRuns(store, Tiers.WIDTH - 1);
+      assertThatThrownBy(store::compact)
+          .isInstanceOfSatisfying(
+              StoreException.class,
+              e -> assertThat(e.reason()).isEqualTo(StoreException.Reason.NO_SPACE))
+          .hasMessageMatching(".* needs [0-9]+ MB for a copy, but only 5 MB are free.*");
+      write(store, 50);
+    }
+    assertThat(present()).hasSize(written.size());
+  }
+
+  @Test
+  void theHeapOfTheLatestWritesIsReportedUntilTheyAreInARun() throws Exception {
+    try (MapDbStore store = store(SMALL)) {
+      store.open();
+      writeUntilRuns(store, 2);
+      write(store, 3);
+      assertThat(store.bufferBytes()).isPositive();
+      NodeStore.Compacted unused = store.compact();
+      assertThat(store.bufferBytes()).isZero();
     }
   }
 
