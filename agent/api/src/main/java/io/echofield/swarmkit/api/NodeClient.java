@@ -129,9 +129,7 @@ public final class NodeClient {
     return switch (kind) {
       case NOT_FOUND, NOT_LEGAL, DENIED, INVALID -> "";
       case STORE_FULL -> MAKE_SPACE;
-      case HEAP_FULL ->
-          "cancel waiting tasks, or restart the agent with more RAM or a larger -Xmx in"
-              + " ECHOFIELD_JAVA_OPTS";
+      case HEAP_FULL -> "restart the agent with more RAM or a larger -Xmx in ECHOFIELD_JAVA_OPTS";
       case STORE_FAILED ->
           "check the disk (dmesg) and make it writable; the node then continues automatically";
     };

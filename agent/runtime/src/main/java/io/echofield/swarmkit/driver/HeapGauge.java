@@ -2,11 +2,13 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.health.Usage;
+import io.echofield.swarmkit.store.NodeStore;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the live objects in the heap of a process that runs only an agent.
+ * Measures the objects that last in the heap of a process that runs only an agent: the live ones
+ * without the store's buffers, which come and go within the reserve.
  *
  * <p>The used heap includes garbage, so it is only an upper bound. The gauge asks for a full
  * garbage collection if that bound is notable and has grown, and from time to time while the usage
@@ -16,14 +18,17 @@ import java.util.function.LongSupplier;
 public final class HeapGauge implements Gauge {
   private static final long MEBIBYTE = 1 << 20;
 
-  /** The start script's {@code MaxNewSize}: live objects must fit into the rest of the heap. */
-  private static final long YOUNG_BYTES = 16 * MEBIBYTE;
+  /** The start script keeps a fifth of the heap for new objects, and at most this. */
+  private static final long YOUNG_BYTES_MAX = 16 * MEBIBYTE;
 
-  /** The part of that rest that is the limit; the remainder is the reserve. */
+  /** The part of the rest that is the limit; the remainder is the reserve. */
   private static final int LIMIT_PERCENT = 80;
 
-  /** Growth that is worth a collection: a twentieth of the limit, and at least this. */
-  private static final long GROWTH_BYTES_MIN = 4 * MEBIBYTE;
+  /** The store takes much of this while it writes a run, however small the heap is. */
+  private static final long RESERVE_BYTES_MIN = 10 * MEBIBYTE;
+
+  /** Growth that is worth a collection, if it is a twentieth to a tenth of the limit. */
+  private static final long GROWTH_BYTES = 4 * MEBIBYTE;
 
   /** Delay of the next collection after growth, which may have been a burst; doubled after each. */
   static final long PAUSE_MILLIS = 4_000;
@@ -40,18 +45,22 @@ public final class HeapGauge implements Gauge {
   private final long maxBytes;
   private final long limitBytes;
   private final LongSupplier usedBytes;
+  private final LongSupplier bufferBytes;
   private final Runnable collect;
 
   // as measured last
   private long seenBytes = Long.MAX_VALUE;
   private long liveBytes;
+  private long lastingBytes;
   private long collectedMono;
   private long pauseMillis;
 
-  HeapGauge(long maxBytes, LongSupplier usedBytes, Runnable collect) {
+  HeapGauge(long maxBytes, LongSupplier usedBytes, LongSupplier bufferBytes, Runnable collect) {
     this.maxBytes = maxBytes;
-    this.limitBytes = Math.max(maxBytes / 2, maxBytes - YOUNG_BYTES) / 100 * LIMIT_PERCENT;
+    long part = (maxBytes - Math.min(maxBytes / 5, YOUNG_BYTES_MAX)) / 100 * LIMIT_PERCENT;
+    this.limitBytes = Math.min(part, Math.max(maxBytes - RESERVE_BYTES_MIN, maxBytes / 3));
     this.usedBytes = usedBytes;
+    this.bufferBytes = bufferBytes;
     this.collect = collect;
   }
 
@@ -59,11 +68,15 @@ public final class HeapGauge implements Gauge {
    * Returns the gauge of this process if it has {@code -Dechofield.own-heap=true}, as from the
    * start script. A program that embeds an agent fills and collects its heap as it likes.
    */
-  public static Optional<Gauge> ofThisProcess() {
+  public static Optional<Gauge> ofThisProcess(NodeStore store) {
     Runtime java = Runtime.getRuntime();
     return Boolean.getBoolean("echofield.own-heap")
         ? Optional.of(
-            new HeapGauge(java.maxMemory(), () -> java.totalMemory() - java.freeMemory(), java::gc))
+            new HeapGauge(
+                java.maxMemory(),
+                () -> java.totalMemory() - java.freeMemory(),
+                store::bufferBytes,
+                java::gc))
         : Optional.empty();
   }
 
@@ -74,29 +87,32 @@ public final class HeapGauge implements Gauge {
     boolean close = used < seenBytes;
     seenBytes = used;
     liveBytes = Math.min(liveBytes, used);
-    long growth = Math.max(GROWTH_BYTES_MIN, limitBytes / 20);
+    lastingBytes = Math.min(lastingBytes, used);
+    long growth = Math.max(Math.min(GROWTH_BYTES, limitBytes / 10), limitBytes / 20);
     if (close && percent(used) >= Usage.DEGRADED_PERCENT && used >= liveBytes + growth) {
       measure(nowMonoMillis, PAUSE_MILLIS);
     } else if (isNotable() && nowMonoMillis - collectedMono >= pauseMillis) {
       measure(nowMonoMillis, 2 * pauseMillis);
     }
     return isNotable()
-        ? new Usage(Resource.HEAP, percent(liveBytes), detail())
+        ? new Usage(Resource.HEAP, percent(lastingBytes), detail())
         : Usage.low(Resource.HEAP);
   }
 
   private void measure(long nowMono, long nextMillis) {
     collect.run();
     liveBytes = usedBytes.getAsLong();
+    // Buffers that outgrow the reserve count.
+    lastingBytes = liveBytes - Math.min(bufferBytes.getAsLong(), limitBytes / 4);
     seenBytes = liveBytes;
     collectedMono = nowMono;
-    boolean full = percent(liveBytes) >= Usage.FULL_PERCENT - Usage.MARGIN_POINTS;
+    boolean full = percent(lastingBytes) >= Usage.FULL_PERCENT - Usage.MARGIN_POINTS;
     long longest = full ? FULL_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX;
     pauseMillis = Math.min(nextMillis, Math.max(longest, liveBytes / PAUSE_BYTES_A_MILLI));
   }
 
   private boolean isNotable() {
-    return percent(liveBytes) >= Usage.NOTABLE_PERCENT;
+    return percent(lastingBytes) >= Usage.NOTABLE_PERCENT;
   }
 
   private long percent(long bytes) {
@@ -104,11 +120,17 @@ public final class HeapGauge implements Gauge {
   }
 
   private String detail() {
-    return (liveBytes / MEBIBYTE)
-        + " of "
-        + (limitBytes / MEBIBYTE)
-        + " MB used; "
-        + (maxBytes / MEBIBYTE)
-        + " MB with the reserve";
+    // Java reports its heap without one of two survivor spaces, each a tenth of the young part.
+    long heapBytes = maxBytes + Math.min(maxBytes / 49, YOUNG_BYTES_MAX / 10);
+    return megabytes(lastingBytes)
+        + " MB used; -Xmx"
+        + megabytes(heapBytes)
+        + "m allows "
+        + megabytes(limitBytes)
+        + " MB and a reserve";
+  }
+
+  private static long megabytes(long bytes) {
+    return (bytes + MEBIBYTE / 2) / MEBIBYTE;
   }
 }

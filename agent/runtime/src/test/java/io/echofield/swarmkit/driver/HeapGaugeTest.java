@@ -10,9 +10,10 @@ class HeapGaugeTest {
   private static final long MB = 1 << 20;
 
   /** With this heap, the limit is 100 MB. */
-  private final HeapGauge gauge = new HeapGauge(141 * MB, this::used, this::collect);
+  private final HeapGauge gauge = new HeapGauge(141 * MB, this::used, this::buffers, this::collect);
 
   private long live = 10 * MB;
+  private long buffers;
   private long garbage;
   private int collections;
   private long nowMillis;
@@ -70,6 +71,34 @@ class HeapGaugeTest {
     assertThat(look()).isEqualTo(61);
   }
 
+  @Test
+  void theBuffersOfTheStoreDoNotMoveTheReading() {
+    live = 60 * MB;
+    for (int step = 0; step < 64; step++) {
+      garbage += buffers;
+      buffers = step % 16 * MB;
+      nowMillis += HeapGauge.PAUSE_MILLIS_MAX;
+      assertThat(work(0)).isEqualTo(60);
+    }
+  }
+
+  @Test
+  void aSmallHeapHasRoomForAnEmptyNodeAndIsNamedAsItWasSet() {
+    // What Java reports for -Xmx32m.
+    HeapGauge small = new HeapGauge(32_899_072, this::used, this::buffers, this::collect);
+    live = 21 * MB;
+    assertThat(small.look(0).detail()).isEqualTo("21 MB used; -Xmx32m allows 20 MB and a reserve");
+    live = 8 * MB;
+    assertThat(small.look(1).percent()).isZero();
+  }
+
+  @Test
+  void theSmallestHeapKeepsTenMegabytesInReserve() {
+    live = 14 * MB;
+    assertThat(new HeapGauge(24 * MB, this::used, this::buffers, this::collect).look(0).percent())
+        .isEqualTo(Usage.FULL_PERCENT);
+  }
+
   /** Fills the young generation, of which so many bytes survive its collection. */
   private long work(long keptBytes) {
     garbage += 13 * MB;
@@ -85,7 +114,11 @@ class HeapGaugeTest {
   }
 
   private long used() {
-    return live + garbage;
+    return live + buffers + garbage;
+  }
+
+  private long buffers() {
+    return buffers;
   }
 
   private void collect() {

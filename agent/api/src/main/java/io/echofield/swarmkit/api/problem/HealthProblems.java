@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.node.RepairUnderWay;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ final class HealthProblems {
             ? (unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING)
                 .reason()
                 .with("node", machine.name())
-            : ReadingReasons.of(machine.name(), bad.get(0));
+            : withWaitingTasks(ReadingReasons.of(machine.name(), bad.get(0)));
     boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
     Problem problem = new Problem(reason, List.of(machine));
@@ -168,6 +169,15 @@ final class HealthProblems {
     if (!spell.watched() && problem.needsPerson()) {
       problem.and(Phrase.START_UNKNOWN.reason());
     }
+  }
+
+  /** Every node keeps every task, so this node's count also holds for the heap of a peer. */
+  private Reason withWaitingTasks(Reason reason) {
+    return reason.is(ProblemCode.HEAP_HIGH) || reason.is(ProblemCode.HEAP_FULL)
+        ? ResourceLimits.tasksWorthCancelling(node.ledger())
+            .map(tasks -> reason.with("waiting", tasks))
+            .orElse(reason)
+        : reason;
   }
 
   /** Returns what this node knows about the cause of one of its own readings. */

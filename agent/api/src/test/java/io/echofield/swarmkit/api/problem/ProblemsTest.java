@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -543,6 +544,14 @@ class ProblemsTest {
     know(van, "temp_c", HealthState.DEGRADED, 30);
     know(van, "temp_c", HealthState.DEGRADED, 0);
     assertThat(only()).containsEntry("who", "on-site");
+  }
+
+  @Test
+  void aFillingHeapIsNotBlamedOnTasksIfFewWait() {
+    van.uses(Resource.HEAP, 80);
+    run(2);
+    assertThat(only()).containsEntry("code", "heap-high");
+    assertThat(only().toString()).doesNotContain("waiting");
   }
 
   @Test

@@ -265,7 +265,7 @@ public final class CoreModule extends AbstractModule {
             interceptAll,
             Optional.of(attendAll));
     nodeDriver.watch(new DiskGauge(new NodeFolders(settings.dataDir()).store()));
-    HeapGauge.ofThisProcess().ifPresent(nodeDriver::watch);
+    HeapGauge.ofThisProcess(store).ifPresent(nodeDriver::watch);
     return nodeDriver;
   }
 }

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -90,15 +91,24 @@ final class CommandHandler implements Command.Visitor {
 
   /** Returns the refusal of new tasks while heap or disk are at their limit. */
   private Optional<Reply.Refused> atLimit() {
-    return node.limits.full().map(CommandHandler::refusal);
+    return node.limits.full().map(this::refusal);
   }
 
-  private static Reply.Refused refusal(Usage usage) {
+  private Reply.Refused refusal(Usage usage) {
     String refuses = "this node refuses new tasks: ";
     String detail = " (" + usage.detail() + ")";
     return switch (usage.resource()) {
       case HEAP ->
-          new Reply.Refused(Reply.Refused.Kind.HEAP_FULL, refuses + "its heap is full" + detail);
+          new Reply.Refused(
+              Reply.Refused.Kind.HEAP_FULL,
+              refuses
+                  + "its heap is full"
+                  + detail
+                  + ResourceLimits.tasksWorthCancelling(node.ledger)
+                      .map(
+                          tasks ->
+                              "; cancelling some of its " + tasks + " waiting tasks makes room")
+                      .orElse(""));
       case DISK ->
           new Reply.Refused(
               Reply.Refused.Kind.STORE_FULL, refuses + "its ledger fills the disk" + detail);

@@ -263,14 +263,24 @@ final class AlarmTexts {
             .toList();
     return critical.isEmpty() || alert.subject().isEmpty()
         ? names + are + " well again after " + span + checks(alert) + others
-        : names
-            + ": "
-            + checks(Incident.readings(alert.subject()))
-            + " recovered after "
-            + span
-            + "; still critical: "
-            + checks(critical)
-            + others;
+        : names + ": " + partly(Incident.readings(alert.subject()), span, critical) + others;
+  }
+
+  /** Says that some readings are well again and others not; two may be about the same thing. */
+  private static String partly(List<String> ended, String span, List<String> critical) {
+    List<String> subjects = ended.stream().map(ReadingText::subject).distinct().toList();
+    List<String> rest =
+        critical.stream().filter(name -> !subjects.contains(ReadingText.subject(name))).toList();
+    if (rest.size() == critical.size()) {
+      return checks(ended) + " recovered after " + span + "; still critical: " + checks(critical);
+    }
+    return checks(ended)
+        + " improved after "
+        + span
+        + (subjects.size() > 1
+            ? "; still critical: " + checks(critical)
+            : ", but is still critical"
+                + (rest.isEmpty() ? "" : "; also critical: " + checks(rest)));
   }
 
   /** Returns one summary of many alerts, with missing machines first. */

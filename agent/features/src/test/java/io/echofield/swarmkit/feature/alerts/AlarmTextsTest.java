@@ -119,8 +119,8 @@ class AlarmTextsTest {
 
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(heap), List.of(), 0, 1))
         .isEqualTo(
-            "mast-4 uses 76 % of its heap, since 02:10; cancel waiting"
-                + " tasks, or restart it with more RAM or a larger -Xmx in ECHOFIELD_JAVA_OPTS");
+            "mast-4 uses 76 % of its heap, since 02:10;"
+                + " restart it with more RAM or a larger -Xmx in ECHOFIELD_JAVA_OPTS");
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(disk), List.of(), 0, 1))
         .isEqualTo(
             "mast-4 refuses new tasks: its ledger fills the disk, since 02:10; free disk space there,"
@@ -220,6 +220,18 @@ class AlarmTextsTest {
 
     assertThat(text(Stage.BACK, Kind.CRITICAL, "camera_up", van, List.of(), NOW.toEpochMilli(), 1))
         .isEqualTo("van-2: camera recovered after 5 h; still critical: pump");
+  }
+
+  @Test
+  void whatIsStillCriticalHasNotRecovered() {
+    List<AlertedMachine> van =
+        List.of(
+            machine(
+                "van-2",
+                HealthState.CRITICAL,
+                new Reading("heap_pct", 80_000, HealthState.CRITICAL)));
+    assertThat(text(Stage.BACK, Kind.CRITICAL, "heap_full", van, List.of(), NOW.toEpochMilli(), 1))
+        .isEqualTo("van-2: the heap improved after 5 h, but is still critical");
   }
 
   @Test

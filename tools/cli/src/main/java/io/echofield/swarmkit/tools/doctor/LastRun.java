@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the file from which {@code doctor} learns that an agent ended for lack of memory.
  *
- * <p>A running agent notes its process, its heap and how many processes the kernel has killed for
+ * <p>A running agent notes its process, its memory and how many processes the kernel has killed for
  * lack of memory, and keeps the file open. If the heap ends, a command that the start script gave
  * Java appends a line. If the process is gone without that line and the kernel's count has risen,
  * the kernel probably killed it. The next agent carries the finding over. A file that cannot be
@@ -38,11 +38,12 @@ public final class LastRun implements AutoCloseable {
   private static final long HEAP_MEGABYTES_MIN = 128;
 
   private static final Logger LOG = LoggerFactory.getLogger(LastRun.class);
-  private static final String MEMORY = "memory";
+  static final String MEMORY = "memory";
 
   // fixed
   private final Path file;
   private final LongSupplier kernelKills;
+  private final MemoryLimit limit;
 
   // from begin to close
   private Optional<OutputStream> open = Optional.empty();
@@ -67,10 +68,11 @@ public final class LastRun implements AutoCloseable {
 
   /** Reads and writes nothing yet. */
   public LastRun(Path dataFolder) {
-    this(dataFolder, LastRun::kernelKills);
+    this(dataFolder, LastRun::kernelKills, MemoryLimit.ofThisProcess());
   }
 
-  LastRun(Path dataFolder, LongSupplier kernelKills) {
+  LastRun(Path dataFolder, LongSupplier kernelKills, MemoryLimit limit) {
+    this.limit = limit;
     this.file = new NodeFolders(dataFolder).lastRun();
     this.kernelKills = kernelKills;
   }
@@ -92,16 +94,23 @@ public final class LastRun implements AutoCloseable {
     Optional<MemoryExit> last = ended(text, nowMillis);
     last.ifPresent(
         exit -> LOG.warn("last-run=failed reason=\"{}\" next=\"echofield doctor\"", exit.text()));
+    limit
+        .diagnosis()
+        .ifPresent(
+            small ->
+                LOG.warn(
+                    "memory=too-small reason=\"{}\" next=\"{}\"", small.found(), small.next()));
     earlier = last.or(() -> carried(text, nowMillis));
     ProcessMark self = ProcessMark.ofThisProcess();
     try {
       PrivateText.write(
           file,
           Texts.format(
-                  "process %d %s\nheap_mb %d\nkernel_kills %d\n",
+                  "process %d %s\nheap_mb %d\nmemory_mb %d\nkernel_kills %d\n",
                   self.pid(),
                   self.start(),
-                  Runtime.getRuntime().maxMemory() >> 20,
+                  limit.heapMegabytes(),
+                  limit.megabytes(),
                   kernelKills.getAsLong())
               + earlier.map(MemoryExit::line).orElse(""));
       open = Optional.of(Files.newOutputStream(file, StandardOpenOption.APPEND));
@@ -137,6 +146,18 @@ public final class LastRun implements AutoCloseable {
             () ->
                 carried(text, nowMillis)
                     .map(exit -> diagnosis(exit, Diagnosis.Verdict.NOTE, ago(exit, nowMillis))));
+  }
+
+  /**
+   * Returns what is wrong with the memory limit of the agent that runs or was killed; without one,
+   * of this process.
+   */
+  public Optional<Diagnosis> limitDiagnosis() {
+    String text = KernelFiles.text(file).orElse("");
+    return process(text)
+        .map(agent -> new MemoryLimit(number(text, "memory_mb", 0), number(text, "heap_mb", 0)))
+        .orElse(limit)
+        .diagnosis();
   }
 
   private static String ago(MemoryExit exit, long nowMillis) {

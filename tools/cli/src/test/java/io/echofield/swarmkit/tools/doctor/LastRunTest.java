@@ -92,6 +92,23 @@ class LastRunTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Test
+  void aLimitThatIsTooSmallIsThatOfTheAgentNotOfTheCommand() {
+    assertThat(foundWith(new MemoryLimit(96, 31))).isEmpty();
+    assertThat(foundWith(new MemoryLimit(0, 31))).isEmpty();
+    assertThat(foundWith(new MemoryLimit(80, 23)))
+        .endsWith("80 MB of RAM, but needs at least 96 MB");
+    assertThat(foundWith(new MemoryLimit(128, 100))).endsWith("with a full heap it needs 155 MB");
+    assertThat(lastRun().limitDiagnosis()).isEmpty();
+  }
+
+  private String foundWith(MemoryLimit limit) {
+    try (LastRun agent = new LastRun(folder, () -> kernelKills, limit)) {
+      agent.begin(now);
+      return lastRun().limitDiagnosis().map(Diagnosis::found).orElse("");
+    }
+  }
+
   /** Leaves the file as a process does that ends abruptly. */
   private void die(String appended) throws IOException {
     String text;
@@ -107,6 +124,6 @@ class LastRunTest {
   }
 
   private LastRun lastRun() {
-    return new LastRun(folder, () -> kernelKills);
+    return new LastRun(folder, () -> kernelKills, new MemoryLimit(1_024, 512));
   }
 }

@@ -73,6 +73,8 @@ class DoctorIT extends InLab {
     Lab.Result stopped = doctor(data);
     assertThat(stopped.exit()).as("%s", stopped).isEqualTo(1);
     assertThat(stopped.out()).contains("ran out of heap", "ECHOFIELD_JAVA_OPTS=-Xmx");
+    assertThat(lab.run("status", "--data-dir", data.toString()).err())
+        .contains("ran out of heap", "echofield doctor");
     lab.agent("a");
     assertThat(doctor(data).out()).containsPattern("memory +note +the agent ran out of heap");
   }

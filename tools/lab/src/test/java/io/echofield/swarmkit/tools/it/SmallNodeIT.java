@@ -69,6 +69,22 @@ class SmallNodeIT extends InLab {
         .contains("-XX:MaxHeapSize=" + (300 << 20), "-XX:InitialHeapSize=" + (4 << 20));
   }
 
+  @Test
+  void aSmallHeapKeepsOnlyAFifthForNewObjects() throws Exception {
+    for (String heap : List.of("40m", "1g")) {
+      Lab.Result result =
+          lab.runProgram(
+              List.of(
+                  "env",
+                  "ECHOFIELD_JAVA_OPTS=-Xmx" + heap + " -XX:+PrintFlagsFinal --dry-run",
+                  lab.home().resolve("bin/echofield").toString(),
+                  "agent",
+                  "run"));
+      assertThat(result.out())
+          .containsPattern(" MaxNewSize += " + (heap.equals("40m") ? 8 << 20 : 16 << 20) + " ");
+    }
+  }
+
   /** Returns the flags and properties with which the script would start a command. */
   private String flags(String plugins, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("env", "ECHOFIELD_PLUGINS=" + plugins));

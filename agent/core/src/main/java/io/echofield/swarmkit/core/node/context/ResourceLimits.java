@@ -30,6 +30,9 @@ public final class ResourceLimits {
    */
   static final int GAPS_MAX = 1_024;
 
+  /** Fewer waiting tasks take no notable part of the smallest heap. */
+  private static final long WAITING_TASKS_MIN = 1_000;
+
   /** Has only the resources that are degraded or worse. */
   private final SortedMap<Resource, Judged> high = new TreeMap<>();
 
@@ -79,6 +82,11 @@ public final class ResourceLimits {
     return high.isEmpty()
         ? Optional.empty()
         : high.values().stream().filter(Judged::full).map(Judged::usage).findFirst();
+  }
+
+  /** Returns the number of waiting tasks if they are so many that cancelling them frees heap. */
+  public static Optional<Long> tasksWorthCancelling(Ledger ledger) {
+    return Optional.of(ledger.openTasks()).filter(tasks -> tasks >= WAITING_TASKS_MIN);
   }
 
   /** Whether a node that reports this refuses new tasks. */

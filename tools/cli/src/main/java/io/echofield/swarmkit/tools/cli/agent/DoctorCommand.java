@@ -92,6 +92,7 @@ public final class DoctorCommand extends Subcommand {
     folder
         .flatMap(there -> new LastRun(there).diagnosis(System.currentTimeMillis()))
         .ifPresent(exams::add);
+    folder.flatMap(there -> new LastRun(there).limitDiagnosis()).ifPresent(exams::add);
     if (running.isPresent()) {
       ask(running.get());
       agentSettings

@@ -3,10 +3,16 @@ package io.echofield.swarmkit.tools.cli.status;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
+import io.echofield.swarmkit.tools.doctor.LastRun;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.StatusFormatter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,12 +42,31 @@ public final class NodeStatusCommand extends Subcommand {
           globals.format() == Format.TABLE && new AnswerFields(answer.document()).flag("running");
       AnswerFields overview =
           new AnswerFields(wanted ? agent.call("overview", Map.of()).document() : Map.of());
-      return print(
-          answer,
-          (doc, colours, now) ->
-              overview.has("headline")
-                  ? StatusFormatter.lines(doc, overview, colours, now)
-                  : StatusFormatter.lines(doc, colours, now));
+      int exit =
+          print(
+              answer,
+              (doc, colours, now) ->
+                  overview.has("headline")
+                      ? StatusFormatter.lines(doc, overview, colours, now)
+                      : StatusFormatter.lines(doc, colours, now));
+      hintAtMemory(new AnswerFields(answer.document()));
+      return exit;
+    }
+  }
+
+  /** An agent that ended for lack of memory could not say so itself. */
+  private void hintAtMemory(AnswerFields status) {
+    if (!status.flag("running") && status.has("data_dir")) {
+      new LastRun(Path.of(status.text("data_dir")))
+          .diagnosis(System.currentTimeMillis())
+          .filter(exit -> exit.verdict() == Diagnosis.Verdict.FIX)
+          .map(
+              exit ->
+                  List.of(
+                      "",
+                      "echofield: " + exit.found(),
+                      "  see: echofield doctor" + AgentChoice.nodeOptions(globals)))
+          .ifPresent(lines -> HintPrinter.print(globals, lines));
     }
   }
 
