@@ -43,7 +43,7 @@ export function show({ overview, data, route }) {
     ${one && html`<div class="side detail">${detail(one, overview, address(route, { item: '' }))}</div>`}
     <div data-key="tasks">
       ${filters(counts, route)}
-      ${list.tasks.length === 0 ? html`<p>${nothing(route.query)}</p>` : table(list.tasks, overview, route)}
+      ${list.tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(list.tasks, overview, route)}
       ${more(list, route)}
     </div>
   </section>`;
@@ -94,9 +94,9 @@ function filters(counts, route) {
   </form>`;
 }
 
-const nothing = ({ search, status }) =>
+const nothing = ({ search, status }, list) =>
   search || status
-    ? 'No task matches.'
+    ? `No task matches${list.next ? ' so far' : ''}.`
     : html`Add the first one: <code>echofield task add notify --param text="check the pump"</code>`;
 
 const table = (tasks, overview, route) =>
@@ -135,11 +135,13 @@ function row(task, overview, route) {
 
 function more(list, route) {
   const shown = rows(route.query);
-  const { after, all } = route.query;
+  const { after, all, search } = route.query;
+  // A search reads only so many tasks at a time, however many rows are wanted.
+  const cut = search && list.tasks.length < shown;
   return html`<p class="more">
     ${
       list.next &&
-      (shown < ROWS_MAX
+      (shown < ROWS_MAX && !cut
         ? html`<a href="${address(route, { rows: String(shown + PAGE) })}">Show ${PAGE} more</a> `
         : html`<a href="${address(route, { rows: '', after: list.next })}">Show older ones</a> `)
     }${after && html`<a href="${address(route, { rows: '', after: '' })}">Back to the first ones</a> `}

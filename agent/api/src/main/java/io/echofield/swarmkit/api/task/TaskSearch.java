@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /** Finds tasks by {@link SearchTerms}. Any thread but the node's own. */
 final class TaskSearch {
-  /** Tasks that one call reads; a further call continues from there. */
-  static final int READ_MAX = 20_000;
+  /** Tasks that one call reads, in under a second of CPU time; a further call continues there. */
+  static final int READ_MAX = 3_000;
 
   /** Rows that are sorted in one step: some milliseconds of the node's thread. */
   private static final int PAGE_TASKS = 1_000;
