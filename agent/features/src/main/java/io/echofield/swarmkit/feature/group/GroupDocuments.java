@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
+import io.echofield.swarmkit.remedy.Orders;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ final class GroupDocuments {
 
   /** A machine that was reachable when the order came may be restarting its agent for so long. */
   private static final long RESTART_MILLIS = 120_000;
+
+  /** A machine does not reboot this soon after its start. */
+  private static final long REBOOT_AFTER_SECONDS = 600;
 
   private static final Pattern EXIT = Pattern.compile("the script ended with exit code (-?[0-9]+)");
 
@@ -149,6 +153,10 @@ final class GroupDocuments {
     GroupPlan plan = group.plan();
     String created = Documents.time(group.head().create().hlc().wallMillis());
     int size = plan.machines().size();
+    Map<String, String> parameters = new LinkedHashMap<>(plan.spec().parameters());
+    if (plan.awaitsBoot()) {
+      parameters.remove(Orders.CONFIRM); // nobody typed it
+    }
     return new Row()
         .with("id", group.head().id().toString())
         .with("action", plan.action().text())
@@ -165,7 +173,7 @@ final class GroupDocuments {
         .with("counts", counts())
         .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
         .with("stopped", group.notes().stop().isPresent())
-        .with("parameters", new LinkedHashMap<>(plan.spec().parameters()));
+        .with("parameters", parameters);
   }
 
   /** Answers {@code task.show}. */
@@ -292,7 +300,22 @@ final class GroupDocuments {
     return brief
         .filter(row -> !usual.contains(String.valueOf(row.get("code"))))
         .map(row -> row.get("why").toString())
-        .orElse("");
+        .orElseGet(() -> notStarted(node, one));
+  }
+
+  /** Returns what people should know of a reachable machine that has its task. */
+  private String notStarted(SwarmNode node, GroupMember one) {
+    if (isHalted && group.notes().cancel().isEmpty()) {
+      return "has its task, and still runs it";
+    }
+    // Only the machine knows why it waits, but an agent that is young has mostly just booted.
+    boolean isYoung =
+        node.board()
+            .peer(one.machine())
+            .flatMap(Peer::report)
+            .filter(report -> report.uptimeSeconds() < REBOOT_AFTER_SECONDS)
+            .isPresent();
+    return group.plan().awaitsBoot() && isYoung ? "reboots only 10 min after its start" : "";
   }
 
   private String since(SwarmNode node, GroupMember one) {

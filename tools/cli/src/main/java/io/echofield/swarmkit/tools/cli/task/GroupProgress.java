@@ -63,9 +63,13 @@ final class GroupProgress {
           open.stream()
               .filter(one -> one.has("id") && !one.text("text").isEmpty())
               .map(one -> one.text("node") + ": " + one.text("text"));
+      // Other next steps can wait for the summary.
+      Stream<String> approval =
+          Stream.of(answer.doc("task").text("next"))
+              .filter(next -> next.startsWith("echofield task approve "));
       HintPrinter.print(
           globals,
-          Stream.concat(reasons, Stream.of(answer.doc("task").text("next")))
+          Stream.concat(reasons, approval)
               .filter(line -> !line.isEmpty() && told.add(line))
               .toList());
     }
