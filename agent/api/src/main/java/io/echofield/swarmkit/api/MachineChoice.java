@@ -99,7 +99,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
         .forEach(name -> matching(name.substring(NOT.length()), known).forEach(found::remove));
     List<Author> machines = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
-    for (Author machine : found.stream().sorted(Comparator.comparing(known::get)).toList()) {
+    for (Author machine :
+        found.stream().sorted(Comparator.comparing(one -> known.get(one))).toList()) {
       Optional<Card> card = node.card(machine);
       Map<String, String> has = new TreeMap<>(card.orElse(Card.BLANK).labels());
       has.putIfAbsent("node", known.get(machine));

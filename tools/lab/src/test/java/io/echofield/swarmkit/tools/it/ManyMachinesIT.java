@@ -154,6 +154,9 @@ class ManyMachinesIT {
     String id = fleet.ask("task.add", add).text("id");
     String single = fleet.ask("task.add", Map.of("action", "collect-diagnostics")).text("id");
     String other = fleet.add("task add collect-diagnostics --all");
+    // A task that runs while its node stops would fail.
+    fleet.awaitStates(id, "done", "done");
+    fleet.awaitStates(other, "done", "done");
     fleet.stop(BASE);
     fleet.start(BASE);
     assertThat(fleet.ask("task.add", add).text("id")).isEqualTo(id);

@@ -238,7 +238,7 @@ public final class SharedLayers {
     } else if (!sharing.scripts()) {
       said.add(lack + "its owner can allow that with sudo echofield config accept scripts");
     } else {
-      said.addAll(scripts.add(read.scripts(), text, known::containsKey));
+      said.addAll(scripts.add(read.scripts(), text, name -> known.containsKey(name)));
       if (read.schedules() > 0) {
         said.addAll(schedules.add(layer));
       }
