@@ -54,13 +54,16 @@ final class OrderedFleet implements AutoCloseable {
   OrderedFleet(Path folder, int size, String baseConfig) throws Exception {
     this.folder = folder;
     this.port = FreePort.find();
-    this.syncSeconds = 1 + size / 10;
+    this.syncSeconds = 1 + size / 5;
     configure(BASE, "http: {links: \"127.0.0.1:" + port + "\"}\n" + baseConfig);
     start(BASE);
     ask("swarm.create", Map.of("title", "North Sea"));
   }
 
-  /** Lets a van join. */
+  /**
+   * Makes a van a member, by a file. It stays off, or each new member would keep all earlier ones
+   * busy.
+   */
   void join(String name, String config) throws Exception {
     Path scripts =
         Files.createDirectories(
@@ -80,16 +83,21 @@ final class OrderedFleet implements AutoCloseable {
         scripts.resolve("update-maps"), PosixFilePermissions.fromString("rwx------"));
     configure(name, config);
     start(name);
-    String code = ask("swarm.invite", Map.of()).text("code");
-    AnswerPrinter.check(
-        agent(name)
-            .api()
-            .call("join", Map.of("code", code, "links", List.of("http://127.0.0.1:" + port))));
+    String membership =
+        ask("swarm.invite", Map.of("node", name, "offline", true)).text("membership");
+    AnswerPrinter.check(agent(name).api().call("join", Map.of("membership", membership)));
+    stop(name);
+    configure(name, "links: [{name: hq, http: \"http://127.0.0.1:" + port + "\"}]\n" + config);
     vans.add(name);
   }
 
-  /** Waits until the base hears all vans and knows their actions. */
-  void awaitAll() {
+  /** Starts the vans that are off, and waits until the base hears all and knows their actions. */
+  void awaitAll() throws AgentException {
+    for (String van : vans) {
+      if (!agents.containsKey(van)) {
+        start(van);
+      }
+    }
     for (String van : vans) {
       awaitReachable(van, true);
       await(van + " has reported its script", PATIENCE)
