@@ -66,7 +66,7 @@ public final class SupportedCalls {
               text("node", "default: this one")),
           call(
               "task.show",
-              "`task` with status, reason, holder, parameters and remarks, among them its result; for a group also `machines`",
+              "`task` with status, reason, holder, parameters and remarks, among them its result; for a group also its machines",
               ID),
           call(
               "task.list",

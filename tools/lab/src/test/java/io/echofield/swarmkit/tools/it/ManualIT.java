@@ -66,7 +66,7 @@ class ManualIT extends InLab {
     assertThat(read.exit()).isZero();
     assertThat(read.out())
         .contains("EXIT STATUS", "FILES", "ENVIRONMENT", "EXAMPLES")
-        .contains("echofield task add ACTION [--on NODE | --any | --label KEY=VALUE...]\n")
+        .contains("echofield task add ACTION [--on NODE | --all | --any] [--batch N]\n")
         .contains("-o, --output table|json|jsonl\n");
     assertThat(read.out().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(81));
   }
