@@ -421,6 +421,38 @@ class SharedSettingsIT {
     assertThat(answer.text("next")).contains("echofield swarm create");
   }
 
+  @Test
+  void aMachineWithoutConsentIsKnownToLackAScriptThatWasJustShared() throws Exception {
+    makeSwarm(List.of("base", "van-1", "van-2"));
+    Agent base = start("base", "");
+    start("van-1", "");
+    await(PATIENCE).until(() -> checkMaps(base, "van-1").isError());
+    ok(base, "config.share", Map.of("text", "scripts: [maps]", "scripts", Map.of("maps", "true")));
+
+    assertThat(checkMaps(base, "base").text("error")).isEqualTo("base has no action \"maps\"");
+    assertThat(ok(base, "task.add", Map.of("action", "maps", "all", true)).document().get("nodes"))
+        .asInstanceOf(InstanceOfAssertFactories.LIST)
+        .containsExactlyInAnyOrder("van-1", "van-2");
+    await(PATIENCE).until(() -> answers(base, 0).get("van-1").equals("applied"));
+    assertThat(checkMaps(base, "van-1").text("error")).isEqualTo("van-1 has no action \"maps\"");
+  }
+
+  private static ApiAnswer checkMaps(Agent agent, String on) {
+    return agent.api().call("task.add", Map.of("action", "maps", "on", on, "check", true));
+  }
+
+  @Test
+  void sharingNamesTheSettingsThatStayStronger() throws Exception {
+    makeSwarm(List.of("base", "van-1", "van-2"));
+    Agent base = start("base", "");
+    ok(base, "config.share", Map.of("text", says("old"), "on", "van-*"));
+    assertThat(share(base, says("new")).document())
+        .containsEntry("stronger", List.of("node=van-1", "node=van-2"));
+
+    ok(base, "config.share", Map.of("stop", true, "on", "van-1,van-2"));
+    assertThat(share(base, says("newer")).document()).containsEntry("stronger", List.of());
+  }
+
   private static String says(String word) {
     return "remediation: {rules: [{when: mem > 0% for 1 cycle, do: {notify: " + word + "}}]}\n";
   }

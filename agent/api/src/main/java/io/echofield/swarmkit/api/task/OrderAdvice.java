@@ -11,9 +11,8 @@ import io.echofield.swarmkit.remedy.Orders;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what to write on which machine if a new task is an order that its node does not offer. */
+/** Says what to do on which machine if a new task is an order that its node does not offer. */
 final class OrderAdvice {
-  private static final String FILE = "/etc/echofield/service.yaml";
   private static final String SERVICE = "service";
 
   private OrderAdvice() {}
@@ -99,7 +98,7 @@ final class OrderAdvice {
                   + ", type sudo echofield config accept orders, or write accept: {orders: true} into its configuration"));
     }
     String typed = service == null ? "NAME" : service;
-    String next = write("health: {checks: {service: {" + typed + ": running}}}", name);
+    String next = "on " + name + ", type sudo echofield config accept repairs=" + typed;
     if (!action.equals(Orders.RESTART)) {
       return Optional.empty();
     } else if (known.isEmpty()) {
@@ -117,15 +116,5 @@ final class OrderAdvice {
     return task.spec().parameters().size() == 1
         && restart.variable().size() == 1
         && ActionCatalog.check(restart, task.spec().parameters()) instanceof Decoded.Rejected<?>;
-  }
-
-  private static String write(String setting, String name) {
-    return "on "
-        + name
-        + ", write "
-        + setting
-        + " into its configuration (of a service: "
-        + FILE
-        + ") and restart its node";
   }
 }

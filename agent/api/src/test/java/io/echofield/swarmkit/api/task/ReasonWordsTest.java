@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.remedy.Orders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -71,9 +72,11 @@ class ReasonWordsTest {
     String cancel = "; echofield task cancel 3f2a, so that it no longer counts as failed";
     assertThat(next("parameter port is missing"))
         .isEqualTo("add it again with this parameter: ADD --param port=VALUE" + cancel);
+    assertThat(next(Orders.NO_SERVICE))
+        .startsWith("on van, type sudo echofield config accept repairs=SERVICE; then");
     assertThat(next("unsupported"))
         .isEqualTo(
-            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), share it (echofield config shared names machines that lack it), or name the action in its configuration and restart it; then echofield task retry 3f2a"
+            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), share it (a shared script needs sudo echofield config accept scripts on van), or name the action in its configuration and reload it (sudo systemctl reload echofield); then echofield task retry 3f2a"
                 + cancel);
   }
 

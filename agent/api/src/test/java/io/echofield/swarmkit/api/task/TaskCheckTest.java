@@ -19,6 +19,7 @@ import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.KnownActions;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RiskClass;
 import java.util.ArrayList;
@@ -96,6 +97,22 @@ class TaskCheckTest {
         .isEqualTo(TaskCheck.Found.GOOD);
     assertThat(check(base, "reset-modem", Map.of(), base.author()).fault())
         .isEqualTo("base has no action \"reset-modem\"");
+  }
+
+  @Test
+  void aRestartOfAServiceThatIsNotNamedPointsToConsent() {
+    Parameter service = Parameter.required("service", new Parameter.OneOf(List.of("web")));
+    Action restart = Action.of("restart", "restart", RiskClass.R2, Map.of(), List.of(service));
+    Orders orders = new Orders(true, List.of(restart), new TreeMap<>());
+    KnownActions known = new KnownActions(new ActionCatalog(List.of(), () -> orders), true);
+    Spec spec = Spec.of(new TreeMap<>(Map.of("service", "db")));
+    Command.AddTask task = new Command.AddTask(restart.name(), van.author(), spec, false);
+
+    assertThat(OrderAdvice.of(task, "van", known, false))
+        .contains(
+            TaskCheck.Found.wrong(
+                "van restarts only web",
+                "for another one, on van, type sudo echofield config accept repairs=db"));
   }
 
   @Test

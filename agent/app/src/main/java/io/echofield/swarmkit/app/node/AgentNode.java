@@ -14,6 +14,7 @@ import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
@@ -35,6 +36,9 @@ import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
@@ -134,10 +138,18 @@ public final class AgentNode implements AutoCloseable {
         new KnownActions(
             new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
             live || !Plugins.areInstalled(),
-            ArrivingScripts::include);
+            this::isArriving);
     this.api = new AgentApi(driver, info, actions, stop);
     this.authority = new Authority(folder.keys(), identity, driver);
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));
+  }
+
+  /** What this machine accepts is known before it has answered. */
+  private boolean isArriving(SwarmNode node, Author target, ActionName script) {
+    SharingSetting sharing = settings.remediation().sharing();
+    boolean takesScripts = sharing.scripts() && !sharing.keeps("remediation");
+    return (takesScripts || !target.equals(node.self()))
+        && ArrivingScripts.include(node, target, script);
   }
 
   private NodeComposition compose(Optional<BrokerFactory> brokers, Module ofFeatures) {

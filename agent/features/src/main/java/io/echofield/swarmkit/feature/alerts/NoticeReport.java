@@ -70,7 +70,10 @@ public final class NoticeReport {
   /** Returns how to fix an error, with the command that shows whether it helped. */
   public static String next(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
-        ? "correct " + setting + " in the configuration, restart the node, then test it" + TEST
+        ? "correct "
+            + setting
+            + " in the configuration, reload it (echofield agent reload), then test it"
+            + TEST
         : "check the service and the network, then test it" + TEST;
   }
 }

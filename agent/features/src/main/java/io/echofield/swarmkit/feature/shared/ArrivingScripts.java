@@ -25,17 +25,19 @@ public final class ArrivingScripts {
                 share ->
                     share.scripts().isPresent()
                         && SharedReport.has(node, member.get(), share.label()))
-            .filter(share -> mayBeUnreported(share, target, node))
+            .filter(share -> mayBeUnreported(share, target, script, node))
             .flatMap(share -> share.intactContent(node).stream())
             .anyMatch(content -> content.scripts().containsKey(script.text()));
   }
 
-  private static boolean mayBeUnreported(Rollout share, Author target, SwarmNode node) {
+  private static boolean mayBeUnreported(
+      Rollout share, Author target, ActionName script, SwarmNode node) {
     RolloutAnswer answer = RolloutAnswer.to(share, node).get(target);
     if (answer == null || answer.state() == RolloutAnswer.State.WAITING) {
       return true;
     }
     return answer.says(RolloutAnswer.READ_ALL)
+        && !answer.lacks(script)
         && node.now().wallMillis() - share.time().wallMillis() < REPORT_MILLIS;
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -40,6 +41,13 @@ record RolloutAnswer(State state, String detail) {
   /** Whether the detail has a phrase that is meant for programs. */
   boolean says(String phrase) {
     return phrases().contains(phrase);
+  }
+
+  /** Whether the machine says that it has taken none of the scripts, or not this one. */
+  boolean lacks(ActionName script) {
+    String leftOut = "the script " + script + " is left out";
+    return phrases().stream()
+        .anyMatch(one -> one.startsWith("lacks the script ") || one.startsWith(leftOut));
   }
 
   /** Returns the detail without the phrases for programs. */

@@ -142,8 +142,29 @@ final class ShareCalls {
       written.put(draft.content(), head);
       document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
     }
-    return document.with(
-        "nodes", SharedVersions.ask(driver, swarm -> SharedReport.names(swarm, label)));
+    List<String> nodes = SharedVersions.ask(driver, swarm -> SharedReport.names(swarm, label));
+    boolean isTop = draft.content().isEmpty() || label.startsWith(NODE);
+    return document
+        .with("nodes", nodes)
+        .with("stronger", isTop ? List.of() : stronger(label, Set.copyOf(nodes), versions));
+  }
+
+  /** Returns the labels whose settings win over new ones for a label on some of its machines. */
+  private List<String> stronger(String label, Set<String> nodes, SharedVersions versions) {
+    return versions.byLabel().values().stream()
+        .map(shares -> shares.get(0))
+        .filter(share -> !share.isStop() && !share.label().isEmpty())
+        .map(Rollout::label)
+        .filter(
+            other ->
+                other.startsWith(NODE)
+                    ? nodes.contains(other.substring(NODE.length()))
+                    : label.isEmpty() && isKnown(other))
+        .toList();
+  }
+
+  private boolean isKnown(String label) {
+    return !SharedVersions.ask(context.driver(), node -> SharedReport.names(node, label)).isEmpty();
   }
 
   /**

@@ -1,17 +1,21 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the settings that operators share. */
 public final class SharedFormatter {
   private static final int NAMES_MAX = 12;
+  private static final String NODE = "node=";
+  private static final String STOP = Paragraph.INDENT + "echofield config share --stop ";
   private static final String NOBODY = "No member is known to have this label.";
 
   private SharedFormatter() {}
@@ -55,7 +59,32 @@ public final class SharedFormatter {
     if (nodes.isEmpty()) {
       lines.add(NOBODY);
     }
+    lines.addAll(stronger(answer.texts("stronger")));
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
+    return lines;
+  }
+
+  /** Names the settings that win over the new ones, by their labels, and how to end them. */
+  private static List<String> stronger(List<String> labels) {
+    if (labels.isEmpty()) {
+      return List.of();
+    }
+    List<String> groups = labels.stream().filter(label -> !label.startsWith(NODE)).toList();
+    List<String> machines =
+        labels.stream()
+            .filter(label -> label.startsWith(NODE))
+            .map(label -> label.substring(NODE.length()))
+            .toList();
+    List<String> lines =
+        new ArrayList<>(
+            Paragraph.lines(
+                "Earlier settings for "
+                    + names(Stream.concat(groups.stream(), machines.stream()).toList())
+                    + " stay in force, and win where both have the same check, rule, script or schedule. To end them:"));
+    groups.forEach(label -> lines.add(Table.printable(STOP + "--label " + ShellWord.of(label))));
+    if (!machines.isEmpty()) {
+      lines.add(Table.printable(STOP + "--on " + String.join(",", machines)));
+    }
     return lines;
   }
 
@@ -71,11 +100,18 @@ public final class SharedFormatter {
   /** Returns the lines for {@code config shared}. */
   public static List<String> shared(AnswerFields answer, Colours colours, Instant now) {
     List<String> lines = new ArrayList<>();
+    // A machine reports its repairs for the strongest settings that have the rule.
+    Set<String> repairing =
+        answer.docs("settings").stream()
+            .flatMap(settings -> settings.docs("nodes").stream())
+            .filter(node -> node.flag("repairs"))
+            .map(node -> node.text("node"))
+            .collect(Collectors.toSet());
     for (AnswerFields settings : answer.docs("settings")) {
       // An end of sharing that every machine has followed is history.
       if (!settings.flag("stop") || applied(settings) < settings.docs("nodes").size()) {
         lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
-        lines.addAll(settings(settings, colours, now));
+        lines.addAll(settings(settings, repairing, colours, now));
       }
     }
     if (lines.isEmpty()) {
@@ -109,7 +145,8 @@ public final class SharedFormatter {
         age.equals("-") ? "" : ", " + age + " ago");
   }
 
-  private static List<String> settings(AnswerFields settings, Colours colours, Instant now) {
+  private static List<String> settings(
+      AnswerFields settings, Set<String> repairing, Colours colours, Instant now) {
     List<AnswerFields> nodes = settings.docs("nodes");
     String title = "S" + title(settings, now).substring(1);
     List<String> lines =
@@ -130,8 +167,9 @@ public final class SharedFormatter {
     List<String> passive =
         nodes.stream()
             .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
-            .filter(node -> !node.flag("repairs"))
+            .filter(node -> node.text("state").equals("applied"))
             .map(node -> node.text("node"))
+            .filter(name -> !repairing.contains(name))
             .toList();
     if (!passive.isEmpty() && settings.number("rules") > 0) {
       lines.addAll(
