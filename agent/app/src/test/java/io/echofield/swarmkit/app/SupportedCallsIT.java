@@ -234,7 +234,11 @@ class SupportedCallsIT {
       for (CallSignature form : signatures(own).filter(one -> !one.deed().isEmpty()).toList()) {
         Map<String, Object> arguments = new HashMap<>(values);
         arguments.keySet().removeIf(key -> !key.equals("dry_run") && !takes(form, key));
-        if (!form.name().equals("swarm.create")) {
+        if (!form.name().equals("task.add")) {
+          arguments.remove("labels"); // they would choose machines, and there is none
+        }
+        // The swarm is closed by now, and this agent has no file to reload: see ReloadIT.
+        if (!List.of("swarm.create", "agent.reload").contains(form.name())) {
           assertThat(ok(own, form.name(), arguments).document())
               .as(form.name())
               .containsEntry("dry_run", true);

@@ -29,6 +29,7 @@ public final class IdempotentCalls {
           "page.link",
           "roster.read",
           "roster.take",
+          "schedule.list",
           "status",
           "stop",
           "swarm.members",
