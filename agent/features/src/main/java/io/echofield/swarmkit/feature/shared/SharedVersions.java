@@ -31,6 +31,9 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
 
   private static final int RECENT_TASKS = 16;
 
+  /** Enough for all parts of the largest text; a backlog must not hold up the node. */
+  private static final int RECENT_STEPS_MAX = 8;
+
   private static final TaskFilter HEADS =
       new TaskFilter(Optional.empty(), Optional.of(SettingsTasks.HEAD), Optional.empty());
 
@@ -53,6 +56,11 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
 
   /** Reads only the newest ones, in one step. On the node's thread. */
   static SharedVersions recent(SwarmNode node) {
+    // Lists lack what was written a moment ago until its tasks are computed.
+    int steps = 0;
+    while (steps < RECENT_STEPS_MAX && !node.ledger().recentNext()) {
+      steps++;
+    }
     SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
     List<TaskSortKey> unused = page(node, Optional.empty(), RECENT_TASKS, shares, new TreeMap<>());
     return new SharedVersions(List.copyOf(shares), List.of());
