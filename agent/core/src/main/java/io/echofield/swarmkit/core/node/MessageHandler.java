@@ -232,6 +232,9 @@ final class MessageHandler {
         return null;
       } else {
         link.heads(frame.sender().get(), heads, live, node.now.monoMillis());
+        if (live && received.channel() == Channel.SYNC) {
+          link.report(node.now.monoMillis());
+        }
       }
       return null;
     }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.lab.swarm.LedgerComparison;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
@@ -51,11 +52,8 @@ final class Suppression implements Benchmark {
   private static final Set<Kind> WANTS = EnumSet.of(Kind.WANT);
   private static final Set<Kind> ENTRIES = EnumSet.of(Kind.ENTRIES);
 
-  /** All nodes receive a frame after this time. */
-  private static final long HEARD_MILLIS = 25;
-
-  private static final LinkQuality QUALITY =
-      new LinkQuality(0, 0, HEARD_MILLIS / 2, HEARD_MILLIS - HEARD_MILLIS / 2);
+  /** All nodes receive a frame after this part of the longest wait. */
+  private static final long HEARD_PARTS = 30;
 
   /** A transport that does not retain. */
   private static final LinkLimits LIMITS = SyncPair.LAN;
@@ -113,7 +111,7 @@ final class Suppression implements Benchmark {
         new VirtualSwarm(
             new VirtualSettings(seed, true, ToyKeys.RING, BEACON_MILLIS, DAY_MILLIS, true));
     VirtualCell cell = swarm.cell("cell", LIMITS);
-    cell.quality = QUALITY;
+    cell.quality = quality(nodes);
     for (int i = 0; i < nodes; i++) {
       swarm.node(cell);
     }
@@ -150,6 +148,15 @@ final class Suppression implements Benchmark {
         new Measurement(REPLIES, replies / wants), new Measurement(OTHERS, others / wants));
   }
 
+  private static long heardMillis(int members) {
+    return RepairBackoff.longestMillis(members) / HEARD_PARTS;
+  }
+
+  private static LinkQuality quality(int members) {
+    long millis = heardMillis(members);
+    return new LinkQuality(0, 0, millis / 2, millis - millis / 2);
+  }
+
   private static void setBack(VirtualNode asker, List<List<Write>> before) {
     List<List<Write>> older = new ArrayList<>(before);
     // Continue the session number, or the others would ignore its messages as old.
@@ -165,9 +172,10 @@ final class Suppression implements Benchmark {
     SplittableRandom random = new SplittableRandom(seed);
     long answers = 0;
     for (int i = 0; i < repeats; i++) {
-      double[] times = random.doubles(members, 0, LinkLimits.LAN_BACKOFF_MILLIS).sorted().toArray();
+      double[] times =
+          random.doubles(members, 0, RepairBackoff.longestMillis(members)).sorted().toArray();
       int said = 0;
-      while (said < members && times[said] <= times[0] + HEARD_MILLIS) {
+      while (said < members && times[said] <= times[0] + heardMillis(members)) {
         said++;
       }
       answers += said;

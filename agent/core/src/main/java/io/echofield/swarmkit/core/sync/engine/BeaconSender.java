@@ -52,7 +52,11 @@ final class BeaconSender implements MessageSender {
   private static final int FEW_PEERS = 3;
 
   private static final long SMALL_GROUP_MILLIS = 500;
-  private static final long LARGE_GROUP_MILLIS = 3_000;
+
+  /**
+   * In a large group a beacon that others may replace waits this many times as long as an answer.
+   */
+  private static final int LARGE_GROUP_WAITS = 4;
 
   /** Usual intervals in which complete beacons have the card after a peer may have missed it. */
   static final int CARD_INTERVALS = 4;
@@ -207,7 +211,7 @@ final class BeaconSender implements MessageSender {
       trickle.get().inconsistent(nowMono);
     } else {
       boolean wait = learnedHere && !link.small();
-      long delay = wait ? link.spreadMillis(LARGE_GROUP_MILLIS) : times.gatherMillis();
+      long delay = wait ? spreadMillis() : times.gatherMillis();
       soon(nowMono + delay, wait);
     }
   }
@@ -245,10 +249,14 @@ final class BeaconSender implements MessageSender {
         spareable = false;
       }
     } else {
-      long wait = link.small() ? 0 : link.spreadMillis(LARGE_GROUP_MILLIS);
-      repairMono =
-          Math.min(repairMono, Math.max(nowMono, lastMono + times.repairMillis(vain)) + wait);
+      long at = Math.max(nowMono, lastMono + times.repairMillis(vain));
+      // In a large group each such beacon puts this one off: any of them starts a reconciliation.
+      repairMono = link.small() ? Math.min(repairMono, at) : at + spreadMillis();
     }
+  }
+
+  private long spreadMillis() {
+    return link.spreadMillis(LARGE_GROUP_WAITS * link.backoffMaxMillis());
   }
 
   @Override

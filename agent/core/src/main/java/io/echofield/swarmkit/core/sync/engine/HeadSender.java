@@ -134,9 +134,12 @@ public final class HeadSender implements MessageSender {
     prompt(nowMono);
   }
 
-  /** Publishes a HEAD: a peer holds something else. */
+  /**
+   * Publishes a HEAD: a peer holds something else. Not in a large group with more logs than a HEAD
+   * names: each member would list others, so none would replace another's. RANGES find them there.
+   */
   void prompt(long nowMono) {
-    if (!silent()) {
+    if (!silent() && (link.small() || namesAll())) {
       long wait =
           link.small()
               ? link.context.random().nextLong(CHANGE_MILLIS)

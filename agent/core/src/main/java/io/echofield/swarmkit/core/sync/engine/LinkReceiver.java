@@ -182,6 +182,11 @@ public final class LinkReceiver {
     }
   }
 
+  /** Notes a live HEADS message, after {@link #heads}. */
+  public void report(long nowMono) {
+    link.crowding.heard(nowMono);
+  }
+
   /** Takes a live HEAD, after {@link #heads}: it lists the logs that changed last. */
   public void head(Author sender, Message.Heads heads) {
     link.peers.receipts(sender).reported(heads.items(), context.self(), context.ledger());
@@ -221,6 +226,7 @@ public final class LinkReceiver {
   /** Takes the range summary of a peer. */
   public void ranges(Author sender, Message.Ranges ranges, boolean live, long nowMono) {
     requested(sender, ranges.stamp(), live, nowMono);
+    link.crowding.heard(nowMono);
     if (readsFeed(sender)) {
       inFeed(session -> session.receiver.ranges(sender, ranges, live, nowMono));
     } else if (ranges.space() == Message.Ranges.Space.LIVE) {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.frames.BeaconFit;
 import io.echofield.swarmkit.core.sync.frames.Fragments;
 import io.echofield.swarmkit.core.sync.frames.Packer;
+import io.echofield.swarmkit.core.sync.pace.Crowding;
 import io.echofield.swarmkit.core.sync.pace.LinkShare;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
@@ -31,6 +32,9 @@ public final class LinkSession {
   static final int SMALL_GROUP = 10;
 
   private static final long SMALL_BACKOFF_MILLIS = 250;
+
+  /** The time in which {@link Crowding} counts, in longest random waits. */
+  private static final long CROWDING_WAITS = 4;
 
   /** 20 times the air time of a frame, at a node's planned share of 15 % of the channel. */
   private static final long RADIO_BACKOFF_FRAMES = 3;
@@ -94,6 +98,7 @@ public final class LinkSession {
   LinkShare share = new LinkShare(limits, 0);
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
+  final Crowding crowding = new Crowding();
   long lastEntryMono = -MessageSender.NEVER / 2;
   private long claimMono = -MessageSender.NEVER / 2;
 
@@ -435,6 +440,15 @@ public final class LinkSession {
       return Math.max(
           1, share.millisFor(limits.onAir() ? AIR_BACKOFF_FRAMES : RADIO_BACKOFF_FRAMES));
     }
-    return small() ? SMALL_BACKOFF_MILLIS : LinkLimits.LAN_BACKOFF_MILLIS;
+    return small() ? SMALL_BACKOFF_MILLIS : RepairBackoff.longestMillis(peers.count());
+  }
+
+  /**
+   * Returns whether to leave reconciliation to the others for now; the next beacons start it again.
+   */
+  boolean isCrowded(long nowMono) {
+    return !small()
+        && !limits.radio()
+        && crowding.isCrowded(CROWDING_WAITS * backoffMaxMillis(), nowMono);
   }
 }

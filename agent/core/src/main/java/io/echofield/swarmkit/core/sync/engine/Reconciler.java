@@ -49,6 +49,9 @@ final class Reconciler implements MessageSender {
   /** Longest wait for a moment without new entries. */
   private static final long QUIET_WAIT_MILLIS_MAX = 5_000;
 
+  /** The same as a multiple of that moment, if that is longer. */
+  private static final long QUIET_TIMES_MAX = 6;
+
   /**
    * By radio a reconciliation holds others back for at most this many times the longest random
    * wait.
@@ -163,8 +166,16 @@ final class Reconciler implements MessageSender {
       differing =
           Optional.of(new Differing(sender, beacon.stamp().counter(), beacon.digests().of(space)));
       openMono = Math.min(openMono, nowMono + patienceMillis() + link.backoffMillis());
-      openMonoMax = Math.min(openMonoMax, openMono + QUIET_WAIT_MILLIS_MAX);
+      openMonoMax =
+          Math.min(
+              openMonoMax,
+              openMono + Math.max(QUIET_WAIT_MILLIS_MAX, QUIET_TIMES_MAX * quietMillis()));
     }
+  }
+
+  /** Returns how long no entry must arrive before a difference counts as lasting. */
+  private long quietMillis() {
+    return link.small() || link.limits.radio() ? QUIET_MILLIS : link.backoffMaxMillis();
   }
 
   private boolean isTooLargeForLive(Message.Beacon beacon) {
@@ -207,7 +218,7 @@ final class Reconciler implements MessageSender {
 
   /** Takes the summary of a peer. */
   void heard(Message.Ranges theirs, long nowMono) {
-    if (!allowed()) {
+    if (!allowed() || link.isCrowded(nowMono)) {
       giveUp();
       return;
     } else if (!ready()) {
@@ -252,14 +263,17 @@ final class Reconciler implements MessageSender {
 
   @Override
   public void perform(long nowMono) {
-    if (sendMono <= nowMono) {
+    if (link.isCrowded(nowMono)) {
+      giveUp();
+      send(List.of(), 0, NEVER);
+    } else if (sendMono <= nowMono) {
       sendNext(nowMono);
     } else if (!allowed()) {
       giveUp();
     } else if (readMono <= nowMono) {
       heard(unread.orElseThrow(), nowMono);
-    } else if (nowMono - link.lastEntryMono < QUIET_MILLIS && nowMono < openMonoMax) {
-      openMono = Math.min(link.lastEntryMono + QUIET_MILLIS, openMonoMax);
+    } else if (nowMono - link.lastEntryMono < quietMillis() && nowMono < openMonoMax) {
+      openMono = Math.min(link.lastEntryMono + quietMillis(), openMonoMax);
     } else if (!ready()) {
       openMono = nowMono + BUILDING_MILLIS;
     } else {
@@ -292,7 +306,9 @@ final class Reconciler implements MessageSender {
     return space == Space.HEADS || link.context.ledger().liveIndex().allowed();
   }
 
-  /** Drops a comparison of LIVE; the next beacon that differs starts one of HEADS. */
+  /**
+   * Drops a comparison; the next beacon that differs starts another, of HEADS if LIVE is too large.
+   */
   private void giveUp() {
     forget();
     unread = Optional.empty();

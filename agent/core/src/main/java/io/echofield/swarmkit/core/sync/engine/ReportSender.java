@@ -71,6 +71,9 @@ final class ReportSender implements MessageSender {
    * logs.
    */
   void heard(Message.Heads heads, long nowMono) {
+    if (heads.partial() && !link.small() && !link.limits.radio()) {
+      return; // what its sender lacks is nearly always on its way; else RANGES find it
+    }
     List<LogId> more = more(heads);
     if (!more.isEmpty() && link.head.namesAll()) {
       link.head.promptAll(nowMono);
@@ -206,7 +209,9 @@ final class ReportSender implements MessageSender {
   @Override
   public void perform(long nowMono) {
     int perFrame = Math.max(1, room(link) / ITEM_BYTES);
-    if (!spans.isEmpty()) {
+    if (link.isCrowded(nowMono)) {
+      framesLeft = 0;
+    } else if (!spans.isEmpty()) {
       reportPart(spans.removeFirst(), perFrame, nowMono);
     } else {
       reportLogs(perFrame, nowMono);

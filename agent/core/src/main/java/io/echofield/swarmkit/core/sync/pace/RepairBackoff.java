@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.sync.pace;
 
+import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.random.RandomGenerator;
 
 /**
@@ -12,6 +13,9 @@ import java.util.random.RandomGenerator;
 public final class RepairBackoff {
   /** Largest group size that is distinguished, in members; a power of ten. */
   static final int GROUP_MAX = 1_000_000;
+
+  private static final long PEER_MILLIS = 50;
+  private static final long LONGEST_MILLIS = 15_000;
 
   private RepairBackoff() {}
 
@@ -50,5 +54,14 @@ public final class RepairBackoff {
       group *= 10;
     }
     return group;
+  }
+
+  /**
+   * Returns the longest wait in a large group on a LAN. It grows with the group, because a burst by
+   * all members takes each of them longer to read. Were it shorter than that, all would answer
+   * before they read the first answer, and so prolong the burst.
+   */
+  public static long longestMillis(int peers) {
+    return Math.max(LinkLimits.LAN_BACKOFF_MILLIS, Math.min(LONGEST_MILLIS, peers * PEER_MILLIS));
   }
 }

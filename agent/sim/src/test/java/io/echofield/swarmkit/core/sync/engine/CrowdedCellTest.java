@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Shows;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A large cell stays quiet after a burst of tasks, also if its transport is too slow for the burst.
+ */
+class CrowdedCellTest {
+  private static final int NODES = 40;
+  private static final long MINUTE_MILLIS = 60_000;
+
+  @Test
+  @Shows("X-53")
+  void anOrderForAllOnASlowTransportCausesFewReconciliations() {
+    VirtualSwarm swarm = cell();
+    swarm.cell(0).bytesPerSecond = 3_000;
+
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(4 * MINUTE_MILLIS);
+
+    assertThat(swarm.converged()).isTrue();
+    assertThat(swarm.cell(0).frames.getOrDefault(Channel.SYNC, 0L)).isLessThan(16L * NODES);
+  }
+
+  @Test
+  void nodesWithoutATaskSendNoHeadEach() {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(2 * MINUTE_MILLIS);
+    swarm.cell(0).frames.clear();
+
+    swarm.nodes().subList(0, 5).forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(MINUTE_MILLIS);
+
+    assertThat(swarm.converged()).isTrue();
+    assertThat(swarm.cell(0).frames.get(Channel.HEAD)).isLessThan(NODES / 2);
+  }
+
+  private static VirtualSwarm cell() {
+    VirtualSwarm swarm = VirtualSwarm.closed(1);
+    VirtualCell cell = swarm.cell("lan");
+    for (int i = 0; i < NODES; i++) {
+      swarm.node(cell).maxAgeMillis = 15 * MINUTE_MILLIS;
+    }
+    swarm.startAll();
+    swarm.run(2 * MINUTE_MILLIS);
+    cell.frames.clear();
+    return swarm;
+  }
+}
