@@ -97,8 +97,12 @@ interface BrokerConnection {
    * @param qos highest one of the messages, 0 or 1
    */
   record Filter(String topic, boolean noLocal, boolean needed, int qos) {
+    /**
+     * Subscribes at QoS 0. If a message is lost, the next digests show it. QoS 1 would cost an
+     * answer to each message, and a cluster such as NATS would replicate each answer.
+     */
     Filter(String topic, boolean noLocal, boolean needed) {
-      this(topic, noLocal, needed, 1);
+      this(topic, noLocal, needed, 0);
     }
   }
 

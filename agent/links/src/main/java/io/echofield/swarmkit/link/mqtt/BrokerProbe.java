@@ -253,7 +253,7 @@ public final class BrokerProbe {
 
   private List<Integer> subscribe(List<String> filters) throws ConnectException {
     return in.connection()
-        .subscribe(filters.stream().map(filter -> new Filter(filter, false, true)).toList());
+        .subscribe(filters.stream().map(filter -> new Filter(filter, false, true, 1)).toList());
   }
 
   private boolean returns(String topic, Bytes payload, boolean retained)

@@ -167,7 +167,7 @@ public final class SideConnection implements AutoCloseable {
     List<String> topics = talk.filters();
     List<Integer> codes =
         in.connection()
-            .subscribe(topics.stream().map(topic -> new Filter(topic, false, true)).toList());
+            .subscribe(topics.stream().map(topic -> new Filter(topic, false, true, 1)).toList());
     for (int i = 0; i < Math.min(codes.size(), topics.size()); i++) {
       if (codes.get(i) >= BrokerConnection.REASON_REFUSED_MIN) {
         return MqttFault.ofDeniedSubscription(topics.get(i), codes.get(i), negotiator.parties())

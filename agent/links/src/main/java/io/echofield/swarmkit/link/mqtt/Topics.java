@@ -113,12 +113,11 @@ record Topics(String prefix, String root, String cell) {
   List<Filter> meteredSubscriptions(
       NodeId self, Listening listening, boolean own, boolean enrolment) {
     List<Filter> all = new ArrayList<>();
-    // QoS 0 saves an answer to each message. If one is lost, the digests of the next show it.
     if (own) {
-      all.add(new Filter(own("ledger/head/" + self), false, true, 0));
-      all.add(new Filter(own("beacon/" + self), false, true, 0));
+      all.add(new Filter(own("ledger/head/" + self), false, true));
+      all.add(new Filter(own("beacon/" + self), false, true));
     }
-    all.add(new Filter(own("feed/+"), true, false, 0));
+    all.add(new Filter(own("feed/+"), true, false));
     if (listening != Listening.FEED) {
       all.add(new Filter(own("ledger/tail/+/+"), true, true));
     }
@@ -142,7 +141,7 @@ record Topics(String prefix, String root, String cell) {
 
   /** Returns what a node subscribes to on a radio link. */
   List<List<Filter>> radioSubscriptions() {
-    return List.of(List.of(new Filter(own(RADIO + "/+"), true, true)));
+    return List.of(List.of(new Filter(own(RADIO + "/+"), true, true, 1)));
   }
 
   /** Whether people read on this topic the health of a node other than {@code self}. */
