@@ -15,6 +15,8 @@ final class OutputReader implements Runnable {
 
   private static final int BUFFER_BYTES = END_BYTES / 2;
 
+  private static final long STEP_MILLIS = 10;
+
   private final InputStream from;
   private final Thread thread;
 
@@ -64,7 +66,10 @@ final class OutputReader implements Runnable {
 
   /** Returns the output so far, after a short wait for the rest of a program that has ended. */
   String text(long waitMillis) throws InterruptedException {
-    thread.join(waitMillis);
+    // In steps: a pause of this whole process, in which nothing was read, must not use up the wait.
+    for (long left = waitMillis; left > 0 && thread.isAlive(); left -= STEP_MILLIS) {
+      thread.join(STEP_MILLIS);
+    }
     stopped = true;
     synchronized (this) {
       ByteArrayOutputStream all = new ByteArrayOutputStream();
