@@ -182,7 +182,7 @@ final class GroupRunner implements AutoCloseable {
     if (group.isOver()) {
       forget(group.key());
       return;
-    } else if (notes.stop().isPresent()
+    } else if ((notes.stop().isPresent() && !group.read().isDone())
         || !client.ask(node -> node.ledger().mayWrite(node.self()))) {
       watched.missing.clear();
       watched.last = Optional.empty();
@@ -193,7 +193,7 @@ final class GroupRunner implements AutoCloseable {
       pauseMillis = PAUSE_MILLIS_MIN;
     }
     watched.last = Optional.of(roll);
-    Optional<String> cause = cause(watched, roll);
+    Optional<String> cause = roll.isDone() ? Optional.empty() : cause(watched, roll);
     if (notes.cancel().isPresent()) {
       // The node that cancelled it may not have known the newest tasks.
       int unused = writer.cancel(group, roll.members(), notes.cancel().get());

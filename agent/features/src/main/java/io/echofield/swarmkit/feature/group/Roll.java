@@ -107,4 +107,9 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
   private boolean isSkipped(GroupMember one) {
     return skipped.contains(one.index());
   }
+
+  /** Whether every machine has done it, so that not even a stop is left to decide about. */
+  boolean isDone() {
+    return members.stream().allMatch(one -> one.state() == State.DONE);
+  }
 }
