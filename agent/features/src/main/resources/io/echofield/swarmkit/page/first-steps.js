@@ -31,7 +31,7 @@ export function firstSteps(page) {
       <h1 tabindex="-1">${headline(overview)}</h1>
       <p>
         It watches this machine and keeps its tasks.
-        <a href="#node/${encodeURIComponent(overview.key)}">How is it?</a>
+        <a href="#node/${encodeURIComponent(overview.key)}">Show its health</a>
       </p>
       ${destinations(overview)}
     </div>

@@ -38,7 +38,7 @@ export function show(page) {
       html`<div class="side">
         ${
           over.length > 0 &&
-          html`<h2>Over already</h2>
+          html`<h2>Resolved</h2>
             ${happened(over, overview)}`
         }
         ${repairs(overview.repairs)}
@@ -62,7 +62,7 @@ function repairs(done) {
     done.failed && `${number(done.failed)} did not`,
     done.running && `${number(done.running)} ${done.running === 1 ? 'is' : 'are'} running`,
   ].filter(Boolean);
-  return html`<h2>Repairs without you</h2>
+  return html`<h2>Automatic repairs</h2>
     <p>
       ${done.begun > 0 && `${counted(done.begun, 'repair')} started${parts.length ? ': ' + joined(parts) : ''}. `}${
         done.rehearsed > 0 &&

@@ -55,7 +55,7 @@ export function lostBanner({ overview }, heard, excuse) {
     <h2>${whole(overview.node)} has not answered for ${age(0, heard, 'words')}.</h2>
     <p>
       What you see is from ${clock(overview.time)} and may have changed. The machines may be well:
-      this page has lost its node, and asks again every 5 s.
+      the dashboard cannot reach its node, and retries every 5 s.
     </p>
     ${excuse && html`<p>The node says: ${excuse}</p>`}
     <div class="do">
@@ -63,7 +63,7 @@ export function lostBanner({ overview }, heard, excuse) {
         See whether ${whole(overview.node)} runs and whether you are on its
         network${
           others.length > 0 && [
-            ', or open the page of ',
+            ', or open the dashboard of ',
             others.map((link, i) => [i > 0 && ' or ', link]),
           ]
         }.
@@ -76,7 +76,7 @@ export function lostBanner({ overview }, heard, excuse) {
 export const noKey = () =>
   html`<section>
     <div>
-      <h1 tabindex="-1">Open this page by the link that <code>echofield open</code> prints.</h1>
+      <h1 tabindex="-1">Open the dashboard by the link that <code>echofield open</code> prints.</h1>
       <p>
         The link has a key, so that only you can read what this node knows. Type this on the machine
         where the node runs:

@@ -178,13 +178,13 @@ function facts(node, overview, answered) {
   }.
   ${
     node.self
-      ? 'This node serves the page. '
+      ? 'This node serves the dashboard. '
       : node.age_s === undefined
         ? 'It was never reachable. '
         : html`Last message ${age(node.age_s, answered, 'words')} ago${unbroken(over)}. `
   }${node.uptime_s !== undefined && !isGone(node) && `Up for ${words(node.uptime_s)}. `}${labels.length > 0 && [labels, '. ']}${
     node.version && `Version ${node.version}. `
-  }${page && html`<a href="${page}" rel="noreferrer">Open its own page</a>`}`;
+  }${page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`}`;
 }
 
 function table(readings, past, node, chosen) {
@@ -195,7 +195,7 @@ function table(readings, past, node, chosen) {
       <tr>
         <th>Reading</th>
         <th class="n">${old ? 'Was' : 'Now'}</th>
-        <th>On its scale</th>
+        <th>Between its limits</th>
         ${span > 0 && html`<th>Last ${words(span).replace(/^1 /, '')}</th>`}
       </tr>
     </thead>

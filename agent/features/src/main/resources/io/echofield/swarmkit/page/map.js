@@ -270,7 +270,7 @@ function about(node, overview) {
   const way = overLinks(links) || (node.via ? `through ${node.via}` : '');
   const over = way && ` ${way}`;
   if (node.self) {
-    return `${node.node} is the node that shows this page. It has ${counted(links.length, 'link')}.`;
+    return `${node.node} is the node that serves this dashboard. It has ${counted(links.length, 'link')}.`;
   } else if (node.age_s === undefined) {
     return `${node.node} was never reachable.`;
   }

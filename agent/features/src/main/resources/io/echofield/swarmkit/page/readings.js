@@ -7,7 +7,7 @@ const NAMES = {
   disk_free_mb: 'disk free',
   disk_pct: 'disk in use',
   disk_inodes_free_pct: 'inodes free',
-  mem_pct: 'memory in use',
+  mem_pct: 'RAM in use',
   cpu_pct: 'CPU in use',
   swap_pct: 'swap in use',
   load1: 'load per core',
