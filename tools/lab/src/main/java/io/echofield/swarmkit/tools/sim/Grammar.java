@@ -40,7 +40,7 @@ final class Grammar {
           "backup|fill|free NODE",
           "restore NODE [store]",
           "twin NODE as NAME on CELL...",
-          "retire NODE",
+          "retire|remove NODE",
           "cut|heal NODE CELL",
           "cut|heal bridge NAME",
           "heal all",

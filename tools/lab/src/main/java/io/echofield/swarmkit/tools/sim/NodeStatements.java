@@ -2,7 +2,16 @@ package io.echofield.swarmkit.tools.sim;
 
 import static io.echofield.swarmkit.tools.sim.ScenarioException.legal;
 
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Draft;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.CrashPoint;
+import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -46,6 +55,7 @@ final class NodeStatements {
     commands.put("resume", s -> simulation.node(s.word(1)).resume());
     commands.put("twin", this::twin);
     commands.put("retire", s -> retire(s.word(1)));
+    commands.put("remove", this::remove);
   }
 
   private void newNode(Statement s) {
@@ -154,6 +164,32 @@ final class NodeStatements {
     copy.restartMillis = RESTART_MILLIS;
     simulation.addTwin(name, copy);
     copy.start();
+  }
+
+  /**
+   * Lets the first node remove a member. The member keeps the key for frames, which is the harder
+   * case: it continues to take part in every exchange.
+   */
+  private void remove(Statement s) {
+    VirtualNode operator = swarm.node(0);
+    Author member = simulation.node(s.word(1)).author();
+    if (member.equals(operator.author())) {
+      throw new ScenarioException("the first node is the operator, and stays");
+    } else if (!awake(operator) || operator.core().roster().member(member).isEmpty()) {
+      return;
+    }
+    Body.RosterItem.Revoke revoke =
+        new Body.RosterItem.Revoke(member, operator.core().ledger().headsOf(member));
+    Signer authority = swarm.parts().authority();
+    // In a log of its own, as after a restart: a crash or a restore may lose any removal.
+    LogId log =
+        new LogId(
+            authority.author(), SwarmParts.AUTHORITY_EPOCH + 1 + simulation.removals().size());
+    Body item = new Body.RosterItem((int) operator.core().roster().version() + 1, 1, revoke);
+    Draft draft = new Draft(log, 1, 0, TaskId.ROSTER.bytes(), HybridTime.ZERO, item);
+    Entry removal = swarm.parts().codec().compose(draft, authority);
+    simulation.addRemoval(removal);
+    operator.importEntries(List.of(removal));
   }
 
   /** Stops a duplicate node for good and deletes its folder. */

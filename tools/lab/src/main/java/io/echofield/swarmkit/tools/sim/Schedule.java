@@ -41,6 +41,11 @@ public final class Schedule {
   /** One schedule in this many has a long quiet period. */
   private static final int LONG_OF = 8;
 
+  /** One schedule in this many removes a member, and as many of these a further one. */
+  private static final int REMOVAL_OF = 3;
+
+  private static final int REMOVALS_MAX = 3;
+
   /** Statements about earlier tasks select one of this many newest. */
   private static final int RECENT_TASKS = 8;
 
@@ -92,6 +97,10 @@ public final class Schedule {
     if (random.nextInt(LONG_OF) == 0) {
       Statement quiet = Statement.of("wait " + random.nextInt(20, 90) + "m");
       acts.add(random.nextInt(acts.size()), quiet);
+    }
+    for (int i = 0; nodes > 2 && i < REMOVALS_MAX && random.nextInt(REMOVAL_OF) == 0; i++) {
+      Statement removal = Statement.of("remove n" + random.nextInt(1, nodes));
+      acts.add(random.nextInt(acts.size() + 1), removal);
     }
     List<Statement> ending =
         List.of(

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.OutsideAttacker;
 import io.echofield.swarmkit.lab.swarm.Tamper;
@@ -50,6 +51,7 @@ public final class Simulation {
   private final SortedMap<String, List<List<Write>>> backups = new TreeMap<>();
   private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>> keeps =
       new TreeMap<>();
+  private final List<Entry> removals = new ArrayList<>();
   // results
   private final List<Violation> violations = new ArrayList<>();
   private boolean fair;
@@ -134,6 +136,15 @@ public final class Simulation {
 
   boolean twin(String name) {
     return twins.contains(name);
+  }
+
+  void addRemoval(Entry rosterItem) {
+    removals.add(rosterItem);
+  }
+
+  /** The roster items that remove a member, oldest first. */
+  public List<Entry> removals() {
+    return Collections.unmodifiableList(removals);
   }
 
   /** Marks a node as stopped for good. */

@@ -2,24 +2,63 @@ package io.echofield.swarmkit.tools.sim.check;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.Trust;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.tools.sim.Simulation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Who may do what according to the simulation itself, whatever the nodes believe. */
+/**
+ * Who may do what according to the simulation itself and the removals on a node's disk, whatever
+ * the node believes.
+ */
 final class GroundTruth implements Trust {
   private final Simulation simulation;
 
-  GroundTruth(Simulation simulation) {
+  private final VirtualNode node;
+  private final SortedMap<Author, List<Body.RosterItem.Head>> removed = new TreeMap<>();
+
+  GroundTruth(Simulation simulation, VirtualNode node) {
     this.simulation = simulation;
+    this.node = node;
+    List<Body.RosterItem> held =
+        simulation.removals().stream()
+            .filter(entry -> node.store().reader().contains(entry.id()))
+            .map(entry -> (Body.RosterItem) entry.body())
+            .sorted(Comparator.comparingInt(Body.RosterItem::version))
+            .toList();
+    int version = 1;
+    for (Body.RosterItem item : held) {
+      if (item.version() <= version + 1 && item.item() instanceof Body.RosterItem.Revoke revoke) {
+        version = item.version();
+        removed.computeIfAbsent(revoke.author(), any -> new ArrayList<>()).addAll(revoke.heads());
+      }
+    }
+  }
+
+  boolean isRemoved(Author author) {
+    return removed.containsKey(author);
   }
 
   @Override
   public boolean counts(Entry entry) {
-    return member(entry.author()).isPresent();
+    if (!isRemoved(entry.author())) {
+      return member(entry.author()).isPresent();
+    }
+    boolean before =
+        removed.get(entry.author()).stream()
+            .anyMatch(head -> head.epoch() == entry.log().epoch() && entry.seq() <= head.seq());
+    // Which branch of a fork the removal names is left to the node, and to RevokedLogs' own tests.
+    boolean forked = node.store().reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() > 1;
+    return before && (!forked || node.core().ledger().counts(entry));
   }
 
   /** Only the first node of the roster; nobody in an open swarm. */

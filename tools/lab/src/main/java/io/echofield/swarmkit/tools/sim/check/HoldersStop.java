@@ -33,7 +33,7 @@ final class HoldersStop extends Checker {
     List<StoredEntry> known = node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE);
     Optional<TaskView> view =
         new TaskFold(simulation().swarm().parts().hash())
-            .fold(known, new GroundTruth(simulation()));
+            .fold(known, new GroundTruth(simulation(), node));
     if (view.filter(task -> runs(node, job, task)).isEmpty()) {
       String seen = view.map(task -> task.status().word()).orElse("unknown");
       violated(node, "started " + job(job) + ", which is " + seen + " as its disk shows");

@@ -56,7 +56,7 @@ final class StepsNeverLower extends Checker {
       for (StoredEntry stored : held) {
         if (stored.entry().body() instanceof Body.Edit seen
             && stored.proven()
-            && mayEdit(stored.entry().author(), view)
+            && mayEdit(node, stored.entry().author(), view)
             && seen.spec().version() >= edit.spec().version()) {
           violated(node, "edited version " + edit.spec().version() + " over a newer one");
         }
@@ -65,9 +65,9 @@ final class StepsNeverLower extends Checker {
   }
 
   /** Whether this author may change the task. */
-  private boolean mayEdit(Author author, Optional<TaskView> view) {
+  private boolean mayEdit(VirtualNode node, Author author, Optional<TaskView> view) {
     return view.filter(task -> task.create().author().equals(author)).isPresent()
-        || new GroundTruth(simulation()).operator(author);
+        || new GroundTruth(simulation(), node).operator(author);
   }
 
   /** Whether this is a valid next step from the task's state; a refusal is one. */

@@ -39,8 +39,18 @@ abstract class TaskWatch extends Checker {
     Map<TaskKey, TaskView> views = seen.computeIfAbsent(node.number(), number -> new HashMap<>());
     TaskView before = views.get(key);
     after.ifPresent(view -> views.put(key, view));
-    if (before != null && after.filter(view -> !view.id().equals(before.id())).isEmpty()) {
+    if (before != null
+        && after.filter(view -> !view.id().equals(before.id())).isEmpty()
+        && !isOfRemoved(node, key)) {
       changed(node, before, after);
     }
+  }
+
+  /** A removal takes back what its member wrote meanwhile, even a result. */
+  private boolean isOfRemoved(VirtualNode node, TaskKey key) {
+    return !simulation().removals().isEmpty()
+        && node.store().reader().history(key, 0, Integer.MAX_VALUE).stream()
+            .anyMatch(
+                stored -> node.core().roster().revoked().containsKey(stored.entry().author()));
   }
 }

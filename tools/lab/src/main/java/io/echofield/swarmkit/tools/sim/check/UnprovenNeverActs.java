@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * V-16: an entry without its author's valid signature, or one that its author may not write, is
- * neither executed nor changes a task.
+ * neither executed nor changes a task. That includes what a member wrote after its removal.
  */
 final class UnprovenNeverActs extends Checker {
   @Override
@@ -23,7 +23,7 @@ final class UnprovenNeverActs extends Checker {
 
   @Override
   public void started(VirtualNode node, Job.RunRemedy job) {
-    GroundTruth truth = new GroundTruth(simulation());
+    GroundTruth truth = new GroundTruth(simulation(), node);
     Optional<StoredEntry> create =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream().findFirst();
     boolean sound =
@@ -34,6 +34,8 @@ final class UnprovenNeverActs extends Checker {
             .isPresent();
     if (!sound) {
       violated(node, "carries out task " + job.task() + ", which no member signed");
+    } else if (truth.isRemoved(node.author())) {
+      violated(node, "carries out task " + job.task() + " although it knows that it was removed");
     }
   }
 
@@ -47,7 +49,7 @@ final class UnprovenNeverActs extends Checker {
 
   private void compare(VirtualNode node) {
     TaskFold fold = new TaskFold(simulation().swarm().parts().hash());
-    GroundTruth truth = new GroundTruth(simulation());
+    GroundTruth truth = new GroundTruth(simulation(), node);
     LedgerReader all = node.store().reader();
     for (TaskKey key : WrittenTasks.of(all)) {
       Optional<TaskView> seen = node.core().ledger().task(key);

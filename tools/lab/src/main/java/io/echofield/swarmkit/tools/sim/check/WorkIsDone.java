@@ -108,7 +108,7 @@ final class WorkIsDone extends Checker {
    */
   private boolean attends(Author target, TaskView task) {
     return simulation().running().stream()
-        .filter(node -> node.author().equals(target))
+        .filter(node -> node.author().equals(target) && node.core().ledger().mayWrite(target))
         .anyMatch(node -> task.status() != TaskStatus.RUNNING || begunBy(node, task));
   }
 
