@@ -144,7 +144,8 @@ class Build:
     def _refresh_module(self, module: Module) -> None:
         stamp, started = _stamp(module), time.time()
         sources = module.sources()
-        if _has_orphans(module, sources) or self._is_half_built(module):
+        # tools/echofield removes the classes of modules that it does not build.
+        if not module.classes.exists() or _has_orphans(module, sources) or self._is_half_built(module):
             stamp.unlink(missing_ok=True)
         whole = not stamp.exists()
         _refresh_resources(module, stamp)
