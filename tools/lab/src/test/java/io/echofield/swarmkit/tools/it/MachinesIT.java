@@ -46,10 +46,12 @@ class MachinesIT extends InLab {
   void packagesHaveTheVersionOfTheirBuild() throws Exception {
     assertThat(names(packages))
         .allMatch(
-            name -> name.matches("echofield(-broker|-lab)?[-_][^/]*\\.(tar\\.gz|deb)|SHA256SUMS"))
-        .hasSize(7)
-        .filteredOn(name -> !name.equals("SHA256SUMS"))
-        .allMatch(name -> name.matches(".*[-_][0-9.]+[+~]20\\d{12}\\.\\w+(\\.changed)?[._].*"));
+            name ->
+                name.matches(
+                    "echofield(-broker|-lab)?[-_][^/]*\\.(tar\\.gz|deb)|echofield-image-.*\\.tar|Dockerfile|SHA256SUMS"))
+        .hasSize(9)
+        .filteredOn(name -> name.startsWith("echofield"))
+        .allMatch(name -> name.matches(".*[-_][0-9.]+[+~]20\\d{12}\\.\\w+(\\.changed)?[-._].*"));
   }
 
   @Test
@@ -73,6 +75,12 @@ class MachinesIT extends InLab {
   @Test
   void archivesRunWhereTheyAreUnpacked() throws Exception {
     allStepsWork("package/archive.sh");
+  }
+
+  @Test
+  @Needs.Containers
+  void theImageJoinsOnceAndKeepsItsIdentityInAVolume() throws Exception {
+    new ContainerStory(lab, packages).run();
   }
 
   /** Three machines become a closed swarm, over a network and over a shared folder. */

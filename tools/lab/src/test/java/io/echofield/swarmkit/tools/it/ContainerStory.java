@@ -1,0 +1,138 @@
+package io.echofield.swarmkit.tools.it;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Capability;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.testing.Waits;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.testcontainers.containers.Container.ExecResult;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
+import org.testcontainers.utility.DockerImageName;
+
+/**
+ * The image of {@code tools/package} under Testcontainers: a base and a van, on read-only roots.
+ */
+final class ContainerStory {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final String HOME = "/var/lib/echofield";
+
+  private final Lab lab;
+  private final Path packages;
+  private final String prefix = "echofield-test-" + UUID.randomUUID() + "-";
+
+  ContainerStory(Lab lab, Path packages) {
+    this.lab = lab;
+    this.packages = packages;
+  }
+
+  void run() throws Exception {
+    try (DirectoryStream<Path> images = Files.newDirectoryStream(packages, "echofield-image-*")) {
+      Lab.Result loaded =
+          lab.runProgram(List.of("docker", "load", "-i", images.iterator().next().toString()));
+      assertThat(loaded.exit()).as("%s", loaded).isZero();
+    }
+    try (GenericContainer<?> base = node("base").withEnv("ECHOFIELD_NODE", "base")) {
+      base.start();
+      awaitAlive(base);
+      assertThat(type(base, "id -u")).isEqualTo("10001");
+      type(base, "echofield swarm create Sea");
+      String line = type(base, "echofield swarm invite") + " --label site=north";
+
+      String key = joinWhileCritical(base, line);
+
+      // Another host name, and a code that is used up.
+      try (GenericContainer<?> again = node("van").withEnv("ECHOFIELD_JOIN", line)) {
+        again.start();
+        awaitAlive(again);
+        assertThat(type(base, "echofield task add collect-diagnostics --on van --wait"))
+            .contains("done");
+        assertThat(type(again, "cat node/keys/node.key")).isEqualTo(key);
+        assertThat(type(again, "echofield status -o json; true")).contains("\"state\":\"whole\"");
+        assertThat(again.getLogs()).doesNotContain("is a member");
+      }
+      try (GenericContainer<?> late = node("late").withEnv("ECHOFIELD_JOIN", line)) {
+        late.start();
+        assertThat(exitCode(late)).isEqualTo(Exit.DENIED);
+        assertThat(late.getLogs()).contains("echofield swarm invite");
+      }
+    } finally {
+      Lab.Result unused =
+          lab.runProgram(
+              List.of(
+                  "docker",
+                  "volume",
+                  "rm",
+                  "-f",
+                  prefix + "base",
+                  prefix + "van",
+                  prefix + "late"));
+    }
+  }
+
+  /** Returns the text of the van's key, after it has stopped. */
+  private String joinWhileCritical(GenericContainer<?> base, String line) throws Exception {
+    try (GenericContainer<?> van =
+        node("van")
+            .withEnv("ECHOFIELD_NODE", "van")
+            .withEnv("ECHOFIELD_JOIN", line)
+            .withEnv(
+                "ECHOFIELD_SETTINGS",
+                "health:\n  checks:\n    service: {db: \"tcp://127.0.0.1:9\"}")) {
+      van.start();
+      await("the van has joined", PATIENCE)
+          .until(() -> van.execInContainer("test", "-f", "joined").getExitCode() == 0);
+      await("the base sees its fault", PATIENCE)
+          .until(() -> type(base, "echofield node list; true").matches("(?s).*van +critical.*"));
+      assertThat(van.execInContainer("echofield", "status").getExitCode()).isNotZero();
+      assertThat(van.execInContainer("echofield-container", "alive").getExitCode()).isZero();
+      assertThat(type(van, "echofield config accept")).contains("site=north");
+      String key = type(van, "cat node/keys/node.key");
+
+      van.getDockerClient().killContainerCmd(van.getContainerId()).withSignal("TERM").exec();
+      assertThat(exitCode(van)).as(van.getLogs()).isZero();
+      return key;
+    }
+  }
+
+  private GenericContainer<?> node(String volume) {
+    GenericContainer<?> container =
+        new GenericContainer<>(DockerImageName.parse("echofield:latest"));
+    return container
+        .withImagePullPolicy(image -> false)
+        .withEnv("ECHOFIELD_JAVA_OPTS", Lab.JAVA_FLAGS)
+        .withEnv("ECHOFIELD_CLASS_ARCHIVE", "off")
+        .withCreateContainerCmdModifier(
+            create ->
+                create
+                    .getHostConfig()
+                    .withReadonlyRootfs(true)
+                    .withCapDrop(Capability.ALL)
+                    .withBinds(Bind.parse(prefix + volume + ":" + HOME)))
+        .waitingFor(Wait.forLogMessage("(?s).+", 1).withStartupTimeout(Waits.ample()));
+  }
+
+  private static void awaitAlive(GenericContainer<?> node) {
+    await("the agent answers", PATIENCE)
+        .until(() -> node.execInContainer("echofield-container", "alive").getExitCode() == 0);
+  }
+
+  private static long exitCode(GenericContainer<?> node) {
+    await("the container ends", PATIENCE).until(() -> !node.isRunning());
+    return node.getCurrentContainerInfo().getState().getExitCodeLong();
+  }
+
+  private static String type(GenericContainer<?> node, String line) throws Exception {
+    ExecResult result = node.execInContainer("sh", "-c", line);
+    assertThat(result.getExitCode()).as("%s: %s", line, result).isZero();
+    return result.getStdout().strip();
+  }
+}
