@@ -30,6 +30,7 @@ provide() {
         need_file /usr/lib/python3/dist-packages/jinja2 python3-jinja2
         ;;
       Servers)
+        need nats-server nats-server
         need nginx nginx-light
         need prometheus prometheus
         need tinyproxy tinyproxy-bin

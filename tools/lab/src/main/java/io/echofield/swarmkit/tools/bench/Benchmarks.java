@@ -26,10 +26,12 @@ public final class Benchmarks {
           new OutboxReplay(),
           new DetectKill(),
           new JoinTime(),
+          new Cluster(),
           new LedgerOpen(),
           new TaskListCost(),
           new FirstAnswer(),
           new LargeLedger(),
+          new Footprint(),
           new BusyNode(),
           new HealthCycle(),
           new Correctness());

@@ -4,6 +4,8 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.field.MeasuredProgram;
+import io.echofield.swarmkit.tools.field.MonitAgent;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -14,11 +16,7 @@ import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,6 @@ final class HealthCycle implements Benchmark {
   static final Metric CPU = new Metric("processor time of a cycle", "ms", LOWER);
 
   private static final String WORKLOAD = "disk, load and memory, once a second";
-  private static final String MONIT = "monit";
   private static final double GOAL_MILLIS = 5;
   private static final double MILLI = 1e6;
 
@@ -39,25 +36,6 @@ final class HealthCycle implements Benchmark {
 
   /** After this many cycles the code is compiled. */
   private static final int WARM_CYCLES = 60;
-
-  private static final String CONFIGURATION =
-      """
-      set daemon 1
-      set log %1$s/monit.log
-      set pidfile %1$s/monit.pid
-      set idfile %1$s/monit.id
-      set statefile %1$s/monit.state
-      check system here
-        if loadavg (1min) per core > 2 for 3 cycles then alert
-        if memory usage > 90%% for 3 cycles then alert
-      check filesystem data with path %1$s
-        if space usage > 90%% for 3 cycles then alert
-      """;
-
-  /** Returns the processor time of a process so far. */
-  private interface Cpu {
-    long nanos() throws IOException;
-  }
 
   @Override
   public String name() {
@@ -81,42 +59,24 @@ final class HealthCycle implements Benchmark {
         FieldSwarm.make(folder, List.of("a")).start("a", List.of("--health-interval", "1s"));
     List<Trial> trials = new ArrayList<>();
     List<AutoCloseable> helpers = new ArrayList<>(List.of(node));
-    trials.add(new Trial(WORKLOAD, Trial.OURS, unused -> measure(node::cpuNanos, cycles)));
+    trials.add(new Trial(WORKLOAD, Trial.OURS, unused -> measure(node, cycles)));
     Series ours = new Series(WORKLOAD, Trial.OURS, CPU);
     List<BenchTarget> targets = new ArrayList<>(List.of(BenchTarget.number(GOAL_MILLIS, ours)));
-    Map<String, String> missing = Map.of();
-    try {
-      Process monit = monit(folder);
-      helpers.add(() -> end(monit));
-      Cpu cpu = () -> monit.toHandle().info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
-      trials.add(new Trial(WORKLOAD, MONIT, unused -> measure(cpu, cycles)));
-    } catch (IOException e) {
-      missing = Map.of(MONIT, "cannot be started; install it: apt-get install monit");
+    boolean withMonit = MonitAgent.isHere();
+    if (withMonit) {
+      MonitAgent monit = MonitAgent.start(folder, 1);
+      helpers.add(monit);
+      trials.add(new Trial(WORKLOAD, MonitAgent.PROGRAM, unused -> measure(monit, cycles)));
     }
     TimeUnit.SECONDS.sleep(WARM_CYCLES);
-    return new Plan(0, trials, targets, Map.of(), missing, helpers);
+    return new Plan(
+        0, trials, targets, Map.of(), withMonit ? Map.of() : MonitAgent.MISSING, helpers);
   }
 
-  private static Process monit(Path folder) throws IOException {
-    Path file = folder.resolve("monitrc");
-    Files.writeString(file, CONFIGURATION.formatted(folder), StandardCharsets.UTF_8);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return new ProcessBuilder(MONIT, "-I", "-c", file.toString())
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("monit.out").toFile())
-        .start();
-  }
-
-  /** Monit deletes its own files when it ends. */
-  private static void end(Process monit) throws InterruptedException {
-    monit.destroy();
-    monit.waitFor();
-  }
-
-  private static List<Measurement> measure(Cpu cpu, int cycles)
+  private static List<Measurement> measure(MeasuredProgram program, int cycles)
       throws IOException, InterruptedException {
-    long before = cpu.nanos();
+    long before = program.cpuNanos();
     TimeUnit.SECONDS.sleep(cycles);
-    return List.of(new Measurement(CPU, (cpu.nanos() - before) / MILLI / cycles));
+    return List.of(new Measurement(CPU, (program.cpuNanos() - before) / MILLI / cycles));
   }
 }

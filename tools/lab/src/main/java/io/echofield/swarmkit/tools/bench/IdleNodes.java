@@ -31,9 +31,8 @@ import java.util.concurrent.TimeUnit;
 record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int seconds) {
   static final String WORKLOAD = "idle";
 
-  private static final Metric MEMORY = new Metric("resident", "MB", LOWER);
   private static final Metric USED_MEMORY = new Metric("resident after use", "MB", LOWER);
-  private static final double MEGABYTE = 1_024_000; // 1,000 of the kB that ps shows
+  static final double MEGABYTE = 1_024_000; // 1,000 of the kB that ps shows
 
   /** As many calls of each kind as one a second makes in four minutes. */
   private static final int CALLS_A_SECOND = 4;
@@ -51,7 +50,6 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
   List<BenchTarget> targets() {
     List<BenchTarget> targets = new ArrayList<>();
     swarms.keySet().forEach(tasks -> targets.add(target(0.3, cpu(tasks))));
-    targets.add(target(64, MEMORY));
     targets.add(target(74, USED_MEMORY));
     return targets;
   }
@@ -92,7 +90,6 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
       found.add(new Measurement(cpu(tasks), nanos / 1e9 * 60 / seconds));
     }
     FieldNode smallest = nodes.get(nodes.firstKey());
-    found.add(new Measurement(MEMORY, smallest.residentBytes() / MEGABYTE));
     use(smallest);
     for (int tasks : nodes.tailMap(nodes.firstKey() + 1).keySet()) {
       found.add(new Measurement(search(tasks), searchMillis(nodes.get(tasks))));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -58,5 +59,10 @@ final class SerfFleet implements Fleet {
   @Override
   public void close() {
     agents.values().forEach(SerfAgent::close);
+  }
+
+  /** Returns the running agents, in the order of names. */
+  List<SerfAgent> agents() {
+    return List.copyOf(agents.values());
   }
 }

@@ -62,7 +62,7 @@ final class Suppression implements Benchmark {
   private static final long BEACON_MILLIS = 3_600_000;
 
   private static final long DAY_MILLIS = 86_400_000;
-  private static final long SETTLE_MILLIS = 30_000;
+  private static final long SETTLE_MILLIS = 120_000;
 
   private static final BenchParameter NODES =
       new BenchParameter("nodes", "members of the cell", 1_000, 2, 10_000);

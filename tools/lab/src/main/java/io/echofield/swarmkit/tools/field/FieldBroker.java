@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * An empty broker: Debian's mosquitto if it is installed, otherwise the embedded broker in a
  * separate process. One thread.
  */
-public final class FieldBroker implements AutoCloseable {
+public final class FieldBroker implements MeasuredProgram {
   private static final long LISTEN_MILLIS_MAX = 300_000;
   private static final String MOSQUITTO = "mosquitto";
   private static final String EMBEDDED = "embedded";
@@ -159,7 +159,12 @@ public final class FieldBroker implements AutoCloseable {
     return kind.equals(MOSQUITTO) ? "" : "?swarm=true";
   }
 
-  /** Current resident memory in bytes. */
+  @Override
+  public long cpuNanos() throws IOException {
+    return process.cpuNanos();
+  }
+
+  @Override
   public long residentBytes() throws IOException {
     return process.residentBytes();
   }

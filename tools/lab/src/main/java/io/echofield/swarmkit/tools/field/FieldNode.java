@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A running agent. Any thread but for {@link #close}. */
-public final class FieldNode implements AutoCloseable {
+public final class FieldNode implements MeasuredProgram {
   /** An agent's port serves this many connections at once. */
   private static final int CONNECTIONS = 4;
 
@@ -182,18 +182,15 @@ public final class FieldNode implements AutoCloseable {
     return process.threadNanos("node-");
   }
 
-  /** Processor time of the whole agent so far, with threads that have ended; in steps of 10 ms. */
+  @Override
   public long cpuNanos() throws IOException {
-    return ProcessHandle.of(process.pid())
-        .flatMap(agent -> agent.info().totalCpuDuration())
-        .orElseThrow(
-            () -> new IOException("the kernel does not tell the processor time of an agent"))
-        .toNanos();
+    return process.cpuNanos();
   }
 
-  /** Resident memory in bytes. */
+  /** Includes the process of its embedded broker. */
+  @Override
   public long residentBytes() throws IOException {
-    return process.residentBytes();
+    return process.residentBytes() + process.residentBytesOfChildren();
   }
 
   /** Returns the bytes in its heap after a full collection; empty without the JDK's jcmd. */

@@ -73,6 +73,16 @@ final class FieldProcess implements AutoCloseable {
     return new FieldProcess(name, shell, log, Long.parseLong(first));
   }
 
+  /** Whether a program is installed: it runs with this argument and succeeds. */
+  static boolean isInstalled(String program, String argument) throws InterruptedException {
+    try {
+      String unused = NetworkNamespace.run(List.of(program, argument), "");
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /**
    * Checks that it is running.
    *
@@ -97,20 +107,38 @@ final class FieldProcess implements AutoCloseable {
     return pid;
   }
 
+  /** CPU time so far, with threads that have ended; in steps of 10 ms. */
+  long cpuNanos() throws IOException {
+    return ProcessHandle.of(pid)
+        .flatMap(program -> program.info().totalCpuDuration())
+        .orElseThrow(() -> new IOException("the kernel does not report the CPU time of " + name))
+        .toNanos();
+  }
+
   /** Current resident memory in bytes. */
   long residentBytes() throws IOException {
-    return status("RSS");
+    return status(pid, "RSS");
+  }
+
+  /** Current resident memory in bytes of the processes that it has started. */
+  long residentBytesOfChildren() throws IOException {
+    long bytes = 0;
+    for (ProcessHandle child :
+        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::children).toList()) {
+      bytes += status(child.pid(), "RSS");
+    }
+    return bytes;
   }
 
   /** Peak resident memory in bytes. */
   long residentBytesMost() throws IOException {
-    return status("HWM");
+    return status(pid, "HWM");
   }
 
-  private long status(String which) throws IOException {
+  private long status(long process, String which) throws IOException {
     Matcher matcher =
         RESIDENT.matcher(
-            Files.readString(Path.of("/proc/" + pid + "/status"), StandardCharsets.UTF_8));
+            Files.readString(Path.of("/proc/" + process + "/status"), StandardCharsets.UTF_8));
     while (matcher.find()) {
       if (matcher.group(1).equals(which)) {
         return Long.parseLong(matcher.group(2)) * KIBIBYTE;

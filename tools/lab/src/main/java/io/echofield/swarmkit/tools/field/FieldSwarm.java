@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.membership.Authority;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
@@ -57,7 +58,7 @@ public final class FieldSwarm {
 
   /**
    * Creates the swarm's keys, and a roster in which every member may request harmless actions on
-   * all others; the authority's key is not kept.
+   * all others, and the first is an operator; the authority's key is not kept.
    *
    * @param folder exists and is empty
    */
@@ -73,7 +74,7 @@ public final class FieldSwarm {
             new Member(
                 new NodeId(name),
                 NodeKeyFile.loadOrCreate(swarm.keys(name), random).publicKey(),
-                List.of(Capability.R0, Capability.R1),
+                members.isEmpty() ? Authority.OPERATOR : List.of(Capability.R0, Capability.R1),
                 List.of(),
                 0));
       }

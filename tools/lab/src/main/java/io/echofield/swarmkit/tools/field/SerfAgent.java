@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.machine.network.FreePort;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,31 +15,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs a Serf agent with its default timing, on loopback ports. One thread. */
-public final class SerfAgent implements AutoCloseable {
+public final class SerfAgent implements MeasuredProgram {
   private static final String PROGRAM = "serf";
+  private static final String QUERY = "update-maps";
   private static final Pattern EVENT =
       Pattern.compile("EventMember(Join|Failed|Leave|Reap): (\\S+) ");
 
   private final FieldProcess process;
   private final Path log;
+  private final String rpcOption;
 
-  private SerfAgent(FieldProcess process, Path log) {
+  private SerfAgent(FieldProcess process, Path log, String rpcOption) {
+    this.rpcOption = rpcOption;
     this.process = process;
     this.log = log;
   }
 
   /** Whether Serf is installed. */
   public static boolean isHere() throws InterruptedException {
-    try {
-      return new ProcessBuilder(PROGRAM, "version")
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start()
-              .waitFor()
-          == 0;
-    } catch (IOException e) {
-      return false;
-    }
+    return FieldProcess.isInstalled(PROGRAM, "version");
   }
 
   /**
@@ -52,12 +47,15 @@ public final class SerfAgent implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(PROGRAM, "agent", "-node=" + name));
     command.add("-bind=127.0.0.1:" + port);
-    command.add("-rpc-addr=127.0.0.1:" + FreePort.find());
+    String rpcOption = "-rpc-addr=127.0.0.1:" + FreePort.find();
+    command.add(rpcOption);
+    command.add("-event-handler=query:" + QUERY + "=echo done");
     if (joined != port) {
       command.add("-join=127.0.0.1:" + joined);
     }
     Path log = folder.resolve("serf-" + name + ".log");
-    return new SerfAgent(FieldProcess.start("serf " + name, command, folder, log, Map.of()), log);
+    return new SerfAgent(
+        FieldProcess.start("serf " + name, command, folder, log, Map.of()), log, rpcOption);
   }
 
   /**
@@ -77,6 +75,44 @@ public final class SerfAgent implements AutoCloseable {
       }
     }
     return alive;
+  }
+
+  /**
+   * The answers to a query.
+   *
+   * @param seconds until the last of them
+   */
+  public record Answers(int count, double seconds) {}
+
+  /** Lets every member run a script, and waits for so many answers or for a minute. */
+  public Answers queryAll(int members) throws IOException {
+    long start = System.nanoTime();
+    Process query =
+        new ProcessBuilder(PROGRAM, "query", rpcOption, "-no-ack", "-timeout=60s", QUERY)
+            .redirectErrorStream(true)
+            .start();
+    Answers answers = new Answers(0, 0);
+    try (BufferedReader lines = query.inputReader(StandardCharsets.UTF_8)) {
+      String line;
+      while (answers.count() < members && (line = lines.readLine()) != null) {
+        if (line.startsWith("Response from")) {
+          answers = new Answers(answers.count() + 1, (System.nanoTime() - start) / 1e9);
+        }
+      }
+    } finally {
+      query.destroyForcibly();
+    }
+    return answers;
+  }
+
+  @Override
+  public long cpuNanos() throws IOException {
+    return process.cpuNanos();
+  }
+
+  @Override
+  public long residentBytes() throws IOException {
+    return process.residentBytes();
   }
 
   /** Suspends it without a notice to others. */

@@ -87,7 +87,7 @@ class BenchIT extends InLab {
     AnswerFields benchmark = result.json().docs("benchmarks").get(0);
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("workload").equals("idle"))
-        .hasSize(7)
+        .hasSize(6)
         // An idle second may take less than the kernel's tick.
         .allMatch(
             row ->

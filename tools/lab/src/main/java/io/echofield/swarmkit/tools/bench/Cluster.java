@@ -1,0 +1,164 @@
+package io.echofield.swarmkit.tools.bench;
+
+import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
+
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.cli.Logging;
+import io.echofield.swarmkit.tools.field.NatsCluster;
+import io.echofield.swarmkit.tools.field.SerfAgent;
+import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.Benchmark;
+import io.echofield.swarmkit.tools.measure.Measurement;
+import io.echofield.swarmkit.tools.measure.Metric;
+import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Trial;
+import io.echofield.swarmkit.tools.measure.Values;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Measures many agents on a cluster of three NATS servers, and then as many agents of Serf. */
+final class Cluster implements Benchmark {
+  private static final Metric TRAFFIC = new Metric("idle traffic of a node", "kB a minute", LOWER);
+  private static final Metric CPU = new Metric("idle CPU time of a node", "ms a minute", LOWER);
+  private static final Metric SERVERS =
+      new Metric("idle CPU time of all servers", "ms a minute", LOWER);
+  private static final Metric ORDER = new Metric("an order for all", "s", LOWER);
+  private static final Metric ORDER_CPU =
+      new Metric("CPU time of a node for that order", "ms", LOWER);
+  private static final Metric FAILOVER =
+      new Metric("an order for all, a server killed", "s", LOWER);
+  private static final Metric ANSWERED =
+      new Metric("machines that answered", "%", Metric.Better.HIGHER);
+
+  private static final BenchParameter AGENTS =
+      new BenchParameter(
+          "agents", "agents of each kind; 0: first 10, then 100, then 300", 10, 0, 1_000);
+
+  /** By default as long as the longest period of a node: that of its health document. */
+  private static final BenchParameter SECONDS =
+      new BenchParameter("seconds", "how long they are idle", 600, 1, 86_400);
+
+  private static final List<Integer> SIZES = List.of(10, 100, 300);
+
+  /** Serf repeats itself every 30 s, and nodes announce themselves for 40 s after a new peer. */
+  private static final int SHORT_SECONDS_MAX = 60;
+
+  /** An order for all costs the square of their number, and all share this machine. */
+  private static final int TWO_ORDERS_AGENTS_MAX = 100;
+
+  private static final Path INTERFACES = Path.of("/proc/net/dev");
+
+  @Override
+  public String name() {
+    return "cluster";
+  }
+
+  @Override
+  public String measures() {
+    return "Agents on three NATS servers with TLS: idle traffic and CPU time, and an order for all,"
+        + " also while a server is killed; beside Serf.";
+  }
+
+  @Override
+  public List<BenchParameter> parameters() {
+    return List.of(AGENTS, SECONDS);
+  }
+
+  @Override
+  public Plan prepare(Values values, Path folder) throws InterruptedException {
+    Logging.setUp("error", false); // or each agent reports the killed server
+    int seconds = values.getInt(SECONDS);
+    boolean serf = SerfAgent.isHere();
+    List<Trial> trials = new ArrayList<>();
+    for (int size : values.get(AGENTS) == 0 ? SIZES : List.of(values.getInt(AGENTS))) {
+      List<String> names =
+          IntStream.range(0, size).mapToObj(i -> Texts.format("n%03d", i)).toList();
+      String workload = size + " agents";
+      trials.add(new Trial(workload, Trial.OURS, where -> ours(where, names, seconds)));
+      if (serf) {
+        trials.add(new Trial(workload, SerfFleet.SIDE, where -> serf(where, names, seconds)));
+      }
+    }
+    return new Plan(0, trials, List.of(), Map.of(), serf ? Map.of() : SerfFleet.MISSING, List.of());
+  }
+
+  private static List<Measurement> ours(Path folder, List<String> names, int seconds)
+      throws IOException, InterruptedException, AgentException {
+    try (NatsCluster cluster = NatsCluster.start(Files.createDirectory(folder.resolve("nats")));
+        ClusterAgents agents = new ClusterAgents(folder)) {
+      agents.start(names, cluster);
+      TimeUnit.SECONDS.sleep(Math.min(seconds, SHORT_SECONDS_MAX));
+      long bytes = cluster.clientBytes();
+      long servers = cluster.cpuNanos();
+      long own = ownCpuNanos();
+      TimeUnit.SECONDS.sleep(seconds);
+      double minutes = seconds / 60.0;
+      List<Measurement> all = new ArrayList<>();
+      all.add(
+          new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / names.size()));
+      all.add(new Measurement(CPU, (ownCpuNanos() - own) / 1e6 / minutes / names.size()));
+      all.add(new Measurement(SERVERS, (cluster.cpuNanos() - servers) / 1e6 / minutes));
+      if (names.size() <= TWO_ORDERS_AGENTS_MAX) {
+        all.add(new Measurement(ORDER, agents.orderAll(() -> {})));
+        agents.awaitEqual();
+      }
+      own = ownCpuNanos();
+      all.add(new Measurement(FAILOVER, agents.orderAll(() -> cluster.kill(1))));
+      all.add(new Measurement(ORDER_CPU, (ownCpuNanos() - own) / 1e6 / names.size()));
+      cluster.killAll(); // or each agent would read the last messages of each that stops
+      return all;
+    }
+  }
+
+  private static long ownCpuNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+  }
+
+  private static List<Measurement> serf(Path folder, List<String> names, int secondsMax)
+      throws IOException, InterruptedException {
+    int seconds = Math.min(secondsMax, SHORT_SECONDS_MAX);
+    try (SerfFleet fleet = new SerfFleet(folder)) {
+      fleet.startAll(names);
+      TimeUnit.SECONDS.sleep(seconds / 2);
+      long bytes = loopbackBytes();
+      long nanos = cpuNanos(fleet);
+      TimeUnit.SECONDS.sleep(seconds);
+      double nodeMinutes = seconds / 60.0 * names.size();
+      // Each byte is sent by one agent and received by another.
+      Measurement traffic =
+          new Measurement(TRAFFIC, 2 * (loopbackBytes() - bytes) / 1e3 / nodeMinutes);
+      Measurement cpu = new Measurement(CPU, (cpuNanos(fleet) - nanos) / 1e6 / nodeMinutes);
+      SerfAgent.Answers answers = fleet.agents().get(0).queryAll(names.size());
+      return List.of(
+          traffic,
+          cpu,
+          new Measurement(ORDER, answers.seconds()),
+          new Measurement(ANSWERED, 100.0 * answers.count() / names.size()));
+    }
+  }
+
+  private static long cpuNanos(SerfFleet fleet) throws IOException {
+    long nanos = 0;
+    for (SerfAgent agent : fleet.agents()) {
+      nanos += agent.cpuNanos();
+    }
+    return nanos;
+  }
+
+  private static long loopbackBytes() throws IOException {
+    Matcher line = Pattern.compile("(?m)^\\s*lo:\\s*(\\d+)").matcher(Files.readString(INTERFACES));
+    if (!line.find()) {
+      throw new IOException(INTERFACES + " has no loopback interface");
+    }
+    return Long.parseLong(line.group(1));
+  }
+}

@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.tools.field;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+
+/** Runs Monit with the checks that a node has by default: disk, load and memory. One thread. */
+public final class MonitAgent implements MeasuredProgram {
+  public static final String PROGRAM = "monit";
+
+  /** The message if Monit is not installed. */
+  public static final Map<String, String> MISSING =
+      Map.of(PROGRAM, "cannot be started; install it: apt-get install monit");
+
+  private static final String CONFIGURATION =
+      """
+      set daemon %2$s
+      set log %1$s/monit.log
+      set pidfile %1$s/monit.pid
+      set idfile %1$s/monit.id
+      set statefile %1$s/monit.state
+      check system here
+        if loadavg (1min) per core > 2 for 3 cycles then alert
+        if memory usage > 90%% for 3 cycles then alert
+      check filesystem data with path %1$s
+        if space usage > 90%% for 3 cycles then alert
+      """;
+
+  private final FieldProcess process;
+
+  private MonitAgent(FieldProcess process) {
+    this.process = process;
+  }
+
+  /** Whether Monit is installed. */
+  public static boolean isHere() throws InterruptedException {
+    return FieldProcess.isInstalled(PROGRAM, "-V");
+  }
+
+  /** Starts it, with its files in this folder. */
+  public static MonitAgent start(Path folder, int cycleSeconds)
+      throws IOException, InterruptedException {
+    Path file = folder.resolve("monitrc");
+    Files.writeString(file, CONFIGURATION.formatted(folder, cycleSeconds));
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    List<String> command = List.of(PROGRAM, "-I", "-c", file.toString());
+    return new MonitAgent(
+        FieldProcess.start(PROGRAM, command, folder, folder.resolve("monit.out"), Map.of()));
+  }
+
+  @Override
+  public long cpuNanos() throws IOException {
+    return process.cpuNanos();
+  }
+
+  @Override
+  public long residentBytes() throws IOException {
+    return process.residentBytes();
+  }
+
+  @Override
+  public void close() {
+    process.close();
+  }
+}

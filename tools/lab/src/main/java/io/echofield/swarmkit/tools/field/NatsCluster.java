@@ -1,0 +1,175 @@
+package io.echofield.swarmkit.tools.field;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Three NATS servers as the manual's recipe sets them up, each on a loopback address of its own.
+ * One thread.
+ */
+public final class NatsCluster implements AutoCloseable {
+  public static final int SERVERS = 3;
+
+  private static final String PROGRAM = "/usr/sbin/nats-server";
+  private static final int PORT = 8883;
+  private static final long READY_MILLIS_MAX = 120_000;
+
+  /** What IP and TCP add to each segment, with the option for timestamps. */
+  private static final int HEADER_BYTES = 52;
+
+  private static final Pattern COUNTER =
+      Pattern.compile("\\b(bytes_sent|bytes_received|segs_in|segs_out):(\\d+)");
+
+  private final Path folder;
+
+  /** The first three numbers of the addresses: random, since the recipe's ports are fixed. */
+  private final String network;
+
+  private final SortedMap<Integer, FieldProcess> servers = new TreeMap<>();
+
+  private NatsCluster(Path folder) {
+    RandomGenerator random = new SecureRandom();
+    this.folder = folder;
+    this.network = "127." + random.nextInt(2, 255) + "." + random.nextInt(255) + ".";
+  }
+
+  /** Returns the configuration of the first server, as the manual has it. */
+  public static String recipe() throws IOException {
+    try (InputStream in = NatsCluster.class.getResourceAsStream("nats-server.conf")) {
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+
+  /**
+   * Starts the servers, and waits until they have a leader.
+   *
+   * @param folder exists; for their files
+   * @throws IOException if a program is missing; the message says what to install
+   */
+  public static NatsCluster start(Path folder) throws IOException, InterruptedException {
+    if (!FieldProcess.isInstalled(PROGRAM, "-v")
+        || !FieldProcess.isInstalled("openssl", "version")) {
+      throw new IOException(
+          "a cluster needs programs; on Debian: apt-get install nats-server openssl iproute2");
+    }
+    NatsCluster cluster = new NatsCluster(folder);
+    cluster.configure();
+    for (int server = 1; server <= SERVERS; server++) {
+      cluster.start(server);
+    }
+    boolean ready = false;
+    try {
+      Wait.until("the cluster has a leader", READY_MILLIS_MAX, cluster::hasLeader);
+      ready = true;
+      return cluster;
+    } finally {
+      if (!ready) {
+        cluster.close();
+      }
+    }
+  }
+
+  private void configure() throws IOException, InterruptedException {
+    String request =
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=hubs";
+    List<String> command = new ArrayList<>(List.of(request.split(" ")));
+    command.addAll(List.of("-addext", "subjectAltName=IP:" + String.join(",IP:", hosts(1))));
+    command.addAll(List.of("-keyout", folder + "/hub.key", "-out", folder + "/hub.pem"));
+    String unused = NetworkNamespace.run(command, "");
+    String password = UUID.randomUUID().toString();
+    Files.writeString(folder.resolve("hub.password"), password);
+    for (int server = 1; server <= SERVERS; server++) {
+      Files.writeString(
+          folder.resolve("hub-" + server + ".conf"),
+          recipe()
+              .replaceAll("0\\.0\\.0\\.0|127\\.0\\.0\\.1", network + server)
+              .replace("//hub-", "//" + network)
+              .replace("server_name: hub-1", "server_name: hub-" + server)
+              .replace("/var/lib/nats", folder + "/hub-" + server)
+              .replace("/etc/nats", folder.toString())
+              .replace("PASSWORD", password));
+    }
+  }
+
+  /** Starts a server, 1 to {@value #SERVERS}, that does not run. */
+  public void start(int server) throws IOException, InterruptedException {
+    String name = "hub-" + server;
+    List<String> command = List.of(PROGRAM, "-c", folder.resolve(name + ".conf").toString());
+    servers.put(
+        server, FieldProcess.start(name, command, folder, folder.resolve(name + ".log"), Map.of()));
+  }
+
+  private boolean hasLeader() throws IOException {
+    for (FieldProcess server : servers.values()) {
+      server.check();
+      if (server.log().stream().anyMatch(line -> line.contains("new metadata leader"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Ends a server with SIGKILL. */
+  public void kill(int server) {
+    servers.remove(server).kill();
+  }
+
+  /** Returns the text of {@code --link} for a node that tries this server first. */
+  public String link(int first) {
+    return "mqtts://fleet@%s?password_file=%s/hub.password&ca_file=%s/hub.pem"
+        .formatted(String.join(",", hosts(first)), folder, folder);
+  }
+
+  private List<String> hosts(int first) {
+    return IntStream.range(0, SERVERS)
+        .mapToObj(i -> network + ((first - 1 + i) % SERVERS + 1))
+        .toList();
+  }
+
+  /** CPU time so far of the running servers. */
+  public long cpuNanos() throws IOException {
+    long nanos = 0;
+    for (FieldProcess server : servers.values()) {
+      nanos += server.cpuNanos();
+    }
+    return nanos;
+  }
+
+  /** Returns what the clients have sent and received on their open connections, with headers. */
+  public long clientBytes() throws IOException, InterruptedException {
+    List<String> command = List.of("ss", "-Htin", "dst", network + "0/24:" + PORT);
+    long bytes = 0;
+    for (Matcher counter = COUNTER.matcher(NetworkNamespace.run(command, "")); counter.find(); ) {
+      bytes +=
+          Long.parseLong(counter.group(2))
+              * (counter.group(1).startsWith("segs") ? HEADER_BYTES : 1);
+    }
+    return bytes;
+  }
+
+  /** Ends all servers with SIGKILL. */
+  public void killAll() {
+    servers.values().forEach(FieldProcess::kill);
+    servers.clear();
+  }
+
+  @Override
+  public void close() {
+    killAll();
+  }
+}
