@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param topicPrefix levels that the broker wants before the swarm's topics; may be empty
  * @param radio present: a slow radio stands behind the broker
  * @param tariff present: each byte costs money; never together with a radio
+ * @param documents whether the node publishes readable JSON for other tools here
  */
 public record MqttLinkSetting(
     LinkName name,
@@ -26,7 +27,8 @@ public record MqttLinkSetting(
     Login login,
     String topicPrefix,
     Optional<Radio> radio,
-    Optional<Tariff> tariff)
+    Optional<Tariff> tariff,
+    boolean documents)
     implements LinkSetting {
   /** The port of MQTT without TLS. */
   public static final int PORT_DEFAULT = 1883;
@@ -199,6 +201,19 @@ public record MqttLinkSetting(
       boolean swarm,
       Profile profile) {
     this(name, host, port, userName, passwordFile, swarm, profile, new Security.Plain());
+  }
+
+  /** With documents for other tools. */
+  public MqttLinkSetting(
+      LinkName name,
+      List<HostPort> brokers,
+      Optional<String> webSocketPath,
+      Security security,
+      Login login,
+      String topicPrefix,
+      Optional<Radio> radio,
+      Optional<Tariff> tariff) {
+    this(name, brokers, webSocketPath, security, login, topicPrefix, radio, tariff, true);
   }
 
   public MqttLinkSetting {

@@ -200,7 +200,7 @@ class KeyChangeIT {
     Author old = keys.get("old").author();
     return composer.compose(
         new RosterComposer.Base(
-            1, members, SwarmKeys.FIRST_VERSION, swarm.credentials().accountKey(), 1),
+            1, members, SwarmKeys.FIRST_VERSION, swarm.credentials().accountKey(), 1, false),
         RosterChange.remove(new RosterItem.Revoke(old, List.of())),
         NOW);
   }

@@ -35,6 +35,7 @@ final class NodeLinks {
   private final FrameInterceptor interceptor;
 
   private final List<Link> links;
+  private final SortedMap<LinkName, PlainTextSweep> sweeps = new TreeMap<>();
   private final SortedMap<LinkName, LinkLimits> up = new TreeMap<>();
 
   NodeLinks(
@@ -69,7 +70,14 @@ final class NodeLinks {
   void start(Link link, long session) {
     LinkHello hello =
         new LinkHello(node, session, () -> healthText.render(session, Optional.empty()));
-    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, interceptor));
+    PlainTextSweep sweep = new PlainTextSweep(link, node);
+    sweeps.put(link.name(), sweep);
+    FrameInterceptor both =
+        (name, frame) -> {
+          sweep.received(frame);
+          interceptor.coming(name, frame);
+        };
+    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, both));
   }
 
   /** Takes a link out of the list, still running; empty if there is none of this name. */
@@ -82,6 +90,7 @@ final class NodeLinks {
   /** Forgets that a removed link was up. */
   void forget(LinkName name) {
     up.remove(name);
+    sweeps.remove(name);
   }
 
   /** Applies a LinkUp event for each link that is up, after a LinkDown with this reason if any. */
@@ -130,6 +139,9 @@ final class NodeLinks {
         send instanceof Send.OfFrame frame
             ? new Outgoing(frame.channel(), frame.slot(), frame.frame())
             : fitting(healthOf((Send.OfHealth) send), link);
+    if (send instanceof Send.OfFrame && sweeps.containsKey(link.name())) {
+      sweeps.get(link.name()).sending(outgoing);
+    }
     if (!link.offer(outgoing)) {
       inbox.put(loop -> loop.apply(now -> new Event.LinkRefused(now, link.name())));
     }

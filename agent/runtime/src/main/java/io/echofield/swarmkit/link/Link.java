@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.TailFilter;
@@ -73,6 +74,13 @@ public interface Link {
    * do so itself. Never blocks.
    */
   default void clear(NodeId gone) {}
+
+  /**
+   * Deletes what the transport keeps of this node on a channel: the retained payload of this slot,
+   * or else all that it has stored. Never blocks. Does nothing on a link that keeps nothing. Any
+   * thread.
+   */
+  default void erase(Channel channel, int slot) {}
 
   /**
    * Sends accepted payloads for up to {@code graceMillis}, then closes the link. Blocks until it is

@@ -15,6 +15,7 @@ final class BundleFormat {
   static final int RECORD_BYTES_MAX = 65_536;
 
   static final int VERSION = 1;
+  static final int ENCRYPTED_VERSION = 2;
 
   private BundleFormat() {}
 

@@ -28,8 +28,15 @@ public record BundlePiece(
 
   /** Decodes a record from {@link BundleCheck#pieces}. Total. */
   public static Decoded<BundlePiece> decode(Bytes payload, EntryCodec codec) {
+    return decode(payload, codec, Optional.empty());
+  }
+
+  /** Decodes a record of a bundle with this frame key; without one an encrypted record is empty. */
+  public static Decoded<BundlePiece> decode(
+      Bytes payload, EntryCodec codec, Optional<Bytes> frameKey) {
     try {
-      return new Decoded.Accepted<>(read(BundleRecords.Piece.of(payload.toArray()), codec));
+      BundleRecords.Piece record = BundleRecords.Piece.of(payload.toArray());
+      return new Decoded.Accepted<>(read(record, codec, frameKey.map(KeyPurpose.FILES::cipher)));
     } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
     } catch (IOException e) {
@@ -38,7 +45,22 @@ public record BundlePiece(
     }
   }
 
-  static BundlePiece read(BundleRecords.Piece record, EntryCodec codec)
+  static BundlePiece read(BundleRecords.Piece record, EntryCodec codec, Optional<AesSiv> cipher)
+      throws InvalidBytes, IOException {
+    if (record.field() != BundleRecord.ENCRYPTED_FIELD_NUMBER) {
+      return read(record, codec);
+    } else if (cipher.isEmpty()) {
+      return NOTHING;
+    }
+    Bytes plain =
+        cipher
+            .get()
+            .decrypt(Bytes.EMPTY, Bytes.copyOf(record.body()))
+            .orElseThrow(() -> new InvalidBytes("a record cannot be decrypted"));
+    return read(BundleRecords.Piece.of(plain.toArray()), codec);
+  }
+
+  private static BundlePiece read(BundleRecords.Piece record, EntryCodec codec)
       throws InvalidBytes, InvalidProtocolBufferException {
     return switch (record.field()) {
       case BundleRecord.HEADS_FIELD_NUMBER -> {

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads the valid part of a bundle. Sizes are checked before anything is parsed; nothing in it
@@ -64,9 +66,19 @@ public final class BundleReader {
    * @throws IOException if the file cannot be read at all
    */
   public End read(Visitor visitor) throws IOException {
+    return read(visitor, head -> Optional.empty());
+  }
+
+  /** Reads a bundle that may be encrypted; {@code keys} finds the frame key of such a one. */
+  public End read(Visitor visitor, Function<BundleHead, Optional<Bytes>> keys) throws IOException {
     try {
       BundleHead head = records.head();
       Limits.require(head.swarm().equals(swarm), "it is of another swarm");
+      Optional<AesSiv> cipher =
+          head.keyId().flatMap(id -> keys.apply(head)).map(KeyPurpose.FILES::cipher);
+      Limits.require(
+          cipher.isPresent() || head.keyId().isEmpty(),
+          "it is encrypted with a key that is not here");
       visitor.manifest(head.manifest());
       while (true) {
         byte[] before = records.digest();
@@ -76,7 +88,7 @@ public final class BundleReader {
           records.requireEnd();
           return end;
         }
-        give(BundlePiece.read(record, entries), visitor);
+        give(BundlePiece.read(record, entries, cipher), visitor);
       }
     } catch (InvalidProtocolBufferException e) {
       // The position in the record would not help.

@@ -15,12 +15,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.Optional;
 
 /**
  * Reads a bundle record by record, with the digest over everything before. Sizes are checked before
  * anything is parsed. One thread.
  */
 final class BundleRecords {
+  /** Further wrapped keys are ignored: each costs a key agreement. */
+  private static final int WRAPPED_KEYS_MAX = 4;
+
   private final InputStream in;
   private final MessageDigest digest = SwarmHash.sha256();
   private long offset;
@@ -62,11 +66,12 @@ final class BundleRecords {
         record.field() == BundleRecord.MANIFEST_FIELD_NUMBER, "it does not begin with a manifest");
     io.echofield.swarmkit.wire.v1.BundleManifest manifest =
         io.echofield.swarmkit.wire.v1.BundleManifest.parseFrom(record.body());
+    boolean encrypted = manifest.getVersion() == BundleFormat.ENCRYPTED_VERSION;
     Limits.require(
-        manifest.getVersion() == BundleFormat.VERSION,
+        encrypted || manifest.getVersion() == BundleFormat.VERSION,
         Texts.format(
             "it has version %d, this program knows %d",
-            Integer.toUnsignedLong(manifest.getVersion()), BundleFormat.VERSION));
+            Integer.toUnsignedLong(manifest.getVersion()), BundleFormat.ENCRYPTED_VERSION));
     return new BundleHead(
         new SwarmId(Limits.exactly(manifest.getSwarmId(), SwarmId.BYTES, "swarm id")),
         new BundleManifest(
@@ -74,7 +79,11 @@ final class BundleRecords {
             Limits.time(manifest.getHlc()),
             Limits.unsigned(manifest.getEntries()),
             Limits.unsigned(manifest.getVolume()),
-            NodeId.isLegal(manifest.getName()) ? manifest.getName() : ""));
+            NodeId.isLegal(manifest.getName()) ? manifest.getName() : ""),
+        encrypted
+            ? Optional.of(Limits.exactly(manifest.getKeyId(), KeyPurpose.ID_BYTES, "key id"))
+            : Optional.empty(),
+        manifest.getWrappedKeysList().stream().limit(WRAPPED_KEYS_MAX).map(Limits::bytes).toList());
   }
 
   Piece next() throws IOException, InvalidBytes {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.wire;
 
-import com.google.protobuf.CodedOutputStream;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Signer;
@@ -11,17 +11,20 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.wire.v1.BundleEnd;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Writes a bundle: the manifest first, then heads, head signatures and entries in any order, then
- * {@link #end}. One thread.
+ * {@link #end}. With a key it encrypts all of these except the roster, which a member may need to
+ * learn that key. One thread.
  */
 public final class BundleWriter {
   /** Most bytes of entries in one record; the rest is for the fields around them. */
@@ -34,6 +37,7 @@ public final class BundleWriter {
   private final Signer maker;
   private final MessageDigest digest = SwarmHash.sha256();
   private final List<Entry> waiting = new ArrayList<>();
+  private final Optional<AesSiv> cipher;
   private int waitingBytes;
   private long writtenBytes;
 
@@ -41,6 +45,19 @@ public final class BundleWriter {
   public BundleWriter(
       OutputStream out, SwarmHash hash, SwarmId swarm, Signer maker, BundleManifest manifest)
       throws IOException {
+    this(out, hash, swarm, maker, manifest, Optional.empty());
+  }
+
+  /** Writes an encrypted bundle if there is a key. */
+  public BundleWriter(
+      OutputStream out,
+      SwarmHash hash,
+      SwarmId swarm,
+      Signer maker,
+      BundleManifest manifest,
+      Optional<BundleKey> key)
+      throws IOException {
+    this.cipher = key.map(BundleKey::frameKey).map(KeyPurpose.FILES::cipher);
     this.out = out;
     this.hash = hash;
     this.maker = maker;
@@ -49,7 +66,16 @@ public final class BundleWriter {
         BundleRecord.newBuilder()
             .setManifest(
                 io.echofield.swarmkit.wire.v1.BundleManifest.newBuilder()
-                    .setVersion(BundleFormat.VERSION)
+                    .setVersion(
+                        key.isPresent() ? BundleFormat.ENCRYPTED_VERSION : BundleFormat.VERSION)
+                    .setKeyId(
+                        Limits.proto(
+                            key.map(BundleKey::frameKey).map(KeyPurpose::idOf).orElse(Bytes.EMPTY)))
+                    .addAllWrappedKeys(
+                        key.stream()
+                            .flatMap(one -> one.wrapped().stream())
+                            .map(Limits::proto)
+                            .toList())
                     .setSwarmId(Limits.proto(swarm.bytes()))
                     .setMaker(Limits.proto(manifest.maker().bytes()))
                     .setHlc(manifest.time().bits())
@@ -61,11 +87,11 @@ public final class BundleWriter {
 
   /** Writes heads; at most as many items as a HEADS message may have. */
   public void heads(Message.Heads heads) throws IOException {
-    record(BundleRecord.newBuilder().setHeads(MessageToProto.proto(heads)).build());
+    content(BundleRecord.newBuilder().setHeads(MessageToProto.proto(heads)).build().toByteArray());
   }
 
   public void proof(HeadSig proof) throws IOException {
-    record(BundleRecord.newBuilder().setHeadSig(PartsWire.toProto(proof)).build());
+    content(BundleRecord.newBuilder().setHeadSig(PartsWire.toProto(proof)).build().toByteArray());
   }
 
   public void entry(Entry entry) throws IOException {
@@ -113,25 +139,46 @@ public final class BundleWriter {
     return writtenBytes;
   }
 
+  private void flushEntries() throws IOException {
+    Map<Boolean, List<Entry>> readable =
+        waiting.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    entry -> cipher.isEmpty() || entry.body() instanceof Body.RosterItem));
+    if (!readable.get(true).isEmpty()) {
+      record(payload(readable.get(true)));
+    }
+    if (!readable.get(false).isEmpty()) {
+      content(payload(readable.get(false)));
+    }
+    waiting.clear();
+    waitingBytes = 0;
+  }
+
   /**
    * Copied by hand, because a parsed and re-encoded message may differ from the authors' bytes.
    * Compressed if that is shorter: signatures and salts do not shrink, the rest does.
    */
-  private void flushEntries() throws IOException {
-    if (!waiting.isEmpty()) {
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      CodedOutputStream record = CodedOutputStream.newInstance(bytes);
-      byte[] entries = EntryLists.entries(waiting);
-      byte[] deflated = RawDeflate.deflated(entries, RawDeflate.SMALL);
-      if (deflated.length < entries.length) {
-        record.writeByteArray(BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER, deflated);
-      } else {
-        record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, entries);
-      }
-      record.flush();
-      record(bytes.toByteArray());
-      waiting.clear();
-      waitingBytes = 0;
+  private static byte[] payload(List<Entry> some) {
+    byte[] entries = EntryLists.entries(some);
+    byte[] deflated = RawDeflate.deflated(entries, RawDeflate.SMALL);
+    return EntryLists.write(
+        record -> {
+          if (deflated.length < entries.length) {
+            record.writeByteArray(BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER, deflated);
+          } else {
+            record.writeByteArray(BundleRecord.ENTRIES_FIELD_NUMBER, entries);
+          }
+        });
+  }
+
+  /** Writes a record that only members may read. */
+  private void content(byte[] payload) throws IOException {
+    if (cipher.isEmpty()) {
+      record(payload);
+    } else {
+      Bytes encrypted = cipher.get().encrypt(Bytes.EMPTY, Bytes.copyOf(payload));
+      record(BundleRecord.newBuilder().setEncrypted(Limits.proto(encrypted)).build());
     }
   }
 

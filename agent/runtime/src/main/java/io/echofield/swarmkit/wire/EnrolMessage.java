@@ -36,7 +36,12 @@ public sealed interface EnrolMessage {
    *
    * @param swarm its current closed swarm; empty if there is none
    */
-  record Wish(String name, Bytes publicKey, Optional<SwarmId> swarm, Bytes signature) {}
+  record Wish(
+      String name,
+      Bytes publicKey,
+      Optional<SwarmId> swarm,
+      Bytes signature,
+      boolean readsEncrypted) {}
 
   /** The answer to a machine that joins; {@code error} and {@code next} explain a refusal. */
   record Grant(
@@ -51,7 +56,8 @@ public sealed interface EnrolMessage {
       Bytes authority,
       String invitedBy,
       List<String> links,
-      List<Bytes> roster) {
+      List<Bytes> roster,
+      boolean encrypted) {
     public Grant {
       links = List.copyOf(links);
       roster = List.copyOf(roster);
@@ -71,7 +77,8 @@ public sealed interface EnrolMessage {
           Bytes.EMPTY,
           "",
           List.of(),
-          List.of());
+          List.of(),
+          false);
     }
 
     /** Omits the key: this text may end in a log. */

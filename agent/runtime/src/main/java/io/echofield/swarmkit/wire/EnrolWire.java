@@ -124,6 +124,7 @@ public final class EnrolWire {
             .setPublicKey(Limits.proto(wish.publicKey()))
             .setSwarmId(Limits.proto(wish.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
             .setSignature(Limits.proto(wish.signature()))
+            .setReadsEncrypted(wish.readsEncrypted())
             .build()
             .toByteArray());
   }
@@ -143,7 +144,8 @@ public final class EnrolWire {
             ? Optional.empty()
             : Optional.of(
                 new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
-        Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"));
+        Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"),
+        wish.getReadsEncrypted());
   }
 
   /** Returns the content of {@link EnrolMessage.JoinAnswer#sealed} before it is encrypted. */
@@ -160,6 +162,7 @@ public final class EnrolWire {
             .setKeyVersion(grant.keyVersion())
             .setAuthority(Limits.proto(grant.authority()))
             .setInvitedBy(grant.invitedBy())
+            .setEncrypted(grant.encrypted())
             .addAllLinks(grant.links());
     grant.roster().forEach(entry -> builder.addRoster(Limits.proto(entry)));
     return Bytes.copyOf(builder.build().toByteArray());
@@ -186,7 +189,8 @@ public final class EnrolWire {
         key(grant.getAuthority(), PUBLIC_KEY_BYTES, refused, "authority"),
         grant.getInvitedBy(),
         grant.getLinksList(),
-        grant.getRosterList().stream().map(Limits::bytes).toList());
+        grant.getRosterList().stream().map(Limits::bytes).toList(),
+        grant.getEncrypted());
   }
 
   private static Bytes key(ByteString field, int bytes, boolean refused, String what)

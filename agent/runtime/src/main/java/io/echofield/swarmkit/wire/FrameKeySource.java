@@ -10,4 +10,7 @@ public interface FrameKeySource extends Supplier<FrameKeys> {
    * that key.
    */
   default void acceptedHeard() {}
+
+  /** Called when an encrypted frame is valid here, although this node does not encrypt yet. */
+  default void encryptedHeard() {}
 }

@@ -4,16 +4,33 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
 
 /**
- * The keys for the MAC of frames at one moment; 32 bytes each.
+ * The keys for frames at one moment; 32 bytes each.
  *
  * @param current key for writing and reading frames
  * @param accepted further keys for reading frames
  * @param earlier keys whose frames are refused as outdated, not as foreign
+ * @param encrypted whether frames are written encrypted, and plain ones are refused
  */
-public record FrameKeys(Bytes current, List<Bytes> accepted, List<Bytes> earlier) {
+public record FrameKeys(
+    Bytes current, List<Bytes> accepted, List<Bytes> earlier, boolean encrypted) {
   public FrameKeys {
     accepted = List.copyOf(accepted);
     earlier = List.copyOf(earlier);
+  }
+
+  /** Creates the keys of a swarm that does not encrypt. */
+  public FrameKeys(Bytes current, List<Bytes> accepted, List<Bytes> earlier) {
+    this(current, accepted, earlier, false);
+  }
+
+  /** Returns the key that no removed member has: during a change it is not the current one yet. */
+  Bytes newest() {
+    return accepted.isEmpty() ? current : accepted.get(accepted.size() - 1);
+  }
+
+  /** Returns the same keys, with encryption. */
+  public FrameKeys encrypting() {
+    return new FrameKeys(current, accepted, earlier, true);
   }
 
   /** Creates the keys of a swarm whose key never changes. */

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Signer;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Encodes and decodes frames, as the head comment of {@code frame.proto} defines them: version,
- * sender, body, optional signature, MAC.
+ * sender, body, optional signature, MAC. If the keys say so, {@link FrameCipher} replaces the MAC.
  *
  * <p>Decoding checks size, MAC, version, syntax and ranges in this order, so that bytes from
  * outside the swarm are never parsed. Unknown fields of messages are skipped; entries are strict.
@@ -47,9 +48,6 @@ public final class FrameWire implements FrameCodec {
 
   private static final int FRAME_BYTES_MIN = 2 + FrameEnvelope.MAC_FIELD_BYTES;
 
-  /** Version 2, sender 8. */
-  private static final int BODY_OFFSET = 10;
-
   /** An empty ENTRIES, and the tag of the field {@code history}. */
   private static final Bytes HISTORY_MARK = Bytes.ofHex("3a006a");
 
@@ -58,6 +56,7 @@ public final class FrameWire implements FrameCodec {
   private final Author self;
   private final EntryCodec entries;
   private final boolean compressing;
+  private final FrameCipher cipher = new FrameCipher();
 
   /** Codec of the open swarm on the same topics, to distinguish its frames from foreign ones. */
   private final Optional<FrameWire> open;
@@ -122,7 +121,7 @@ public final class FrameWire implements FrameCodec {
   public Bytes encode(Message message, Optional<Signer> signer) {
     Bytes unsigned = unsigned(message.accept(new MessageToProto(compressing)));
     Bytes covered = signer.map(key -> signed(unsigned, key)).orElse(unsigned);
-    Bytes frame = covered.concat(macField(keys.get().current(), covered));
+    Bytes frame = protect(covered, false, isRoster(message));
     if (frame.size() > FRAME_BYTES_MAX) {
       throw new IllegalArgumentException(
           "a frame has at most " + FRAME_BYTES_MAX + " bytes but this would have " + frame.size());
@@ -136,13 +135,40 @@ public final class FrameWire implements FrameCodec {
         unsigned(
             new FrameBodies.Body(FrameBodies.ENTRIES, Bytes.EMPTY),
             new FrameBodies.Body(FrameEnvelope.HISTORY_FIELD, part));
-    return covered.concat(macField(keys.get().current(), covered));
+    return protect(covered, true, false);
+  }
+
+  private static boolean isRoster(Message message) {
+    List<Entry> entries =
+        message instanceof Message.Entries some
+            ? some.entries()
+            : message instanceof Message.Delta delta ? delta.entries() : List.of();
+    return !entries.isEmpty()
+        && entries.stream().allMatch(entry -> entry.body() instanceof Body.RosterItem);
+  }
+
+  /**
+   * During a change of keys the old one encrypts only the roster, which brings members the new one
+   * (K-18).
+   */
+  private Bytes protect(Bytes covered, boolean history, boolean roster) {
+    FrameKeys now = keys.get();
+    return now.encrypted()
+        ? cipher.encrypt(roster ? now.current() : now.newest(), covered, history)
+        : covered.concat(macField(now.current(), covered));
+  }
+
+  /** Returns what encryption adds to each frame at present. */
+  int extraBytes() {
+    return keys.get().encrypted() ? FrameCipher.EXTRA_BYTES : 0;
   }
 
   /** Whether a payload begins like a frame with a part of a message about past health. */
   public static boolean hasHistory(Bytes payload) {
-    int end = BODY_OFFSET + HISTORY_MARK.size();
-    return payload.size() > end && payload.slice(BODY_OFFSET, end).equals(HISTORY_MARK);
+    int end = FrameCipher.HEADER_BYTES + HISTORY_MARK.size();
+    return FrameCipher.isEncrypted(payload)
+        ? FrameCipher.isHistory(payload)
+        : payload.size() > end && payload.slice(FrameCipher.HEADER_BYTES, end).equals(HISTORY_MARK);
   }
 
   @Override
@@ -161,6 +187,9 @@ public final class FrameWire implements FrameCodec {
 
   /** Returns the sender that a frame of any swarm names; the MAC is not checked. */
   public static Optional<Author> senderOf(Bytes frame) {
+    if (FrameCipher.isEncrypted(frame)) {
+      return Optional.of(FrameCipher.sender(frame));
+    }
     try {
       int covered = Math.max(0, frame.size() - FrameEnvelope.MAC_FIELD_BYTES);
       return FrameEnvelope.read(frame.slice(0, covered).toArray()).sender();
@@ -171,7 +200,7 @@ public final class FrameWire implements FrameCodec {
 
   @Override
   public int overheadBytes() {
-    return OVERHEAD_BYTES;
+    return OVERHEAD_BYTES + extraBytes();
   }
 
   @Override
@@ -206,7 +235,7 @@ public final class FrameWire implements FrameCodec {
 
   @Override
   public int rangesOverheadBytes() {
-    return ENVELOPE_BYTES + RangesWire.OVERHEAD_BYTES;
+    return ENVELOPE_BYTES + RangesWire.OVERHEAD_BYTES + extraBytes();
   }
 
   @Override
@@ -217,19 +246,16 @@ public final class FrameWire implements FrameCodec {
   @Override
   public int rangesBytes(Message.Ranges ranges) {
     int body = RangesWire.toProto(ranges).getSerializedSize();
-    return EMPTY_FRAME_BYTES + fieldBytes(body);
+    return EMPTY_FRAME_BYTES + fieldBytes(body) + extraBytes();
   }
 
   @Override
   public int fragOverheadBytes() {
-    return FRAG_OVERHEAD_BYTES;
+    return FRAG_OVERHEAD_BYTES + extraBytes();
   }
 
   private Frame read(Bytes frame) throws InvalidBytes {
-    Limits.require(frame.size() <= FRAME_BYTES_MAX, "frame too large");
-    Limits.require(frame.size() >= FRAME_BYTES_MIN, "frame too short");
-    Bytes covered = frame.slice(0, frame.size() - FrameEnvelope.MAC_FIELD_BYTES);
-    requireMac(covered, frame.slice(covered.size(), frame.size()));
+    Bytes covered = covered(frame);
     FrameEnvelope envelope = FrameEnvelope.read(covered.toArray());
     Message message = FrameBodies.read(envelope.kind(), envelope.body(), entries);
     Bytes signedPart =
@@ -239,29 +265,48 @@ public final class FrameWire implements FrameCodec {
     return new Frame(envelope.sender(), message, envelope.signature(), signedPart);
   }
 
-  private void requireMac(Bytes covered, Bytes field) throws InvalidBytes {
+  /** Returns a member's frame in plain bytes without its MAC, and refuses any other. */
+  Bytes covered(Bytes frame) throws InvalidBytes {
+    Limits.require(frame.size() <= FRAME_BYTES_MAX, "frame too large");
+    Limits.require(frame.size() >= FRAME_BYTES_MIN, "frame too short");
     FrameKeys now = keys.get();
-    if (macField(now.current(), covered).equals(field)) {
-      return;
-    }
-    if (isOfAny(now.accepted(), covered, field)) {
-      keys.acceptedHeard();
-    } else {
-      boolean earlier = isOfAny(now.earlier(), covered, field);
-      if (earlier || open.filter(other -> other.made(covered, field)).isPresent()) {
-        boolean own = FrameEnvelope.read(covered.toArray()).sender().equals(Optional.of(self));
-        throw new InvalidBytes(own ? OWN_PAST : earlier ? EARLIER_KEY : OPEN_SWARM);
+    Optional<Bytes> current = opened(now.current(), frame);
+    Optional<Bytes> covered = current.or(() -> openedByAny(now.accepted(), frame));
+    if (covered.isEmpty()) {
+      boolean earlier = openedByAny(now.earlier(), frame).isPresent();
+      if (earlier
+          || open.flatMap(other -> other.opened(other.keys.get().current(), frame)).isPresent()) {
+        throw refusal(frame, earlier ? EARLIER_KEY : OPEN_SWARM);
       }
       throw new InvalidBytes(WRONG_MAC);
     }
+    boolean encrypted = FrameCipher.isEncrypted(frame);
+    if (now.encrypted() && !encrypted) {
+      throw refusal(frame, NOT_ENCRYPTED);
+    } else if (encrypted && !now.encrypted()) {
+      keys.encryptedHeard();
+    }
+    if (current.isEmpty()) {
+      keys.acceptedHeard();
+    }
+    return covered.get();
   }
 
-  private boolean made(Bytes covered, Bytes field) {
-    return macField(keys.get().current(), covered).equals(field);
+  private InvalidBytes refusal(Bytes frame, String reason) {
+    return new InvalidBytes(senderOf(frame).equals(Optional.of(self)) ? OWN_PAST : reason);
   }
 
-  private boolean isOfAny(List<Bytes> others, Bytes covered, Bytes field) {
-    return others.stream().anyMatch(key -> macField(key, covered).equals(field));
+  private Optional<Bytes> opened(Bytes key, Bytes frame) {
+    if (FrameCipher.isEncrypted(frame)) {
+      return cipher.decrypt(key, frame);
+    }
+    Bytes covered = frame.slice(0, frame.size() - FrameEnvelope.MAC_FIELD_BYTES);
+    Bytes field = frame.slice(covered.size(), frame.size());
+    return macField(key, covered).equals(field) ? Optional.of(covered) : Optional.empty();
+  }
+
+  private Optional<Bytes> openedByAny(List<Bytes> others, Bytes frame) {
+    return others.stream().flatMap(key -> opened(key, frame).stream()).findFirst();
   }
 
   private Bytes unsigned(FrameBodies.Body... fields) {

@@ -113,7 +113,7 @@ public final class HistoryWire {
   /** Splits a signed message into frames of at most this size. */
   public List<Bytes> frames(Bytes message, Author next, int hops, int frameBytesMax) {
     List<Bytes> all = new ArrayList<>();
-    int room = frameBytesMax - OVERHEAD_BYTES;
+    int room = frameBytesMax - OVERHEAD_BYTES - frames.extraBytes();
     for (int at = 0; at < message.size(); at += room) {
       HistoryPart part =
           HistoryPart.newBuilder()
@@ -137,7 +137,7 @@ public final class HistoryWire {
     if (frames.decode(frame) instanceof Decoded.Rejected<?> rejected) {
       throw new InvalidBytes(rejected.reason());
     }
-    Frame read = Frame.parseFrom(frame.toArray());
+    Frame read = Frame.parseFrom(frames.covered(frame).toArray());
     HistoryPart part = read.getHistory();
     int total = Limits.between(part.getTotal(), 1, MESSAGE_BYTES_MAX, "total");
     int offset = Limits.between(part.getOffset(), 0, total - 1, "offset");

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.CodedOutputStream;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Signer;
@@ -26,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a bundle carries, and what is made of one that is not as it was written. */
@@ -40,6 +45,7 @@ final class BundleTest {
   private final List<BundleManifest> manifests = new ArrayList<>();
   private final List<HeadSig> proofs = new ArrayList<>();
   private final List<Entry> entries = new ArrayList<>();
+  private Optional<Bytes> key = Optional.empty();
 
   @Test
   @Shows({"B-1", "B-2"})
@@ -156,6 +162,45 @@ final class BundleTest {
     assertThat(entries).isEmpty();
   }
 
+  @Test
+  @Shows("B-10")
+  void anEncryptedBundleShowsOnlyTheRosterWithoutItsKey() throws Exception {
+    Entry roster =
+        CODEC.compose(
+            new Draft(
+                new LogId(MAKER.author(), 1),
+                1,
+                0,
+                TaskId.ROSTER.bytes(),
+                new HybridTime(77),
+                new Body.RosterItem(1, 1, new Body.RosterItem.Pause(1, true))),
+            MAKER);
+    List<Entry> tasks =
+        entries(1_200).stream()
+            .filter(entry -> !(entry.body() instanceof Body.RosterItem))
+            .toList();
+    Bytes frameKey = Bytes.ofHex("11".repeat(32));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    BundleWriter writer =
+        new BundleWriter(out, HASH, SWARM, MAKER, MANIFEST, Optional.of(BundleKey.of(frameKey)));
+    writer.entry(roster);
+    for (Entry entry : tasks) {
+      writer.entry(entry);
+    }
+    writer.proof(proof(roster));
+    writer.end();
+    byte[] bundle = out.toByteArray();
+
+    assertThat(reason(bundle)).isEqualTo("it is encrypted with a key that is not here");
+    key = Optional.of(Bytes.ofHex("22".repeat(32)));
+    assertThat(reason(bundle)).isEqualTo("a record cannot be decrypted");
+    assertThat(entries).containsExactly(roster);
+    key = Optional.of(frameKey);
+    assertThat(reason(bundle)).isEqualTo("whole");
+    assertThat(entries.subList(1, entries.size())).isEqualTo(tasks);
+    assertThat(proofs).containsExactly(proof(roster));
+  }
+
   private static byte[] compressed(byte[] stream) throws IOException {
     return withRecord(BundleRecord.ENTRIES_DEFLATED_FIELD_NUMBER, stream);
   }
@@ -203,7 +248,8 @@ final class BundleTest {
               public void entries(List<Entry> some) {
                 entries.addAll(some);
               }
-            });
+            },
+            head -> key);
   }
 
   private static byte[] bundle(List<Entry> entries, List<HeadSig> proofs) throws IOException {

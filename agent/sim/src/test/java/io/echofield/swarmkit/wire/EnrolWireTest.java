@@ -56,7 +56,8 @@ class EnrolWireTest {
   @Shows("K-11")
   void sealedContentIsReadAsItWasWritten() {
     EnrolMessage.Wish wish =
-        new EnrolMessage.Wish("van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64));
+        new EnrolMessage.Wish(
+            "van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64), true);
     assertThat(EnrolWire.decodeWish(EnrolWire.encode(wish)))
         .isEqualTo(new Decoded.Accepted<>(wish));
     EnrolMessage.Grant grant =
@@ -72,7 +73,8 @@ class EnrolWireTest {
             bytes(32),
             "base",
             List.of("mqtts://base:8883"),
-            List.of(SOME));
+            List.of(SOME),
+            true);
     assertThat(EnrolWire.decodeGrant(EnrolWire.encode(grant)))
         .isEqualTo(new Decoded.Accepted<>(grant));
     assertThat(grant.toString()).doesNotContain(bytes(32).hex());
@@ -86,7 +88,7 @@ class EnrolWireTest {
     assertThat(
             EnrolWire.decodeWish(
                 EnrolWire.encode(
-                    new EnrolMessage.Wish("van-2", bytes(31), Optional.empty(), bytes(64)))))
+                    new EnrolMessage.Wish("van-2", bytes(31), Optional.empty(), bytes(64), false))))
         .isInstanceOf(Decoded.Rejected.class);
     assertThat(EnrolWire.decodeGrant(Bytes.EMPTY)).isInstanceOf(Decoded.Rejected.class);
   }

@@ -99,7 +99,8 @@ class WireFuzzTest {
         "van-2",
         Bytes.ofHex("01".repeat(32)),
         Optional.of(new SwarmId(Bytes.ofHex("02".repeat(16)))),
-        Bytes.ofHex("03".repeat(64)));
+        Bytes.ofHex("03".repeat(64)),
+        true);
   }
 
   private static byte[] bundle(RandomLedger ledger) throws IOException {

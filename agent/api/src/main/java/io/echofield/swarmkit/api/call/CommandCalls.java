@@ -47,7 +47,8 @@ final class CommandCalls {
                   text("title"),
                   text("topic_root"),
                   number("port"),
-                  flag("no_authority"))
+                  flag("no_authority"),
+                  flag("encrypt"))
               .changing("close the swarm"),
           CallSignature.of("swarm.members"),
           CallSignature.of("swarm.invite", NODE, number("uses"), flag("offline"))

@@ -131,6 +131,8 @@ final class OwnProblems {
       return ProblemCode.FRAMES_OF_OPEN_SWARM.reason();
     } else if (members.isEmpty() && !removed.isEmpty()) {
       return ProblemCode.FRAMES_OF_REMOVED.reason().with("nodes", removed);
+    } else if (refusal.equals(FrameCodec.NOT_ENCRYPTED)) {
+      return ProblemCode.FRAMES_NOT_ENCRYPTED.reason().with("nodes", members);
     } else if (refusal.equals(FrameCodec.EARLIER_KEY)) {
       return ProblemCode.FRAMES_WITH_FORMER_KEY.reason().with("nodes", members);
     }

@@ -86,6 +86,7 @@ public enum ProblemCode implements ProblemKind {
   ENTRIES_AHEAD(YOU),
   FRAMES_OF_OPEN_SWARM(NOBODY, "degraded"),
   FRAMES_WITH_FORMER_KEY(NOBODY, "degraded"),
+  FRAMES_NOT_ENCRYPTED(NOBODY, "degraded"),
   FRAMES_WITH_OTHER_KEY(NOBODY, "degraded"),
   FRAMES_OF_REMOVED(NOBODY, "degraded"),
   FRAMES_REFUSED(NOBODY, "degraded");

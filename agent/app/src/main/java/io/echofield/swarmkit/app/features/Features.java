@@ -4,6 +4,7 @@ import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
+import io.echofield.swarmkit.feature.encryption.EncryptionModule;
 import io.echofield.swarmkit.feature.events.EventsModule;
 import io.echofield.swarmkit.feature.group.GroupModule;
 import io.echofield.swarmkit.feature.history.HistoryModule;
@@ -27,6 +28,7 @@ public final class Features {
         new TrafficModule(),
         new CarryModule(),
         new PauseModule(),
+        new EncryptionModule(),
         new EventsModule(), // before alerts, which use the links that it recalls
         new DashboardModule(),
         new HomeAssistantModule(),

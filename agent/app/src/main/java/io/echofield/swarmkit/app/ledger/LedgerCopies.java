@@ -119,7 +119,12 @@ final class LedgerCopies {
         HostNodes.nameIn(folder.toAbsolutePath().getParent(), MachineIdentity.ofThisMachine())
             .map(NodeId::text)
             .orElse("");
-    BundleAuthor maker = new BundleAuthor(identity.signer(), identity.swarm().swarmId(), name);
+    BundleAuthor maker =
+        new BundleAuthor(
+            identity.signer(),
+            identity.swarm().swarmId(),
+            name,
+            StoredKeys.of(identity, view)::forExport);
     try {
       BundleFiles.Written written =
           new BundleFiles(maker, stock, volumeBytesMax, progress)

@@ -159,10 +159,11 @@ public final class LedgerMaintenance {
       throws AgentException {
     List<String> notes = new ArrayList<>();
     long[] taken = {0};
+    StoredKeys keys = keys(progress);
     try {
       notes.addAll(
           new SnapshotFile(snapshot, identity, progress)
-              .read((entries, proofs) -> taken[0] += node.take(entries, proofs)));
+              .read(keys::find, (entries, proofs) -> taken[0] += node.take(entries, proofs)));
     } catch (IOException e) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -173,6 +174,19 @@ public final class LedgerMaintenance {
     done.addAll(notes);
     done.add(Texts.format("%d entries were restored from %s", taken[0], snapshot));
     return notes.isEmpty();
+  }
+
+  private StoredKeys keys(Progress progress) throws AgentException {
+    return files.read(progress, view -> Optional.of(StoredKeys.of(identity, view)));
+  }
+
+  /**
+   * Returns what shows captured frames and files of this node's swarm.
+   *
+   * @throws AgentException if the ledger cannot be read
+   */
+  public CaptureDecoder decoder(Progress progress) throws AgentException {
+    return CaptureDecoder.of(keys(progress));
   }
 
   private long entries(Progress progress) {

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.wire.BundleHead;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
 import io.echofield.swarmkit.wire.BundleWriter;
@@ -30,10 +31,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Writes and reads a snapshot: a bundle with every entry and the head signatures of all logs,
- * signed by its author. It contains nothing of the node itself: no keys, no counters.
+ * signed by its author. It contains nothing of the node itself: no counters, and no key but the
+ * encrypted one that opens it.
  */
 final class SnapshotFile {
   private static final int PAGE_ENTRIES = 512;
@@ -93,7 +97,12 @@ final class SnapshotFile {
         new BundleManifest(maker, HybridTime.ofWall(System.currentTimeMillis()), total);
     BundleWriter bundle =
         new BundleWriter(
-            out, identity.hash(), identity.swarm().swarmId(), identity.signer(), manifest);
+            out,
+            identity.hash(),
+            identity.swarm().swarmId(),
+            identity.signer(),
+            manifest,
+            StoredKeys.of(identity, view).forSnapshot());
     HeadsWriter.write(bundle, restored.logs());
     long written = 0;
     List<StoredEntry> page = view.reader().arrivals(0, PAGE_ENTRIES);
@@ -123,14 +132,15 @@ final class SnapshotFile {
   /**
    * Reads the file up to the first damage.
    *
+   * @param keys finds the frame key if it is encrypted
    * @return notes about faults, one sentence each; empty if the file is intact
    */
-  List<String> read(Taker taker) throws IOException {
+  List<String> read(Function<BundleHead, Optional<Bytes>> keys, Taker taker) throws IOException {
     Reading reading = new Reading(taker);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
       BundleReader bundle =
           new BundleReader(in, identity.swarm().swarmId(), new EntryWire(identity.hash()));
-      return reading.end(bundle.read(reading));
+      return reading.end(bundle.read(reading, keys));
     }
   }
 

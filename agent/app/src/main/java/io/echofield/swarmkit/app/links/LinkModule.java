@@ -218,7 +218,8 @@ public final class LinkModule extends AbstractModule {
                         .toList(),
                     setting.webSocketPath(),
                     tls(setting.security()),
-                    proxies));
+                    proxies))
+            .withDocuments(setting.documents());
     return setting
         .radio()
         .map(

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -170,6 +171,19 @@ public final class Authority {
   /** Changes the swarm's key and returns the new version of the roster. */
   public long rotate() throws AgentException, KeyException {
     return change(node -> RosterChange.rotate());
+  }
+
+  /**
+   * Lets the swarm encrypt for good, and returns the new version of the roster.
+   *
+   * @param check runs on the node's thread with the roster that is changed; may throw
+   */
+  public long encrypt(Consumer<SwarmNode> check) throws AgentException, KeyException {
+    return change(
+        node -> {
+          check.accept(node);
+          return RosterChange.encryption();
+        });
   }
 
   /**

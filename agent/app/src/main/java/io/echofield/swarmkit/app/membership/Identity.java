@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.KeyChain;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -10,6 +11,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
@@ -56,9 +58,19 @@ public record Identity(
       EntryCodec codec = new EntryWire(hash);
       int version = closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION);
       SwarmKeys current = new SwarmKeys(swarm, version, signer);
+      if (closed.filter(ClosedSwarm::encrypted).isPresent()) {
+        current.encrypt();
+      }
+      current.onEncryption(() -> SwarmKeyFile.markEncrypted(keys, swarm.swarmId()));
       return new Identity(signer, swarm, closed, hash, current, RosterFile.load(keys, codec));
     } catch (KeyException e) {
       throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
     }
+  }
+
+  /** Returns all keys that this node has with this roster. */
+  public KeyChain keyChain(RosterState state) {
+    return KeyChain.of(
+        swarm, closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION), signer, state);
   }
 }

@@ -34,7 +34,8 @@ public final class JoinMessages {
       SecureRandom random) {
     Bytes signature = self.sign(signed(invitation, self.publicKey()));
     Bytes wish =
-        EnrolWire.encode(new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature));
+        EnrolWire.encode(
+            new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature, true));
     Bytes id = invitation.id();
     Bytes nonce = Invitation.nonce(random);
     return new EnrolMessage.JoinRequest(

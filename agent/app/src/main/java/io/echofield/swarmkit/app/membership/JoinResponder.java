@@ -123,6 +123,15 @@ public final class JoinResponder implements AutoCloseable {
           "this machine is a member of another closed swarm",
           "to leave that one for \"%s\": echofield join --leave CODE".formatted(here.title()));
     }
+    if (here.encrypted() && !wish.readsEncrypted()) {
+      LOG.warn(
+          "join node={} reason=\"its version cannot read encrypted messages\"",
+          NodeId.nearest(wish.name()));
+      return EnrolMessage.Grant.refused(
+          "\"%s\" encrypts its messages, and this version of EchoField cannot read them"
+              .formatted(here.title()),
+          "upgrade this machine, then join with the same code");
+    }
     Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));
     if (known.isEmpty() && !NodeId.isLegal(wish.name())) {
       return EnrolMessage.Grant.refused("this machine has no valid name", "choose one with -n");
@@ -165,7 +174,8 @@ public final class JoinResponder implements AutoCloseable {
         now.credentials().authorityPublicKey().orElseThrow(),
         self.text(),
         links.get(),
-        List.of());
+        List.of(),
+        now.encrypted());
   }
 
   @Override

@@ -19,7 +19,9 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
+import io.echofield.swarmkit.feature.carry.CarryKeys;
 import io.echofield.swarmkit.feature.carry.InboxStore;
+import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
 import io.echofield.swarmkit.feature.schedules.ScheduleSource;
@@ -107,6 +109,16 @@ final class FeaturePorts extends AbstractModule {
   }
 
   @Provides
+  CarryKeys carryKeys() {
+    return new NodeCarryKeys(node);
+  }
+
+  @Provides
+  EncryptionSwitch encryptionSwitch() {
+    return new NodeEncryption(node);
+  }
+
+  @Provides
   PauseTargets pauseTargets() {
     return new PauseTargets() {
       @Override
@@ -135,6 +147,7 @@ final class FeaturePorts extends AbstractModule {
         for (LinkSetting link : settings.links()) {
           if (link instanceof MqttLinkSetting mqtt
               && !mqtt.swarm()
+              && mqtt.documents()
               && mqtt.radio().isEmpty()
               && mqtt.tariff().isEmpty()) {
             String prefix = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";

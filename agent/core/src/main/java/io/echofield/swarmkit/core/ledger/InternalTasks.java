@@ -17,6 +17,9 @@ public final class InternalTasks {
   /** An operator's request to pause or resume machines. */
   public static final ActionName PAUSE = new ActionName("swarm-pause");
 
+  /** An operator's question whether members can read encrypted messages. */
+  public static final ActionName ENCRYPT = new ActionName("swarm-encrypt");
+
   private static final String NOTIFY = "swarm-notify";
 
   /**
@@ -32,6 +35,7 @@ public final class InternalTasks {
           GROUP.text(),
           GROUP_PART.text(),
           PAUSE.text(),
+          ENCRYPT.text(),
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());
 

@@ -47,7 +47,7 @@ public final class Ledger implements Trust {
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 5;
+  private static final int MEMORY_FORMAT = 6;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
@@ -629,5 +629,12 @@ public final class Ledger implements Trust {
   /** Returns whether all tasks can be computed in one step, so that nothing needs to be spared. */
   public boolean isSmall() {
     return arrivals <= SMALL_ENTRIES_MAX;
+  }
+
+  /** Whether a head signature covers an entry, and no other one has its place in the log. */
+  public boolean isVerified(Entry entry) {
+    LogState log = log(entry.log());
+    return log.provenSeq() >= entry.seq()
+        && (!log.forked() || reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() == 1);
   }
 }

@@ -31,6 +31,9 @@ public final class RosterState implements Roster {
    */
   static final int HEARSAY_KEYS_MAX = 4_096;
 
+  /** Length of a link in the chain of keys: a tag and a key. */
+  private static final int KEY_LINK_BYTES = 48;
+
   // fixed
   private final SwarmHash hash;
   private final Verifier verifier;
@@ -50,6 +53,7 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
   private final SortedMap<Author, Member> former = new TreeMap<>();
   private final List<KeyGrant> grants = new ArrayList<>();
+  private final List<Bytes> keyLinks = new ArrayList<>();
   private int pauseVersion;
   private boolean paused;
   // learned
@@ -144,6 +148,25 @@ public final class RosterState implements Roster {
     return grants.stream().sorted().toList();
   }
 
+  /**
+   * Whether an item is a link in the chain of keys: it is for the authority, which is no member.
+   */
+  static boolean isKeyLink(Body.RosterItem.WrappedKey key, Author authority) {
+    return key.member().equals(authority) && key.wrapped().size() == KEY_LINK_BYTES;
+  }
+
+  /**
+   * Returns the links of the chain of keys, each an earlier key under a later one; oldest first.
+   */
+  public List<Bytes> keyLinks() {
+    return List.copyOf(keyLinks);
+  }
+
+  /** Returns whether the swarm encrypts, which it does from its first link on (K-16). */
+  public boolean encrypts() {
+    return !keyLinks.isEmpty();
+  }
+
   /** Returns the greatest version of a swarm key in the roster in force; 0 if there is none. */
   public int keyVersion() {
     return keyVersion;
@@ -236,6 +259,7 @@ public final class RosterState implements Roster {
     revoked.clear();
     former.clear();
     grants.clear();
+    keyLinks.clear();
     pauseVersion = 0;
     paused = false;
     applyNext();
@@ -329,7 +353,11 @@ public final class RosterState implements Roster {
     } else if (item instanceof Body.RosterItem.Revoke revoke) {
       revoke(revoke);
     } else if (item instanceof Body.RosterItem.WrappedKey key) {
-      grants.add(new KeyGrant(key.keyVersion(), change.epoch(), key.wrapped()));
+      if (key.member().equals(self)) {
+        grants.add(new KeyGrant(key.keyVersion(), change.epoch(), key.wrapped()));
+      } else {
+        keyLinks.add(key.wrapped());
+      }
     } else if (item instanceof Body.RosterItem.Pause pause && pause.version() >= pauseVersion) {
       paused = pause.paused() || (paused && pause.version() == pauseVersion);
       pauseVersion = pause.version();

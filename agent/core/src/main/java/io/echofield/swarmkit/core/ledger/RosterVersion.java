@@ -41,7 +41,7 @@ final class RosterVersion {
     }
     if (body.item() instanceof Body.RosterItem.WrappedKey key) {
       keyVersion = Math.max(keyVersion, key.keyVersion());
-      if (!key.member().equals(self)) {
+      if (!key.member().equals(self) && !RosterState.isKeyLink(key, entry.author())) {
         return false;
       }
     }

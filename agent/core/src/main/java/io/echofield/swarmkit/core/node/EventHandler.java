@@ -99,6 +99,7 @@ final class EventHandler implements Event.Visitor {
     node.rejections.count(reason);
     if (reason.equals(FrameCodec.OPEN_SWARM)
         || reason.equals(FrameCodec.EARLIER_KEY)
+        || reason.equals(FrameCodec.NOT_ENCRYPTED)
         || reason.equals(FrameCodec.WRONG_MAC)) {
       node.parts
           .frameCodec()

@@ -22,7 +22,10 @@ public interface FrameCodec {
   /** Reason for a closed swarm to refuse a frame of the open swarm on the same topics. */
   String OPEN_SWARM = "from the open swarm";
 
-  /** The same two for a frame that this node wrote itself and that a transport retained. */
+  /** Reason for a swarm that encrypts to refuse a member's plain frame. */
+  String NOT_ENCRYPTED = "not encrypted";
+
+  /** The same three for a frame that this node wrote itself and that a transport retained. */
   String OWN_PAST = "own, with an earlier key";
 
   /** Largest frame in bytes; longer ones are refused before they are parsed. */

@@ -4,20 +4,25 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.wire.BundleKey;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The author of a file, and its swarm.
  *
  * @param name of the node, stored in its files; empty: none
+ * @param key returns the key for the next file; empty if the swarm does not encrypt
  */
-public record BundleAuthor(Signer signer, SwarmId swarm, String name) {
-  /** Creates an author that does not store its name. */
+public record BundleAuthor(
+    Signer signer, SwarmId swarm, String name, Supplier<Optional<BundleKey>> key) {
+  /** Creates an author that neither stores its name nor encrypts. */
   public BundleAuthor(Signer signer, SwarmId swarm) {
-    this(signer, swarm, "");
+    this(signer, swarm, "", Optional::empty);
   }
 
   BundleAuthor named(NodeId node) {
-    return new BundleAuthor(signer, swarm, node.text());
+    return new BundleAuthor(signer, swarm, node.text(), key);
   }
 
   SwarmHash hash() {

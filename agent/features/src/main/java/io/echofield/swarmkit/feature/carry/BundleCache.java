@@ -40,13 +40,14 @@ final class BundleCache {
    * @param fault why it is not valid, or empty
    * @param heads a hash of the heads of this node when it wrote the file; empty for files of others
    */
-  record Content(SeqRanges arrivals, Quality quality, String fault, Bytes heads) {
-    static Content good(SeqRanges arrivals, Bytes heads) {
-      return new Content(arrivals, Quality.GOOD, "", heads);
+  record Content(
+      SeqRanges arrivals, Quality quality, String fault, Bytes heads, boolean encrypted) {
+    static Content good(SeqRanges arrivals, Bytes heads, boolean encrypted) {
+      return new Content(arrivals, Quality.GOOD, "", heads, encrypted);
     }
 
     static Content bad(SeqRanges arrivals, Quality quality, String fault) {
-      return new Content(arrivals, quality, fault, Bytes.EMPTY);
+      return new Content(arrivals, quality, fault, Bytes.EMPTY, false);
     }
 
     boolean is(Quality asked) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class BundleDirectory {
   private final Progress progress;
   private final String ownKey;
   private final BundleIndex files;
+  private final BooleanSupplier encrypts;
 
   /** {@code memory}: shared by all media of this node. */
   BundleDirectory(
@@ -45,7 +47,9 @@ final class BundleDirectory {
       LedgerSource stock,
       BundleImporter taker,
       BundleCache memory,
+      BooleanSupplier encrypts,
       Progress progress) {
+    this.encrypts = encrypts;
     this.node = node;
     this.maker = maker.named(node);
     this.stock = stock;
@@ -68,7 +72,7 @@ final class BundleDirectory {
    */
   boolean lacks(long arrivals, Bytes headsNow) {
     return files.own().stream().noneMatch(place -> files.content(place).heads().equals(headsNow))
-        || files.own().stream().anyMatch(place -> files.content(place).is(Quality.DAMAGED))
+        || files.own().stream().anyMatch(this::mustBeReplaced)
         || !Ranges.rest(files.arrivals(files.all()), arrivals).ranges().isEmpty();
   }
 
@@ -91,13 +95,14 @@ final class BundleDirectory {
       Content content = files.content(place);
       boolean small = content.entries() <= 2 * missing.countTo(missing.max());
       // A file from this node's former swarm may be needed there.
-      if (content.is(Quality.DAMAGED) || (small && content.is(Quality.GOOD))) {
+      if (mustBeReplaced(place) || (small && content.is(Quality.GOOD))) {
         stay.remove(place);
         old.add(place);
         missing = Ranges.rest(files.arrivals(stay), arrivals);
       }
     }
     long number = own.stream().mapToLong(Place::number).max().orElse(0);
+    boolean encrypted = encrypts.getAsBoolean();
     BundleFiles.Written written =
         new BundleFiles(maker, stock, BundleFiles.FAT_BYTES_MAX, progress)
             .write(missing, volume -> folder.resolve(name(number + volume)));
@@ -110,9 +115,16 @@ final class BundleDirectory {
       files.remove(place);
     }
     FolderSync.force(folder);
-    files.add(written, missing, headsNow);
+    files.add(written, missing, headsNow, encrypted);
     LOG.info("left={} entries={} bytes={}", written.files(), written.entries(), written.bytes());
     return written.bytes();
+  }
+
+  /** Whether an own file is damaged, or is from the time before the swarm encrypted. */
+  private boolean mustBeReplaced(Place place) {
+    Content content = files.content(place);
+    return content.is(Quality.DAMAGED)
+        || (content.is(Quality.GOOD) && !content.encrypted() && encrypts.getAsBoolean());
   }
 
   private String name(long number) {

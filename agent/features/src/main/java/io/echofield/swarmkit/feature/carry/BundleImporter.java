@@ -95,7 +95,7 @@ public final class BundleImporter {
     }
     BundleHead head = ((Decoded.Accepted<BundleHead>) read).value();
     ApiAnswer maker = maker(file, head);
-    if (mayTake && maker.text("state").equals("unknown")) {
+    if (mayTake && (maker.text("state").equals("unknown") || !isReadable(maker))) {
       takeRoster(file, head);
       maker = maker(file, head);
     }
@@ -109,6 +109,15 @@ public final class BundleImporter {
               : "%s was written by a machine with the key %s, which is not a member"
                   .formatted(file, name),
           "export it on a member: echofield swarm members",
+          null);
+    }
+    if (!isReadable(maker)) {
+      throw new CarryException(
+          Exit.DENIED,
+          file + " is encrypted with a key of the swarm that this node does not have",
+          mayTake
+              ? "if this node is still a member, connect it to another one, or import a complete export"
+              : "if the key is new, the file may bring it: echofield sync import",
           null);
     }
     boolean nameless = name.equals(head.manifest().maker().toString());
@@ -130,15 +139,24 @@ public final class BundleImporter {
     }
   }
 
+  /** An agent of an earlier version does not say; it refuses the argument for an encrypted file. */
+  private static boolean isReadable(ApiAnswer maker) {
+    return !Boolean.FALSE.equals(maker.document().get("readable"));
+  }
+
   private ApiAnswer maker(Path file, BundleHead head) throws CarryException {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put("swarm", head.swarm().bytes().hex());
     arguments.put("maker", head.manifest().maker().toString());
     arguments.put("file", file.toString());
+    head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));
     return call("sync.maker", arguments);
   }
 
-  /** Imports the roster from a file, which may name the file's author. The authority signed it. */
+  /**
+   * Imports the roster from a file, which may name its author and have its key. The authority
+   * signed it.
+   */
   private void takeRoster(Path file, BundleHead head) throws IOException {
     long readable;
     try (InputStream in = open(file)) {
@@ -148,7 +166,7 @@ public final class BundleImporter {
               .check(in)
               .goodBytes();
     }
-    Sender sender = new Sender(head, true);
+    Sender sender = new Sender(head, Optional.of("roster_only"));
     try (InputStream in = open(file)) {
       BundleCheck.pieces(in, readable, sender);
     }
@@ -161,7 +179,7 @@ public final class BundleImporter {
    * @throws IOException if it cannot be read
    */
   public Taken take(Checked checked) throws IOException {
-    Sender sender = new Sender(checked.head(), false);
+    Sender sender = new Sender(checked.head(), Optional.empty());
     try (InputStream in = open(checked.file())) {
       BundleCheck.pieces(in, checked.extent().goodBytes(), sender);
     }
@@ -179,6 +197,13 @@ public final class BundleImporter {
     BundleCheck.Extent extent = checked.extent();
     if (extent.whole() && !extent.more() && head.manifest().volume() <= 1) {
       return head.manifest().entries();
+    }
+    if (head.keyId().isPresent()) {
+      Sender counter = new Sender(head, Optional.of("count_only"));
+      try (InputStream in = open(checked.file())) {
+        BundleCheck.pieces(in, extent.goodBytes(), counter);
+      }
+      return counter.entries;
     }
     EntryWire codec = new EntryWire(new SwarmHash(head.swarm()));
     AtomicLong entries = new AtomicLong();
@@ -212,14 +237,15 @@ public final class BundleImporter {
   /** Sends the records of a file to the node. */
   private final class Sender implements BundleCheck.Pieces {
     private final BundleHead head;
-    private final boolean rosterOnly;
+    private final Optional<String> flag;
     private final List<SeqRanges> arrivals = new ArrayList<>();
     private long entries;
     private long fresh;
 
-    Sender(BundleHead head, boolean rosterOnly) {
+    /** {@code flag}: of the call, if the node is not to import everything. */
+    Sender(BundleHead head, Optional<String> flag) {
       this.head = head;
-      this.rosterOnly = rosterOnly;
+      this.flag = flag;
     }
 
     @Override
@@ -229,9 +255,8 @@ public final class BundleImporter {
               .with("maker", head.manifest().maker().toString())
               .withSaid("maker_name", head.manifest().name())
               .with("record", Base64.getEncoder().encodeToString(payload.toArray()));
-      if (rosterOnly) {
-        arguments.put("roster_only", true);
-      }
+      flag.ifPresent(name -> arguments.put(name, true));
+      head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));
       link.ifPresent(name -> arguments.put("link", name.text()));
       ApiAnswer answer = call("sync.take", arguments);
       entries += number(answer, "entries");

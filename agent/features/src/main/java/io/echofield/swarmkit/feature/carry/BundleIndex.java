@@ -205,7 +205,10 @@ final class BundleIndex {
           .checked()
           .fault()
           .map(broken -> Content.bad(taken.arrivals(), Quality.DAMAGED, broken.reason()))
-          .orElseGet(() -> Content.good(taken.arrivals(), Bytes.EMPTY));
+          .orElseGet(
+              () ->
+                  Content.good(
+                      taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
     } catch (CarryException e) {
       LOG.debug("file={} refused=\"{}\"", file, e.getMessage());
       return switch (e.exit()) {
@@ -252,14 +255,16 @@ final class BundleIndex {
   }
 
   /** Adds files that this node wrote. Several volumes count as one. */
-  void add(BundleFiles.Written written, SeqRanges arrivals, Bytes heads) throws IOException {
+  void add(BundleFiles.Written written, SeqRanges arrivals, Bytes heads, boolean encrypted)
+      throws IOException {
     Path last = written.files().get(written.files().size() - 1);
     for (Path file : written.files()) {
       BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
       Matcher name = NAME.matcher(file.getFileName().toString());
       if (name.matches()) {
         // Only the last volume contains the heads.
-        Content content = Content.good(arrivals, file.equals(last) ? heads : Bytes.EMPTY);
+        Content content =
+            Content.good(arrivals, file.equals(last) ? heads : Bytes.EMPTY, encrypted);
         files.put(
             new Place(ownKey, Long.parseLong(name.group(2)), name.group()),
             new Known(attributes.size(), attributes.lastModifiedTime().toMillis(), content));

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.wire.BundleKey;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleWriter;
 import java.io.BufferedOutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /**
  * Writes one file. It has a hidden name until all of it is on the medium, so that a visible file is
@@ -40,6 +42,7 @@ final class BundleVolume implements AutoCloseable {
   private boolean done;
 
   BundleVolume(Path file, BundleAuthor maker, BundleManifest manifest) throws IOException {
+    Optional<BundleKey> key = maker.key().get();
     this.file = file.toAbsolutePath();
     this.hidden = hidden(this.file);
     Files.deleteIfExists(hidden);
@@ -48,7 +51,7 @@ final class BundleVolume implements AutoCloseable {
     this.buffered = new BufferedOutputStream(Channels.newOutputStream(out), BUFFER_BYTES);
     try {
       this.bundle =
-          new BundleWriter(buffered, maker.hash(), maker.swarm(), maker.signer(), manifest);
+          new BundleWriter(buffered, maker.hash(), maker.swarm(), maker.signer(), manifest, key);
     } catch (IOException e) {
       close();
       throw e;

@@ -48,9 +48,12 @@ public final class CarryCalls implements AgentCalls {
   private final SwarmId swarm;
   private final Optional<String> title;
   private final EntryWire codec;
+  private final CarryKeys keys;
 
   /** {@code title}: the name of the swarm for people; empty in an open swarm. */
-  public CarryCalls(NodeDriver driver, NodeId self, SwarmId swarm, Optional<String> title) {
+  public CarryCalls(
+      NodeDriver driver, NodeId self, SwarmId swarm, Optional<String> title, CarryKeys keys) {
+    this.keys = keys;
     this.driver = driver;
     this.self = self;
     this.swarm = swarm;
@@ -99,9 +102,13 @@ public final class CarryCalls implements AgentCalls {
               : "join it: echofield join CODE");
     }
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
+    boolean readable = arguments.optionalText("key_id").isEmpty() || key(arguments).isPresent();
     return ask(
         node -> {
-          Row document = Documents.of("sync.maker").with("node", node.nameOf(author));
+          Row document =
+              Documents.of("sync.maker")
+                  .with("node", node.nameOf(author))
+                  .with("readable", readable);
           boolean open = node.roster().open();
           boolean member = node.roster().member(author).isPresent();
           boolean removed = node.roster().revoked().containsKey(author);
@@ -114,10 +121,21 @@ public final class CarryCalls implements AgentCalls {
         });
   }
 
+  private Optional<Bytes> key(Arguments arguments) {
+    return arguments.optionalText("key_id").map(Bytes::ofHex).flatMap(keys::find);
+  }
+
+  /** Whether this node's own files must be encrypted. */
+  boolean encrypts() {
+    return keys.encrypts();
+  }
+
   /** Merges one record. */
   private ApiAnswer take(Arguments arguments) {
     Bytes record = Bytes.copyOf(Base64.getDecoder().decode(arguments.text("record")));
-    Decoded<BundlePiece> decoded = BundlePiece.decode(record, codec);
+    boolean rosterOnly = arguments.flag("roster_only");
+    Optional<Bytes> key = rosterOnly ? Optional.empty() : key(arguments);
+    Decoded<BundlePiece> decoded = BundlePiece.decode(record, codec, key);
     if (decoded instanceof Decoded.Rejected<BundlePiece> bad) {
       return ApiAnswer.error(
           Exit.FAILED,
@@ -125,7 +143,11 @@ public final class CarryCalls implements AgentCalls {
           "update this node, then import the file again");
     }
     BundlePiece piece = ((Decoded.Accepted<BundlePiece>) decoded).value();
-    boolean rosterOnly = arguments.flag("roster_only");
+    if (arguments.flag("count_only")) {
+      return Documents.of("sync.take").with("entries", piece.entries().size()).with("new", 0).ok();
+    } else if (key.isPresent()) {
+      keys.encryptedRead();
+    }
     List<Entry> entries = rosterOnly ? roster(piece.entries()) : piece.entries();
     long fresh = entries.isEmpty() ? 0 : ask(node -> fresh(node, entries));
     Optional<LinkName> link = arguments.optionalText("link").map(LinkName::new);

@@ -18,14 +18,15 @@ final class CarryFeature implements Feature {
   private final CarryCalls files;
   private final Inboxes inboxes;
 
-  CarryFeature(FeatureContext node, InboxStore store) {
+  CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys) {
     this.node = node;
     this.store = store;
-    this.files = new CarryCalls(node.driver(), node.name(), node.swarmId(), node.swarmTitle());
+    this.files =
+        new CarryCalls(node.driver(), node.name(), node.swarmId(), node.swarmTitle(), keys);
     this.inboxes =
         new Inboxes(
             node.name(),
-            () -> new BundleAuthor(node.signer(), node.swarmId()),
+            () -> new BundleAuthor(node.signer(), node.swarmId(), "", keys::forWriting),
             node.driver(),
             files);
   }
@@ -48,7 +49,12 @@ final class CarryFeature implements Feature {
             sync::inbox),
         Call.of(CallSignature.of("sync.inboxes"), sync::inboxes),
         aboutFile(
-            CallSignature.of("sync.maker", Argument.text("swarm"), maker, Argument.text("file"))),
+            CallSignature.of(
+                "sync.maker",
+                Argument.text("swarm"),
+                maker,
+                Argument.text("file"),
+                Argument.text("key_id"))),
         aboutFile(
             CallSignature.of("sync.lacking", Argument.text("node"), Argument.number("after"))),
         aboutFile(
@@ -58,7 +64,9 @@ final class CarryFeature implements Feature {
                     maker,
                     Argument.text("maker_name"),
                     Argument.text("link"),
-                    Argument.flag("roster_only"))
+                    Argument.text("key_id"),
+                    Argument.flag("roster_only"),
+                    Argument.flag("count_only"))
                 .changing("import the entries")));
   }
 

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.feature.FeatureModule;
 /** Files of entries that people carry between nodes. */
 public final class CarryModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, InboxStore store) {
-    return new CarryFeature(node, store);
+  Feature feature(FeatureContext node, InboxStore store, CarryKeys keys) {
+    return new CarryFeature(node, store, keys);
   }
 }

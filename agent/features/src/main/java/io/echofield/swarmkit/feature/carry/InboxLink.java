@@ -94,7 +94,8 @@ public final class InboxLink extends RecordingLink {
         at ->
             new CarriedMedium(
                 at,
-                new BundleDirectory(node, maker, stock, taker, memory, this::working),
+                new BundleDirectory(
+                    node, maker, stock, taker, memory, calls::encrypts, this::working),
                 driver,
                 recorder);
   }

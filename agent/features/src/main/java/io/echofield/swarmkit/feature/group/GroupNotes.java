@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
-import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -112,18 +111,10 @@ final class GroupNotes {
       }
     }
     List<StoredEntry> verified =
-        unverified.stream().filter(stored -> isVerified(ledger, stored.entry())).toList();
+        unverified.stream().filter(stored -> ledger.isVerified(stored.entry())).toList();
     verified.forEach(this::release);
     unverified.removeAll(verified);
     return page.size() < PAGE_ENTRIES;
-  }
-
-  /** Whether a head signature covers an entry, and no other one has its place in the log. */
-  static boolean isVerified(Ledger ledger, Entry entry) {
-    LogState log = ledger.log(entry.log());
-    return log.provenSeq() >= entry.seq()
-        && (!log.forked()
-            || ledger.reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() == 1);
   }
 
   private boolean isOfCreator(Entry entry) {

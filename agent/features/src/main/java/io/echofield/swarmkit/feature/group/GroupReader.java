@@ -128,7 +128,7 @@ final class GroupReader {
     Optional<Entry> back = plan.awaitsBoot() ? RebootReport.back(task) : Optional.empty();
     if (back.isPresent()) {
       // The reboot may have ended the process that was to record it as done.
-      return GroupNotes.isVerified(node.ledger(), back.get()) ? State.DONE : State.UNCONFIRMED;
+      return node.ledger().isVerified(back.get()) ? State.DONE : State.UNCONFIRMED;
     }
     return switch (task.status()) {
       case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
@@ -152,7 +152,7 @@ final class GroupReader {
                 entry.body() instanceof Body.Life life
                     && life.phase() == Phase.DONE
                     && life.gen() == task.gen())
-        .anyMatch(entry -> GroupNotes.isVerified(node.ledger(), entry));
+        .anyMatch(entry -> node.ledger().isVerified(entry));
   }
 
   private State waiting(SwarmNode node, long nowMillis) {

@@ -97,7 +97,7 @@ final class BundleFilesTest {
     String key = MAKER.signer().author().toString();
     AgentCalls node = openSwarm(known.isEmpty() ? key : known);
     Path file =
-        files(new BundleAuthor(MAKER.signer(), MAKER.swarm(), told))
+        files(new BundleAuthor(MAKER.signer(), MAKER.swarm(), told, Optional::empty))
             .write(SeqRanges.upTo(1), number -> folder.resolve("a.bundle"))
             .files()
             .get(0);

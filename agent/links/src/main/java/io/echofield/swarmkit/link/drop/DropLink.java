@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +76,7 @@ public final class DropLink extends RecordingLink {
 
   // while it runs
   private volatile boolean up;
+  private final AtomicBoolean erasing = new AtomicBoolean();
   private volatile List<TailFilter> tails = List.of();
 
   // guarded by this: the folder belongs to one thread at a time
@@ -162,6 +164,16 @@ public final class DropLink extends RecordingLink {
             : pending.offer(new FrameFile.Frame(channel, outgoing.payload()));
     thread.wake();
     return taken;
+  }
+
+  @Override
+  public void erase(Channel channel, int slot) {
+    if (channel.retained()) {
+      boolean unused = pending.offer(new Kept(channel, slot), Bytes.EMPTY);
+    } else {
+      erasing.set(true);
+    }
+    thread.wake();
   }
 
   /**
@@ -327,6 +339,11 @@ public final class DropLink extends RecordingLink {
   private void write() throws IOException {
     if (!own.isThere()) {
       throw new NoSuchFileException(root.toString());
+    }
+    if (erasing.get()) {
+      pending.dropPlainFrames();
+      own.deleteSent();
+      erasing.set(false);
     }
     Map<Kept, Bytes> kept = pending.kept();
     for (Map.Entry<Kept, Bytes> each : kept.entrySet()) {

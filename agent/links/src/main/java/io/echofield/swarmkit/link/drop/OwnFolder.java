@@ -78,9 +78,23 @@ final class OwnFolder {
     return Files.isDirectory(out, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Replaces a retained file. Its name is durable only after {@link #settle}. */
+  /** Replaces a retained file; an empty payload deletes it. Durable only after {@link #settle}. */
   void keep(Kept place, Bytes payload) throws IOException {
-    write(folder, FileNames.nameOf(place), payload.toArray());
+    if (payload.isEmpty()) {
+      Files.deleteIfExists(folder.resolve(FileNames.nameOf(place)));
+    } else {
+      write(folder, FileNames.nameOf(place), payload.toArray());
+    }
+  }
+
+  /** Deletes all files of frames. */
+  void deleteSent() throws IOException {
+    for (Batch batch : ring.keySet()) {
+      Files.deleteIfExists(out.resolve(FileNames.nameOf(batch)));
+    }
+    ring.clear();
+    ringBytes = 0;
+    FolderSync.force(out);
   }
 
   /** Returns when the names of all retained files are on the disk, which may then be removed. */

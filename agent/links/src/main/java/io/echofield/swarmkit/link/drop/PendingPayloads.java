@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,14 @@ final class PendingPayloads {
     frames.forEach(frame -> bytes -= frame.payload().size());
     frames.clear();
     return count;
+  }
+
+  /** Drops the frames that are not encrypted. */
+  synchronized void dropPlainFrames() {
+    List<FrameFile.Frame> plain =
+        frames.stream().filter(frame -> !FrameCipher.isEncrypted(frame.payload())).toList();
+    plain.forEach(frame -> bytes -= frame.payload().size());
+    frames.removeAll(plain);
   }
 
   synchronized boolean isEmpty() {

@@ -132,6 +132,12 @@ public final class HttpHub extends RecordingLink {
     kept.clear(gone);
   }
 
+  /** Also forgets the plain frames of callers, which cannot erase them. */
+  @Override
+  public void erase(Channel channel, int slot) {
+    kept.keepOnlyEncrypted();
+  }
+
   /** Listens again with a changed certificate. Callers lose no more than one answer. */
   public void renewTls() {
     renew = true;

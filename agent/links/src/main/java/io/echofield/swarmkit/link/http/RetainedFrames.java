@@ -3,10 +3,12 @@ package io.echofield.swarmkit.link.http;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The retained frames of a hub: the newest one per author, channel and slot, in memory.
@@ -24,6 +26,7 @@ final class RetainedFrames {
   private final Map<Place, Numbered> frames = new LinkedHashMap<>();
   private long bytes;
   private long newest;
+  private boolean onlyEncrypted;
 
   /** The number up to which each caller has received all frames; the latest caller is last. */
   private final Map<Author, Long> received = new LinkedHashMap<>();
@@ -33,6 +36,9 @@ final class RetainedFrames {
   private record Place(Author author, Channel channel, int slot) {}
 
   synchronized void put(Author author, HttpFrame frame) {
+    if (onlyEncrypted && !FrameCipher.isEncrypted(frame.payload())) {
+      return;
+    }
     Place place = new Place(author, frame.channel(), frame.slot());
     Numbered older = frames.remove(place);
     bytes += frame.size() - (older == null ? 0 : older.frame().size());
@@ -73,7 +79,16 @@ final class RetainedFrames {
   }
 
   synchronized void clear(NodeId gone) {
-    frames.values().removeIf(each -> each.frame().writer().filter(gone::equals).isPresent());
+    remove(frame -> frame.writer().filter(gone::equals).isPresent());
+  }
+
+  synchronized void keepOnlyEncrypted() {
+    onlyEncrypted = true;
+    remove(frame -> !FrameCipher.isEncrypted(frame.payload()));
+  }
+
+  private void remove(Predicate<HttpFrame> unwanted) {
+    frames.values().removeIf(each -> unwanted.test(each.frame()));
     bytes = frames.values().stream().mapToLong(each -> each.frame().size()).sum();
   }
 }

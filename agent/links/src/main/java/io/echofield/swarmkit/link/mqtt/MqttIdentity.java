@@ -52,7 +52,8 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
   private Will will(DisabledFeatures made) {
     LinkHello self = node.get();
     String topic = topics.topic(Channel.HEALTH, 0, self.node());
-    return new Will(topic, self.will(), made.retains(), made.qosMax());
+    // Without documents nothing would replace a retained will.
+    return new Will(topic, self.will(), made.retains() && settings.documents(), made.qosMax());
   }
 
   @Override

@@ -152,13 +152,16 @@ public final class MqttLink extends RecordingLink {
   public void start(LinkHello self, LinkEvents listener) {
     hello = self;
     events = listener;
+    if (!settings.documents()) {
+      erase(Channel.HEALTH, 0);
+    }
     thread.startInOwnGroup(this::run); // see PahoThreads
   }
 
   @Override
   public boolean offer(Outgoing outgoing) {
     boolean radio = settings.radio().isPresent();
-    if (radio && outgoing.channel() == Channel.HEALTH) {
+    if ((radio || !settings.documents()) && outgoing.channel() == Channel.HEALTH) {
       return true; // for people, who do not read radio frames
     }
     boolean retained = outgoing.channel().retained() && !radio;
@@ -194,7 +197,12 @@ public final class MqttLink extends RecordingLink {
   public Future<Optional<String>> publish(String topic, Bytes json) {
     CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
     Consumer<Optional<MqttFault>> sender = fault -> answer.complete(fault.map(MqttFault::text));
-    if (ofSwarm() && !NoticeTopics.contains(topic)) {
+    if (!settings.documents()) {
+      sender.accept(
+          Optional.of(
+              new MqttFault(
+                  "the link has `documents: false`", "use another link or address", false)));
+    } else if (ofSwarm() && !NoticeTopics.contains(topic)) {
       sender.accept(Optional.of(MqttFault.ofForeignNotice(topic)));
     } else if (!up || thread.isStopping()) {
       LinkStatus now = recorder.status();
@@ -214,7 +222,7 @@ public final class MqttLink extends RecordingLink {
    * up. Not by radio and not on a metered link. Any thread; never blocks.
    */
   public void tellTask(Bytes json) {
-    if (up && !thread.isStopping() && settings.radio().isEmpty() && !isMetered()) {
+    if (up && !thread.isStopping() && carriesFurtherDocuments()) {
       String topic = topics.tasks(hello.node());
       if (!denials.isDead(topic, LinkThread.monoMillis())
           && !queue.offer(topic, false, true, json)) {
@@ -222,6 +230,10 @@ public final class MqttLink extends RecordingLink {
       }
       thread.wake();
     }
+  }
+
+  private boolean carriesFurtherDocuments() {
+    return settings.documents() && settings.radio().isEmpty() && !isMetered();
   }
 
   private boolean isMetered() {
@@ -243,7 +255,7 @@ public final class MqttLink extends RecordingLink {
     ConnectionLimits now = connectionLimits;
     boolean allowed = ofSwarm() ? now.gateways() : peerHealth.open();
     boolean fits = now.retains() && json.size() <= now.frameBytesMax();
-    if (up && allowed && fits && settings.radio().isEmpty() && !isMetered()) {
+    if (up && allowed && fits && carriesFurtherDocuments()) {
       boolean unused = queue.offer(topics.topic(Channel.HEALTH, 0, other), true, true, json);
       thread.wake();
     }
@@ -280,6 +292,14 @@ public final class MqttLink extends RecordingLink {
       }
     }
     thread.wake();
+  }
+
+  @Override
+  public void erase(Channel channel, int slot) {
+    if (channel.retained() && settings.radio().isEmpty()) {
+      queue.offer(topics.topic(channel, slot, hello.node()), true, false, Bytes.EMPTY);
+      thread.wake();
+    }
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param account absent: connect without a user name
  * @param radio present: the broker leads to a slow radio
  * @param tariff present: each byte costs money; never together with a radio
+ * @param documents whether the link publishes readable JSON for other tools
  */
 public record MqttLinkSettings(
     LinkName name,
@@ -27,7 +28,8 @@ public record MqttLinkSettings(
     Optional<Account> account,
     Times times,
     Optional<Radio> radio,
-    Optional<Tariff> tariff) {
+    Optional<Tariff> tariff,
+    boolean documents) {
 
   /** The link notices a vanished broker within 20 s, at the price of one 2-byte ping every 10 s. */
   public static final long KEEP_ALIVE_MILLIS = 10_000;
@@ -193,28 +195,36 @@ public record MqttLinkSettings(
         Optional.empty(),
         new Times(KEEP_ALIVE_MILLIS, BACKOFF_BASE_MILLIS, BACKOFF_CAP_MILLIS),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        true);
   }
 
   public MqttLinkSettings with(Broker changed) {
-    return new MqttLinkSettings(name, changed, naming, account, times, radio, tariff);
+    return new MqttLinkSettings(name, changed, naming, account, times, radio, tariff, documents);
   }
 
   public MqttLinkSettings with(Naming changed) {
-    return new MqttLinkSettings(name, broker, changed, account, times, radio, tariff);
+    return new MqttLinkSettings(name, broker, changed, account, times, radio, tariff, documents);
   }
 
   public MqttLinkSettings with(Radio changed) {
-    return new MqttLinkSettings(name, broker, naming, account, times, Optional.of(changed), tariff);
+    return new MqttLinkSettings(
+        name, broker, naming, account, times, Optional.of(changed), tariff, documents);
   }
 
   /** With a line on which each byte costs money. */
   public MqttLinkSettings with(Tariff changed) {
-    return new MqttLinkSettings(name, broker, naming, account, times, radio, Optional.of(changed));
+    return new MqttLinkSettings(
+        name, broker, naming, account, times, radio, Optional.of(changed), documents);
   }
 
   public MqttLinkSettings withAccount(Account changed) {
-    return new MqttLinkSettings(name, broker, naming, Optional.of(changed), times, radio, tariff);
+    return new MqttLinkSettings(
+        name, broker, naming, Optional.of(changed), times, radio, tariff, documents);
+  }
+
+  public MqttLinkSettings withDocuments(boolean on) {
+    return new MqttLinkSettings(name, broker, naming, account, times, radio, tariff, on);
   }
 
   /** With an account that an operator gave. */

@@ -31,6 +31,7 @@ final class ChangedSettings {
         base.account(),
         new Times(keepAliveMillis, backoffBaseMillis, backoffCapMillis),
         base.radio(),
-        base.tariff());
+        base.tariff(),
+        base.documents());
   }
 }

@@ -39,8 +39,12 @@ public final class RealKeys implements KeyRing {
   }
 
   private Signer make(String name) {
-    byte[] seed = SwarmHash.sha256().digest(("echofield lab key " + name).getBytes(UTF_8));
-    return new Remembering(QuickEd25519.ofSeed(Bytes.copyOf(seed)));
+    return new Remembering(QuickEd25519.ofSeed(seed(name)));
+  }
+
+  /** Returns the secret of the key with this name. */
+  public static Bytes seed(String name) {
+    return Bytes.copyOf(SwarmHash.sha256().digest(("echofield lab key " + name).getBytes(UTF_8)));
   }
 
   @Override

@@ -26,6 +26,7 @@ public final class SwarmParts {
   public static final int AUTHORITY_EPOCH = 7;
 
   private final KeyRing keys;
+  private final SwarmId id;
   private final SwarmHash hash;
   private final EntryCodec codec;
   private final Signer authority;
@@ -43,13 +44,18 @@ public final class SwarmParts {
    */
   public SwarmParts(KeyRing keys, String swarmId) {
     this.keys = keys;
-    this.hash = new SwarmHash(new SwarmId(Bytes.copyOf(swarmId.getBytes(US_ASCII))));
+    this.id = new SwarmId(Bytes.copyOf(swarmId.getBytes(US_ASCII)));
+    this.hash = new SwarmHash(id);
     this.codec = new EntryWire(hash);
     this.authority = keys.key("authority");
   }
 
   public KeyRing keys() {
     return keys;
+  }
+
+  public SwarmId id() {
+    return id;
   }
 
   public SwarmHash hash() {

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -53,6 +54,7 @@ public final class VirtualSwarm {
   private final List<Signer> guests = new ArrayList<>();
   private List<Entry> roster = List.of();
   private Tamper tamper = Tamper.NONE;
+  private FrameKeys frameKeys = FrameKeys.of(FRAME_KEY);
   // future events
   private final PriorityQueue<Happening> happenings = new PriorityQueue<>();
   private final MessageDigest trace = SwarmHash.sha256();
@@ -227,7 +229,12 @@ public final class VirtualSwarm {
 
   /** Returns a codec that creates frames in any name, as anyone with the swarm key can. */
   public FrameCodec frames(Author sender) {
-    return new FrameWire(parts.hash(), FRAME_KEY, sender, parts.codec());
+    return new FrameWire(parts.hash(), () -> frameKeys, sender, parts.codec());
+  }
+
+  /** Lets all nodes encrypt their frames from now on, and refuse plain ones. */
+  public void encrypt() {
+    frameKeys = frameKeys.encrypting();
   }
 
   /** Decodes a frame; caches recent results. */

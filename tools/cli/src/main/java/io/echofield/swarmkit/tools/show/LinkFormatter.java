@@ -44,8 +44,18 @@ public final class LinkFormatter {
             "  refused   " + link.counted("refused_frames", "frame"))
         .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
         .add("  pending   " + link.counted("owed", "entry") + outbox)
+        .all(visible(answer.texts("visible")))
         .all(setAside(answer, colours))
         .fit(colours);
+  }
+
+  /** Lists what the owner of the transport can read. */
+  private static List<String> visible(List<String> kinds) {
+    Lines lines = new Lines();
+    for (int i = 0; i < kinds.size(); i++) {
+      lines.labelled(i == 0 ? "  visible   " : " ".repeat(12), kinds.get(i));
+    }
+    return lines.list();
   }
 
   private static List<String> radio(AnswerFields radio, long pending) {

@@ -53,6 +53,7 @@ public final class SwarmFormatter {
   public static List<String> created(AnswerFields answer, Colours colours, Optional<String> start) {
     String first = answer.fill(" is closed. Its first member is {node}.");
     Lines lines = new Lines().painted("The swarm " + colours.bold(title(answer)) + first);
+    lines.addIf(answer.flag("encrypted"), "Only members can read its tasks and files.");
     AnswerFields broker = answer.doc("broker");
     String address = broker.text("address").replaceFirst("(.*:.*)", "[$1]");
     lines.addIf(
@@ -119,6 +120,9 @@ public final class SwarmFormatter {
                 "and delete it afterwards. On the new machine, without any network:",
                 "  {command}",
                 "If it is lost: echofield swarm remove {node}"))
+        .addIf(
+            answer.flag("encrypted"),
+            "The swarm encrypts, so earlier versions of EchoField refuse the file.")
         .all(missingRoster(answer))
         .list();
   }
@@ -313,6 +317,36 @@ public final class SwarmFormatter {
     String at = left.shown("at", "the machine that decides there");
     String type = "If " + title(left) + " still lists it as a member, type on " + at + ":";
     return left.text("command").isEmpty() ? List.of() : List.of(type, left.fill("  {command}"));
+  }
+
+  /** Reports that the swarm encrypts, or which members hold that back. */
+  public static List<String> encryption(AnswerFields answer, Colours colours) {
+    if (answer.flag("encrypted")) {
+      return List.of(
+          "The swarm encrypts. Each member replaces what it left readable on its links.",
+          "Health stays readable for other tools; see: echofield link show NAME");
+    }
+    return new Lines()
+        .add("The swarm does not encrypt yet. These members have not answered:")
+        .labelled(
+            "  away, so they answer when they return: ",
+            String.join(", ", unanswered(answer, false)))
+        .labelled(
+            "  of an earlier version, or on a slow link: ",
+            String.join(", ", unanswered(answer, true)))
+        .add("Upgrade or remove them if necessary, then repeat the command.")
+        .fit(colours);
+  }
+
+  /**
+   * Returns the reachable or the absent members that have not said that they can read encrypted
+   * messages.
+   */
+  public static List<String> unanswered(AnswerFields answer, boolean reachable) {
+    return answer.docs("waiting_for").stream()
+        .filter(node -> node.flag("reachable") == reachable)
+        .map(node -> node.text("node"))
+        .toList();
   }
 
   /** Reports that the recovery file was written. */

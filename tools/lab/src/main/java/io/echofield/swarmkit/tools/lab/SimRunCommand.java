@@ -19,6 +19,7 @@ import io.echofield.swarmkit.tools.sim.ScenarioException;
 import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.SimRun;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
+import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Parameters;
       "              [--tasks N] [--seeds N] [--report FILE]",
       "       echofield sim run removals [--members N] [--removals N] [--nodes N]",
       "              [--seeds N]",
-      "       echofield sim run healing|alarms|claims [--seeds A..B] [--jobs N]"
+      "       echofield sim run healing|alarms|claims|encryption [--seeds A..B]",
+      "              [--jobs N]"
     },
     description = {
       "Runs a scenario or random schedules, and checks every invariant.",
@@ -59,7 +61,8 @@ import picocli.CommandLine.Parameters;
       "  echofield sim run removals --members 1000 --removals 50",
       "  echofield sim run healing --seeds 1..1000     fleets that repair themselves",
       "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
-      "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks"
+      "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks",
+      "  echofield sim run encryption --seeds 1..100   fleets that begin to encrypt"
     })
 final class SimRunCommand implements Callable<Integer> {
   private static final String CELLS = "cells";
@@ -67,6 +70,7 @@ final class SimRunCommand implements Callable<Integer> {
   private static final String HEALING = "healing";
   private static final String ALARMS = "alarms";
   private static final String CLAIMS = "claims";
+  private static final String ENCRYPTION = "encryption";
   private static final int CELLS_NODES = 1_000;
   private static final int REMOVALS_NODES = 10;
   private static final String HELP = "see echofield sim run --help";
@@ -147,6 +151,8 @@ final class SimRunCommand implements Callable<Integer> {
       return story("messages", AlarmSchedule::run);
     } else if (CLAIMS.equals(name)) {
       return story("tasks", ClaimSchedule::run);
+    } else if (ENCRYPTION.equals(name)) {
+      return story("encrypted frames", EncryptionSchedule::run);
     } else if (REMOVALS.equals(name)) {
       return removals();
     }

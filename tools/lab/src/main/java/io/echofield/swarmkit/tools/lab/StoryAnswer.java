@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Formats the result of {@code sim run healing}, {@code alarms} and {@code claims}.
+ * Formats the result of {@code sim run healing} and the other stories.
  *
  * @param name of the story
  * @param deeds what {@link ScenarioCampaign.Summary#deeds} counts, in words

@@ -23,6 +23,7 @@ final class Grammar {
   private static final List<String> FORMS =
       List.of(
           "seed NUMBER",
+          "encrypted",
           "cell NAME [forgetful] [frame COUNT] [rate COUNT]",
           "cell NAME radio [frame COUNT] [share COUNT] [rate COUNT]",
           "cell NAME meshtastic [preset LongFast|MediumFast|ShortFast] [region EU_868|EU_866|US]"

@@ -51,6 +51,7 @@ final class ScenarioInterpreter {
     commands.put("wait", s -> swarm.run(Times.millis(s.word(1))));
     commands.put("leap", s -> simulation.leap(Times.millis(s.word(1))));
     commands.put("heal", this::heal);
+    commands.put("encrypted", s -> encrypt());
     commands.put("expect", new Expectations(simulation)::check);
   }
 
@@ -121,6 +122,13 @@ final class ScenarioInterpreter {
     if (NodeStatements.awake(author)) {
       simulation.task(s.word(2)).ifPresent(task -> how.accept(author, task));
     }
+  }
+
+  private void encrypt() {
+    if (swarm.nodes().stream().anyMatch(node -> node.startsAndStops() > 0)) {
+      throw new ScenarioException("it must come before the first start");
+    }
+    swarm.encrypt();
   }
 
   private void waitUntil(long millis) {

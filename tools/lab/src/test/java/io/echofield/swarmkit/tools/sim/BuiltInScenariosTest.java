@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,20 @@ class BuiltInScenariosTest {
         BuiltInScenarios.runLogged(scenario, SimRun.earnest(Checkers::all));
     assertThat(run.result().violations()).isEmpty();
     compare(GOLDEN.resolve(name + ".log"), run.log());
+  }
+
+  /** Frames are 7 bytes longer then. */
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"radio", "meshtastic-2"})
+  @Shows("F-21")
+  void encryptedFramesFitARadio(String name) {
+    Scenario plain = BuiltInScenarios.scenario(name).orElseThrow();
+    Scenario encrypted =
+        Scenario.of(name, plain.text().replace("start all", "encrypted\nstart all"));
+    SimRun runner = SimRun.earnest(Checkers::all);
+    SimRun.Result result = runner.run(encrypted);
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.trace()).isNotEqualTo(runner.run(plain).trace());
   }
 
   @ParameterizedTest(name = "seed {0}")

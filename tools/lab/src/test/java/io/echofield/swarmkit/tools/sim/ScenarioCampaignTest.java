@@ -2,7 +2,9 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,28 @@ class ScenarioCampaignTest {
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.deeds()).isGreaterThan(4L * schedules);
+  }
+
+  /** A member's answer is lost in a log that ended with a restore or a fork. */
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {28, 46})
+  void aRestoredOrClonedMemberDoesNotHoldBackEncryption(long seed) {
+    assertThat(EncryptionSchedule.run(seed).violations()).isEmpty();
+  }
+
+  @Test
+  @Shows({"K-17", "K-18"})
+  void encryptionLocksOutNoMemberAndLeaksNothing() throws Exception {
+    int schedules = Sizes.of("encryption.schedules", 6, 300);
+    ScenarioCampaign.Summary summary =
+        ScenarioCampaign.run(
+            EncryptionSchedule::run,
+            FIRST,
+            FIRST + schedules - 1,
+            Runtime.getRuntime().availableProcessors(),
+            (seed, passed) -> {});
+    assertThat(summary.failures()).isEmpty();
+    assertThat(summary.deeds()).isGreaterThan(50L * schedules);
   }
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */

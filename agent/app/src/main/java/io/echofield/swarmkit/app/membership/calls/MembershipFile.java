@@ -66,6 +66,7 @@ public final class MembershipFile {
         .with("node", name.text())
         .with("title", swarm.title())
         .with("roster_complete", !roster.isEmpty())
+        .with("encrypted", text.swarm().encrypted())
         .with("membership", text.text());
   }
 

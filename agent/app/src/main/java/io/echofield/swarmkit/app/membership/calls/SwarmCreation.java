@@ -62,6 +62,7 @@ public final class SwarmCreation {
     document.put("swarm", topicRoot);
     document.put("node", settings.nodeId().text());
     document.put("keys_dir", new NodeFolders(settings.dataDir()).keys().toString());
+    document.put("encrypted", arguments.flag("encrypt"));
     document.put("cut_off", before.driver().query(SwarmCreation::cutOff).join());
     if (arguments.flag("dry_run")) {
       return document;
@@ -74,7 +75,7 @@ public final class SwarmCreation {
         topicRoot.equals(settings.topicRoot()) ? kept : kept.withTopics(topicRoot, settings.cell());
     boolean opens = agent.brokers().isPresent() || !agent.isLive();
     StoredSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
-    NewSwarm made = make(before, topicRoot);
+    NewSwarm made = make(before, topicRoot, arguments.flag("encrypt"));
     SwarmMove.enter(
         agent,
         before,
@@ -122,7 +123,8 @@ public final class SwarmCreation {
     return rows;
   }
 
-  private static NewSwarm make(AgentNode node, String topicRoot) throws KeyException {
+  private static NewSwarm make(AgentNode node, String topicRoot, boolean encrypted)
+      throws KeyException {
     Body.RosterItem.Member first =
         new Body.RosterItem.Member(
             node.settings().nodeId(),
@@ -131,6 +133,6 @@ public final class SwarmCreation {
             List.of(),
             0);
     return new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
-        .make(topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()));
+        .make(topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()), encrypted);
   }
 }

@@ -196,11 +196,12 @@ public final class SwarmJoin {
 
   private static ClosedSwarm swarm(EnrolMessage.Grant grant) {
     return ClosedSwarm.of(
-        grant.topicRoot(),
-        new SwarmId(grant.swarmId()),
-        grant.swarmKey(),
-        grant.authority(),
-        grant.title(),
-        grant.keyVersion());
+            grant.topicRoot(),
+            new SwarmId(grant.swarmId()),
+            grant.swarmKey(),
+            grant.authority(),
+            grant.title(),
+            grant.keyVersion())
+        .withEncryption(grant.encrypted());
   }
 }

@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
  *
  * @param title 1 to 32 characters for people, not used in topics or hashes
  * @param keyVersion of the swarm key; 1 for the first
+ * @param encrypted whether it was known to encrypt when this was written; later the roster says so
  */
-public record ClosedSwarm(SwarmCredentials credentials, String title, int keyVersion) {
+public record ClosedSwarm(
+    SwarmCredentials credentials, String title, int keyVersion, boolean encrypted) {
   public static final int TITLE_CHARACTERS_MAX = 32;
   private static final Pattern NOT_SHOWN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
@@ -34,18 +36,26 @@ public record ClosedSwarm(SwarmCredentials credentials, String title, int keyVer
       String title,
       int keyVersion) {
     return new ClosedSwarm(
-        SwarmCredentials.closed(topicRoot, id, swarmKey, authorityPublicKey), title, keyVersion);
+        SwarmCredentials.closed(topicRoot, id, swarmKey, authorityPublicKey),
+        title,
+        keyVersion,
+        false);
+  }
+
+  public ClosedSwarm withEncryption(boolean on) {
+    return new ClosedSwarm(credentials, title, keyVersion, on);
   }
 
   /** Returns the same swarm with its current key. */
   public ClosedSwarm withKey(SwarmKeys keys) {
     return of(
-        credentials.name(),
-        credentials.swarmId(),
-        keys.currentSwarmKey(),
-        credentials.authorityPublicKey().orElseThrow(),
-        title,
-        keys.keyVersion());
+            credentials.name(),
+            credentials.swarmId(),
+            keys.currentSwarmKey(),
+            credentials.authorityPublicKey().orElseThrow(),
+            title,
+            keys.keyVersion())
+        .withEncryption(keys.get().encrypted());
   }
 
   /** Whether a text is valid as a swarm's display name. */

@@ -76,7 +76,7 @@ public record MembershipText(
       throws KeyException {
     List<String> names = new ArrayList<>(List.of(NODE, SEED, CELL, ROSTER));
     names.addAll(2, SwarmKeyFile.NAMES);
-    KeyText fields = KeyText.parse(SOURCE, text, KIND, names);
+    KeyText fields = KeyText.parse(SOURCE, text, KIND, names, SwarmKeyFile.ENCRYPTED);
     try {
       ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
       return new MembershipText(

@@ -20,8 +20,14 @@ public final class NewSwarm {
   private final SwarmCredentials credentials;
   private final List<Entry> roster;
   private final Ed25519Signer authority;
+  private final boolean encrypted;
 
-  NewSwarm(SwarmCredentials credentials, List<Entry> roster, Ed25519Signer authority) {
+  NewSwarm(
+      SwarmCredentials credentials,
+      List<Entry> roster,
+      Ed25519Signer authority,
+      boolean encrypted) {
+    this.encrypted = encrypted;
     this.credentials = credentials;
     this.roster = List.copyOf(roster);
     this.authority = authority;
@@ -51,7 +57,7 @@ public final class NewSwarm {
   public void install(Path keysFolder, String title) throws KeyException {
     refuse(keysFolder.resolve(SwarmKeyFile.NAME), "this node belongs to a swarm already");
     RosterFile.write(keysFolder, roster);
-    SwarmKeyFile.write(keysFolder, new ClosedSwarm(credentials, title, 1));
+    SwarmKeyFile.write(keysFolder, new ClosedSwarm(credentials, title, 1, encrypted));
   }
 
   /**

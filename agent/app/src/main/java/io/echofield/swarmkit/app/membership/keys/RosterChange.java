@@ -13,16 +13,34 @@ import java.util.Optional;
  * @param removed members that leave, each with the end of its accepted entries
  * @param pause a decision whether members may act
  * @param newKey whether the swarm gets another key; it always does when a member leaves
+ * @param encrypt whether the swarm begins to encrypt
  */
 public record RosterChange(
-    List<Member> added, List<Revoke> removed, Optional<Pause> pause, boolean newKey) {
+    List<Member> added,
+    List<Revoke> removed,
+    Optional<Pause> pause,
+    boolean newKey,
+    boolean encrypt) {
   public RosterChange {
     added = List.copyOf(added);
     removed = List.copyOf(removed);
     newKey |= !removed.isEmpty();
-    if (added.isEmpty() && pause.isEmpty() && !newKey) {
+    if (added.isEmpty() && pause.isEmpty() && !newKey && !encrypt) {
       throw new IllegalArgumentException("a roster change must not be empty");
     }
+  }
+
+  public RosterChange(
+      List<Member> added, List<Revoke> removed, Optional<Pause> pause, boolean newKey) {
+    this(added, removed, pause, newKey, false);
+  }
+
+  /**
+   * Begins encryption. The key stays, because a new one would lock out members that have only a
+   * radio.
+   */
+  public static RosterChange encryption() {
+    return new RosterChange(List.of(), List.of(), Optional.empty(), false, true);
   }
 
   public static RosterChange add(Member member) {

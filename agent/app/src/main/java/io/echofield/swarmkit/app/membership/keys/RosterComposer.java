@@ -45,9 +45,15 @@ public final class RosterComposer {
    * @param keyVersion greatest version of a swarm key in the roster
    * @param swarmKey the key of that version
    * @param nextSeq the next sequence number in the composer's log
+   * @param encrypts whether the roster says that the swarm encrypts
    */
   public record Base(
-      long version, List<Member> members, int keyVersion, Bytes swarmKey, long nextSeq) {
+      long version,
+      List<Member> members,
+      int keyVersion,
+      Bytes swarmKey,
+      long nextSeq,
+      boolean encrypts) {
     public Base {
       members = List.copyOf(members);
     }
@@ -80,7 +86,8 @@ public final class RosterComposer {
         roster.members(),
         Math.max(keys.keyVersion(), roster.keyVersion()),
         keys.currentSwarmKey(),
-        ledger.log(log).maxSeq() + 1);
+        ledger.log(log).maxSeq() + 1,
+        roster.encrypts());
   }
 
   /**
@@ -95,15 +102,17 @@ public final class RosterComposer {
     items.addAll(change.removed());
     items.addAll(change.added());
     change.pause().ifPresent(items::add);
-    if (change.newKey()) {
-      Bytes swarmKey = Secrets.random(random, SwarmCredentials.KEY_BYTES);
-      for (Recipient member : members.values()) {
-        items.add(wrap(member, base.keyVersion() + 1, swarmKey));
-      }
-    } else {
-      for (RosterItem.Member added : change.added()) {
-        items.add(wrap(recipient(added), base.keyVersion(), base.swarmKey()));
-      }
+    Bytes swarmKey =
+        change.newKey() ? Secrets.random(random, SwarmCredentials.KEY_BYTES) : base.swarmKey();
+    int keyVersion = base.keyVersion() + (change.newKey() ? 1 : 0);
+    for (Recipient member :
+        change.newKey()
+            ? members.values()
+            : change.added().stream().map(RosterComposer::recipient).toList()) {
+      items.add(wrap(member, keyVersion, swarmKey));
+    }
+    if (change.encrypt() || (change.newKey() && base.encrypts())) {
+      items.add(KeyChain.link(authority.author(), keyVersion, swarmKey, base.swarmKey()));
     }
     List<Entry> entries = new ArrayList<>();
     for (RosterItem.Item item : items) {

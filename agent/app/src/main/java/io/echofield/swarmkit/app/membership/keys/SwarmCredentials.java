@@ -66,9 +66,12 @@ public record SwarmCredentials(
 
   static SwarmCredentials closed(
       String swarmName, SwarmId id, Bytes swarmKey, Bytes authorityPublicKey) {
-    Bytes frameKey = Secrets.hmac(swarmKey, "frame".getBytes(StandardCharsets.UTF_8));
     return new SwarmCredentials(
-        swarmName, id, frameKey, swarmKey, Optional.of(authorityPublicKey), false);
+        swarmName, id, frameKeyOf(swarmKey), swarmKey, Optional.of(authorityPublicKey), false);
+  }
+
+  static Bytes frameKeyOf(Bytes swarmKey) {
+    return Secrets.hmac(swarmKey, "frame".getBytes(StandardCharsets.UTF_8));
   }
 
   private static Bytes derive(String domain, String name) {

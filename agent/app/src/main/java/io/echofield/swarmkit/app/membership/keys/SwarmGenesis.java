@@ -48,6 +48,12 @@ public final class SwarmGenesis {
    * @throws KeyException if the swarm's name or the list of members is invalid
    */
   public NewSwarm make(String swarmName, List<Member> members, HybridTime now) throws KeyException {
+    return make(swarmName, members, now, false);
+  }
+
+  /** Creates the same swarm, which may encrypt from its first message on. */
+  public NewSwarm make(String swarmName, List<Member> members, HybridTime now, boolean encrypted)
+      throws KeyException {
     if (!SwarmCredentials.isLegalName(swarmName)) {
       throw new KeyException(
           "a swarm's name has 1 to 8 of a-z, 0-9 and hyphen, but this one is \""
@@ -60,22 +66,31 @@ public final class SwarmGenesis {
     Ed25519Signer authority = Ed25519Signer.generate(random);
     SwarmCredentials credentials =
         SwarmCredentials.closed(swarmName, swarmId, swarmKey, authority.publicKey());
-    List<Entry> roster = compose(codecs.apply(swarmId), authority, members, now);
-    return new NewSwarm(credentials, roster, authority);
+    List<Body.RosterItem.Item> items = new ArrayList<>(members);
+    if (encrypted) {
+      items.add(KeyChain.link(authority.author(), SwarmKeys.FIRST_VERSION, swarmKey, swarmKey));
+    }
+    List<Entry> roster = compose(codecs.apply(swarmId), authority, items, now);
+    return new NewSwarm(credentials, roster, authority, encrypted);
   }
 
   private List<Entry> compose(
-      EntryCodec codec, Ed25519Signer authority, List<Member> members, HybridTime now)
+      EntryCodec codec, Ed25519Signer authority, List<Body.RosterItem.Item> items, HybridTime now)
       throws KeyException {
     LogId log = new LogId(authority.author(), random.nextInt());
     List<Entry> roster = new ArrayList<>();
-    for (Member member : members) {
-      Body item = new Body.RosterItem(FIRST_VERSION, members.size(), member);
+    for (Body.RosterItem.Item each : items) {
+      Body item = new Body.RosterItem(FIRST_VERSION, items.size(), each);
       Draft draft = new Draft(log, roster.size() + 1L, 0, TaskId.ROSTER.bytes(), now, item);
       try {
         roster.add(codec.compose(draft, authority));
       } catch (IllegalArgumentException e) {
-        throw new KeyException("cannot enter " + member.name() + ": " + e.getMessage(), e);
+        throw new KeyException(
+            "cannot enter "
+                + (each instanceof Member member ? member.name() : "the key")
+                + ": "
+                + e.getMessage(),
+            e);
       }
     }
     return roster;

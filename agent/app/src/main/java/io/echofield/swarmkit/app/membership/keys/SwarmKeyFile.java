@@ -6,6 +6,7 @@ import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * The secret of a closed swarm: {@code swarm.key} in the keys folder, 0600. Without this file the
@@ -21,6 +22,11 @@ public final class SwarmKeyFile {
   private static final String AUTHORITY = "authority-public-key";
   private static final String TITLE = "title";
   private static final String KEY_VERSION = "key-version";
+
+  /**
+   * The name of a line that only a swarm that encrypts has. Earlier versions refuse such a file.
+   */
+  static final String ENCRYPTED = "encrypted";
 
   /** The names of the lines that {@link #lines} formats. */
   static final List<String> NAMES =
@@ -45,7 +51,7 @@ public final class SwarmKeyFile {
   public static Optional<ClosedSwarm> read(Path keysFolder) throws KeyException {
     Path file = keysFolder.resolve(NAME);
     List<String> needed = List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY);
-    Optional<KeyText> content = KeyText.read(file, KIND, needed, TITLE, KEY_VERSION);
+    Optional<KeyText> content = KeyText.read(file, KIND, needed, TITLE, KEY_VERSION, ENCRYPTED);
     if (content.isEmpty()) {
       return Optional.empty();
     }
@@ -73,12 +79,13 @@ public final class SwarmKeyFile {
 
   private static ClosedSwarm swarm(KeyText text, String title, int keyVersion) throws KeyException {
     return ClosedSwarm.of(
-        text.text(SWARM_NAME),
-        new SwarmId(text.hex(SWARM_ID, SwarmId.BYTES)),
-        text.hex(SWARM_KEY, SwarmCredentials.KEY_BYTES),
-        text.hex(AUTHORITY, Ed25519Keys.PUBLIC_KEY_BYTES),
-        title,
-        keyVersion);
+            text.text(SWARM_NAME),
+            new SwarmId(text.hex(SWARM_ID, SwarmId.BYTES)),
+            text.hex(SWARM_KEY, SwarmCredentials.KEY_BYTES),
+            text.hex(AUTHORITY, Ed25519Keys.PUBLIC_KEY_BYTES),
+            title,
+            keyVersion)
+        .withEncryption(text.optional(ENCRYPTED).isPresent());
   }
 
   private static int keyVersion(Path file, KeyText text) throws KeyException {
@@ -98,6 +105,23 @@ public final class SwarmKeyFile {
     KeyText.write(keysFolder.resolve(NAME), KeyText.format(KIND, lines(swarm)));
   }
 
+  /**
+   * Records that this swarm encrypts, so that a restart before the roster arrives does not end it.
+   */
+  public static void markEncrypted(Path keysFolder, SwarmId id) {
+    try {
+      Optional<ClosedSwarm> swarm =
+          read(keysFolder).filter(found -> found.credentials().swarmId().equals(id));
+      if (swarm.isPresent()) {
+        write(keysFolder, swarm.get().withEncryption(true));
+      }
+    } catch (KeyException e) {
+      // The roster records it too.
+      LoggerFactory.getLogger(SwarmKeyFile.class)
+          .warn("encryption=not-recorded reason=\"{}\"", e.getMessage());
+    }
+  }
+
   /** Formats the lines that describe a swarm; a membership has them too. */
   static String lines(ClosedSwarm swarm) {
     SwarmCredentials closed = swarm.credentials();
@@ -106,6 +130,7 @@ public final class SwarmKeyFile {
         + KeyText.line(SWARM_KEY, closed.accountKey().hex())
         + KeyText.line(AUTHORITY, closed.authorityPublicKey().orElseThrow().hex())
         + KeyText.line(TITLE, swarm.title())
-        + KeyText.line(KEY_VERSION, Integer.toString(swarm.keyVersion()));
+        + KeyText.line(KEY_VERSION, Integer.toString(swarm.keyVersion()))
+        + (swarm.encrypted() ? KeyText.line(ENCRYPTED, "yes") : "");
   }
 }

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * #OVERLAP_MILLIS} ms and reads both, so that the roster reaches members that have only the old
  * key. Then it uses only the new one. In an open swarm the key never changes.
  *
+ * <p>It encrypts as soon as it knows that the swarm does, without an overlap, and never stops.
+ *
  * <p>{@link #get}, {@link #currentSwarmKey}, {@link #keyVersion} and {@link #onChange}: any thread;
  * the rest: the node's thread.
  */
@@ -53,6 +55,7 @@ public final class SwarmKeys implements FrameKeySource {
   // any thread reads
   private volatile Versioned current;
   private volatile FrameKeys frames;
+  private volatile Runnable onEncryption = () -> {};
 
   /**
    * Creates the keys of a node.
@@ -72,6 +75,30 @@ public final class SwarmKeys implements FrameKeySource {
   @Override
   public FrameKeys get() {
     return frames;
+  }
+
+  /** Encrypts from now on; does nothing in an open swarm, whose key everybody knows. Any thread. */
+  public synchronized void encrypt() {
+    if (!joined.open() && !frames.encrypted()) {
+      frames = frames.encrypting();
+      LOG.info("encryption=on");
+      onEncryption.run();
+    }
+  }
+
+  /**
+   * Sets what records the beginning of encryption. It runs before any encrypted entry is stored.
+   */
+  public void onEncryption(Runnable record) {
+    onEncryption = record;
+  }
+
+  /**
+   * Does not wait for the roster: this node must not pass on in plain text what it has just read.
+   */
+  @Override
+  public void encryptedHeard() {
+    encrypt();
   }
 
   /** The newest key of the swarm, 32 bytes; in an open swarm the key for its MQTT accounts. */
@@ -107,6 +134,9 @@ public final class SwarmKeys implements FrameKeySource {
    * @return whether there was one
    */
   public boolean follow(RosterState roster, long nowMono) {
+    if (roster.encrypts()) {
+      encrypt();
+    }
     List<KeyGrant> grants = roster.keyGrants();
     if (grants.equals(seen)) {
       return false;
@@ -141,11 +171,11 @@ public final class SwarmKeys implements FrameKeySource {
 
   /**
    * Called when a peer uses the new key: stops writing with the old one, because removed members
-   * can still read it.
+   * can still read it. With encryption they can read only the roster, which others may still need.
    */
   @Override
   public synchronized void acceptedHeard() {
-    if (!frames.accepted().isEmpty()) {
+    if (!frames.accepted().isEmpty() && !frames.encrypted()) {
       switchOver();
       switchAtOnce(); // the rest is done by switchIfDue
     }
@@ -176,8 +206,8 @@ public final class SwarmKeys implements FrameKeySource {
     current = new Versioned(key.get(), grant.keyVersion());
     if (another) {
       List<Bytes> accepted = new ArrayList<>(frames.accepted());
-      accepted.add(frameKey(key.get()));
-      frames = new FrameKeys(frames.current(), accepted, frames.earlier());
+      accepted.add(SwarmCredentials.frameKeyOf(key.get()));
+      frames = new FrameKeys(frames.current(), accepted, frames.earlier(), frames.encrypted());
       switchMono = nowMono + OVERLAP_MILLIS;
     }
     return another;
@@ -185,18 +215,13 @@ public final class SwarmKeys implements FrameKeySource {
 
   private synchronized void switchOver() {
     switchMono = Long.MAX_VALUE;
-    Bytes next = frameKey(current.key());
+    Bytes next = SwarmCredentials.frameKeyOf(current.key());
     List<Bytes> earlier = new ArrayList<>(frames.earlier());
     earlier.add(frames.current());
     earlier.addAll(frames.accepted());
     earlier.removeIf(next::equals);
     int from = Math.max(0, earlier.size() - EARLIER_MAX);
-    frames = new FrameKeys(next, List.of(), earlier.subList(from, earlier.size()));
-  }
-
-  private Bytes frameKey(Bytes swarmKey) {
-    return SwarmCredentials.closed(
-            joined.name(), joined.swarmId(), swarmKey, joined.authorityPublicKey().orElseThrow())
-        .frameKey();
+    frames =
+        new FrameKeys(next, List.of(), earlier.subList(from, earlier.size()), frames.encrypted());
   }
 }

@@ -11,13 +11,9 @@ import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.time.TokenBucket;
-import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
 import java.util.ArrayDeque;
@@ -31,7 +27,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -174,20 +169,20 @@ public final class RosterResender {
   }
 
   /** Handles a message and sends what is due; returns when to call again. */
-  long attend(NodeDriver driver, SwarmNode node, Now now) {
+  long attend(RosterPort port, SwarmNode node, Now now) {
     long mono = now.monoMillis();
     boolean gone = node.roster().revoked().containsKey(node.self());
     if (gone && !removed) {
-      LOG.warn("roster={} member=removed next=\"echofield join CODE\"", node.roster().version());
+      port.reportRemoval(node.roster().version());
     }
     removed = gone;
     Received received = inbox.poll();
     if (received != null && checks.take(1, mono)) {
-      take(received, driver, node, mono);
+      take(received, port, node, mono);
     }
-    ask(driver, node, mono);
-    answer(driver, node, mono);
-    sendBurst(driver, mono);
+    ask(port, node, mono);
+    answer(port, node, mono);
+    sendBurst(port, mono);
     return inbox.isEmpty() ? dueMono() : mono;
   }
 
@@ -199,11 +194,11 @@ public final class RosterResender {
     return due;
   }
 
-  private void take(Received received, NodeDriver driver, SwarmNode node, long mono) {
+  private void take(Received received, RosterPort port, SwarmNode node, long mono) {
     if (received.message() instanceof EnrolMessage.KeyRequest request) {
       takeRequest(received.link(), request, node, mono);
     } else if (received.message() instanceof EnrolMessage.KeyAnswer answer) {
-      takeAnswer(received.link(), answer, driver, node, mono);
+      takeAnswer(received.link(), answer, port, node, mono);
     }
   }
 
@@ -232,7 +227,7 @@ public final class RosterResender {
 
   /** Takes new roster entries, and drops the whole message if one of them is invalid. */
   private void takeAnswer(
-      LinkName link, EnrolMessage.KeyAnswer answer, NodeDriver driver, SwarmNode node, long mono) {
+      LinkName link, EnrolMessage.KeyAnswer answer, RosterPort port, SwarmNode node, long mono) {
     List<Entry> fresh = new ArrayList<>();
     for (Bytes canonical : answer.entries()) {
       if (!(codec.decode(canonical) instanceof Decoded.Accepted<Entry> decoded)
@@ -253,7 +248,7 @@ public final class RosterResender {
     } else if (!fresh.isEmpty()) {
       LOG.info("link={} roster_entries={} roster={}", link, fresh.size(), answer.rosterVersion());
       late = true;
-      CompletableFuture<Reply.Result> unused = driver.command(new Command.ImportEntries(fresh));
+      port.importEntries(fresh);
     }
   }
 
@@ -264,7 +259,7 @@ public final class RosterResender {
     }
   }
 
-  private void ask(NodeDriver driver, SwarmNode node, long mono) {
+  private void ask(RosterPort port, SwarmNode node, long mono) {
     long count = node.rejections().counts().getOrDefault(FrameCodec.WRONG_MAC, 0L);
     if (count != unreadable) {
       unreadable = count;
@@ -288,11 +283,11 @@ public final class RosterResender {
       pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
-      driver.postAll(EnrolWire.encode(requests.make(version, node.roster().items(), random)));
+      port.postAll(EnrolWire.encode(requests.make(version, node.roster().items(), random)));
     }
   }
 
-  private void answer(NodeDriver driver, SwarmNode node, long mono) {
+  private void answer(RosterPort port, SwarmNode node, long mono) {
     for (LinkName link : List.copyOf(answers.keySet())) {
       Answer answer = answers.get(link);
       if (mono >= answer.atMono()) {
@@ -300,10 +295,8 @@ public final class RosterResender {
         yielded.remove(link);
         answeredMono.put(link, mono);
         List<Entry> entries = missing(node, answer.fromVersion());
-        driver.links().stream()
-            .filter(candidate -> candidate.name().equals(link))
-            .findFirst()
-            .ifPresent(to -> queue(to, (int) node.roster().version(), entries));
+        port.frameBytesMax(link)
+            .ifPresent(bytes -> queue(link, bytes, (int) node.roster().version(), entries));
       }
     }
   }
@@ -321,8 +314,8 @@ public final class RosterResender {
     return entries;
   }
 
-  private void queue(Link link, int version, List<Entry> entries) {
-    int bytesMax = link.limits().frameBytesMax() - ANSWER_BYTES;
+  private void queue(LinkName link, int frameBytesMax, int version, List<Entry> entries) {
+    int bytesMax = frameBytesMax - ANSWER_BYTES;
     Deque<Bytes> messages = new ArrayDeque<>();
     List<Bytes> message = new ArrayList<>();
     int bytes = 0;
@@ -339,12 +332,11 @@ public final class RosterResender {
     if (!message.isEmpty()) {
       messages.add(EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
     }
-    unsent.put(link.name(), messages);
-    LOG.info(
-        "link={} action=send-roster entries={} roster={}", link.name(), entries.size(), version);
+    unsent.put(link, messages);
+    LOG.info("link={} action=send-roster entries={} roster={}", link, entries.size(), version);
   }
 
-  private void sendBurst(NodeDriver driver, long mono) {
+  private void sendBurst(RosterPort port, long mono) {
     if (unsent.isEmpty() || mono < burstMono) {
       return;
     }
@@ -354,7 +346,7 @@ public final class RosterResender {
           int bytes = 0;
           while (bytes < BURST_BYTES && !messages.isEmpty()) {
             bytes += messages.element().size();
-            driver.post(link, messages.remove());
+            port.post(link, messages.remove());
           }
         });
     unsent.values().removeIf(Deque::isEmpty);

@@ -9,13 +9,14 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Follows the roster of a closed swarm: changes to new swarm keys, makes brokers forget what they
- * retain of removed members, and lets the courier help members that missed a change. The node's
- * thread.
+ * Follows the roster of a closed swarm: changes to new swarm keys and to encryption, makes brokers
+ * forget what they retain of removed members, and lets the courier help members that missed a
+ * change. The node's thread.
  */
 public final class RosterWatch implements AfterCommitHook {
   // fixed
@@ -24,6 +25,7 @@ public final class RosterWatch implements AfterCommitHook {
 
   // at the last call
   private int items = -1;
+  private Optional<Boolean> encrypted = Optional.empty();
   private List<Member> members = List.of();
 
   public RosterWatch(SwarmKeys keys, RosterResender courier) {
@@ -33,22 +35,30 @@ public final class RosterWatch implements AfterCommitHook {
 
   @Override
   public long attend(NodeDriver driver, SwarmNode node, Now now) {
+    return attend(RosterPort.of(driver), node, now);
+  }
+
+  /** As for a driver; returns when to call again. */
+  public long attend(RosterPort port, SwarmNode node, Now now) {
     if (node.roster().items() != items) {
       items = node.roster().items();
-      follow(driver, node.roster(), now.monoMillis());
+      follow(port, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {
       courier.keyChanged(now.monoMillis());
-      driver.introduceAgain();
+      port.introduceAgain();
+    } else if (encrypted.filter(before -> before != keys.get().encrypted()).isPresent()) {
+      port.introduceAgain();
     }
-    return Math.min(keys.switchMono(), courier.attend(driver, node, now));
+    encrypted = Optional.of(keys.get().encrypted());
+    return Math.min(keys.switchMono(), courier.attend(port, node, now));
   }
 
-  private void follow(NodeDriver driver, RosterState roster, long nowMono) {
+  private void follow(RosterPort port, RosterState roster, long nowMono) {
     if (keys.follow(roster, nowMono) && courier.isLate()) {
       keys.switchAtOnce();
     }
-    gone(roster).forEach(driver::clear);
+    gone(roster).forEach(port::clear);
     members = roster.members();
   }
 

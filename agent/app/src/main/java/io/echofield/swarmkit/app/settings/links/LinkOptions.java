@@ -39,7 +39,8 @@ record LinkOptions(
     Optional<Integer> frameBytes,
     Optional<Integer> rate,
     Optional<Integer> airtime,
-    Optional<Optional<Tariff>> metered) {
+    Optional<Optional<Tariff>> metered,
+    Optional<Boolean> documents) {
   static LinkOptions read(
       UriOptions.Parts parts,
       Optional<LinkName> name,
@@ -62,7 +63,8 @@ record LinkOptions(
         parts.read(MqttUri.FRAME_BYTES, LinkTexts::frameBytes),
         parts.read(MqttUri.RATE, LinkTexts::rate),
         parts.read(MqttUri.AIRTIME, LinkTexts::airtime),
-        parts.read(MqttUri.METERED, LinkTexts::metered));
+        parts.read(MqttUri.METERED, LinkTexts::metered),
+        parts.read(MqttUri.DOCUMENTS, ValueReader::flag));
   }
 
   /** Reads the options of an address. */
@@ -93,7 +95,8 @@ record LinkOptions(
         frameBytes,
         rate,
         airtime,
-        metered);
+        metered,
+        documents);
   }
 
   /** Adds the parts from keys beside the address; refuses a part that both give. */
@@ -115,7 +118,8 @@ record LinkOptions(
             frameBytes.or(other::frameBytes),
             rate.or(other::rate),
             airtime.or(other::airtime),
-            metered.or(other::metered));
+            metered.or(other::metered),
+            documents.or(other::documents));
     long said = Stream.concat(all(), other.all()).filter(Optional::isPresent).count();
     return said == both.all().filter(Optional::isPresent).count()
         ? new Decoded.Accepted<>(both)

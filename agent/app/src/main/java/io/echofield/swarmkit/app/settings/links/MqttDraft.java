@@ -99,7 +99,8 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
             options.userName(), options.passwordFile(), isOfSwarm(), options.clientId()),
         options.topicPrefix().orElse(""),
         options.ofRadio() ? Optional.of(radio()) : Optional.empty(),
-        options.tariff());
+        options.tariff(),
+        options.documents().orElse(true));
   }
 
   private Radio radio() {

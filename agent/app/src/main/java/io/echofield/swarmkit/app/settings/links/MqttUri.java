@@ -44,6 +44,7 @@ record MqttUri(
   static final String RATE = "rate";
   static final String AIRTIME = "airtime";
   static final String METERED = "metered";
+  static final String DOCUMENTS = "documents";
 
   /** A cluster has no more that are worth trying. */
   static final int BROKERS_MAX = 8;
@@ -68,7 +69,8 @@ record MqttUri(
               FRAME_BYTES,
               RATE,
               AIRTIME,
-              METERED));
+              METERED,
+              DOCUMENTS));
   private static final Pattern COMMA = Pattern.compile(",");
 
   /** Groups: 1 ws for WebSocket, 2 an s for TLS, 3 the user, 4 the hosts, 5 the path, 6 options. */

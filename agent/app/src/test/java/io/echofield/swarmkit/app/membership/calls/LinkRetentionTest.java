@@ -118,6 +118,7 @@ class LinkRetentionTest {
         Bytes.EMPTY,
         "base",
         List.of(FAR + PIN, NEAR + PIN, WEB_FAR + PIN, WEB + PIN),
-        List.of());
+        List.of(),
+        false);
   }
 }

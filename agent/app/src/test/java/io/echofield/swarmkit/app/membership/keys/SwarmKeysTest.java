@@ -20,6 +20,7 @@ import io.echofield.swarmkit.security.PrivateFiles;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameKeys;
+import io.echofield.swarmkit.wire.KeyPurpose;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +103,33 @@ class SwarmKeysTest {
   }
 
   @Test
+  @Shows("K-16")
+  void aNewMemberGetsEarlierKeysAndARemovedOneNoLaterKey() throws Exception {
+    Bytes first = swarm.credentials().frameKey();
+    assertThat(keys(van).get().encrypted()).isFalse();
+    change(RosterChange.encryption());
+    assertThat(keys(van).get()).as("the key stays").isEqualTo(FrameKeys.of(first).encrypting());
+    change(RosterChange.rotate());
+    Bytes second = keys(base).get().current();
+    change(RosterChange.remove(new RosterItem.Revoke(van.author(), List.of())));
+    change(RosterChange.add(member("late", late)));
+
+    ClosedSwarm invited =
+        new ClosedSwarm(swarm.credentials(), "North Sea", 1, false).withKey(keys(base));
+    Bytes third = invited.credentials().frameKey();
+    KeyChain chain = KeyChain.of(invited.credentials(), invited.keyVersion(), late, book(late));
+    assertThat(chain.all()).containsExactly(third, second, first);
+    assertThat(chain.newest()).isEqualTo(third);
+    assertThat(chain.find(KeyPurpose.idOf(first))).contains(first);
+    assertThat(KeyChain.of(swarm.credentials(), 1, van, book(van)).all())
+        .containsExactly(first, second);
+  }
+
+  private void change(RosterChange change) throws KeyException {
+    merge(composer(entries.size()).compose(start(keys(base)), change, NOW));
+  }
+
+  @Test
   @Shows("K-5")
   void removedMembersGetNoKeyAndAddedOnesGetTheCurrentKey() throws Exception {
     RosterComposer composer = composer(5);
@@ -116,7 +144,7 @@ class SwarmKeysTest {
     List<Entry> third =
         composer.compose(
             new RosterComposer.Base(
-                2, book.members(), 2, keys(base).currentSwarmKey(), second.size() + 1L),
+                2, book.members(), 2, keys(base).currentSwarmKey(), second.size() + 1L, false),
             RosterChange.add(member("late", late)),
             NOW);
     merge(third);
@@ -170,7 +198,12 @@ class SwarmKeysTest {
 
   private RosterComposer.Base start(SwarmKeys keys) {
     return new RosterComposer.Base(
-        book.version(), book.members(), keys.keyVersion(), keys.currentSwarmKey(), 1);
+        book.version(),
+        book.members(),
+        keys.keyVersion(),
+        keys.currentSwarmKey(),
+        1,
+        book.encrypts());
   }
 
   /** Returns the keys as after a start. */

@@ -32,7 +32,8 @@ public final class LinkCommands {
       customSynopsis = "echofield link show [NAME] [-o json]",
       description = {
         "Shows everything about one link.",
-        "Its address, state and traffic, the peers on it, its limits, and what it cannot carry."
+        "Its address, state and traffic, the peers on it, its limits, what it cannot carry,",
+        "and what the owner of the broker or folder can read."
       },
       footer = "  echofield link show mast")
   public static final class Show extends Subcommand {

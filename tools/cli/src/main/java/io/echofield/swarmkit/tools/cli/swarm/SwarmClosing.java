@@ -61,7 +61,18 @@ final class SwarmClosing {
     if (!cutOff.isEmpty()) {
       confirm(cutOff);
     }
-    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, arguments, "closing the swarm");
+    Map<String, Object> chosen = new LinkedHashMap<>(arguments);
+    if (!chosen.containsKey("encrypt") && !globals.isYes() && Prompt.isPossible(globals)) {
+      HintPrinter.print(
+          globals,
+          List.of(
+              "With encryption, brokers, shared folders and USB drives cannot read tasks.",
+              "It is recommended, unless machines of an earlier version must join."));
+      if (Prompt.yes(globals, "Encrypt the swarm?")) {
+        chosen.put("encrypt", true);
+      }
+    }
+    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, "closing the swarm");
     Optional<String> start = AgentChoice.startCommand(agent);
     return AnswerPrinter.print(
         globals,

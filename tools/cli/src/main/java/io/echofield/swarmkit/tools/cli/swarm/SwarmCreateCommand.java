@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    customSynopsis = "echofield swarm create TITLE [--port N] [--no-authority] [-o json]",
+    customSynopsis = "echofield swarm create TITLE [--encrypt] [--port N] [--no-authority]",
     description = {
       "Closes the swarm of this machine: from now on only invited machines take part.",
       "This node becomes the first member and keeps its open tasks. Its broker accepts other",
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "join: the command lists them and asks first."
     },
     footer = {
-      "  echofield swarm create \"North Sea\"",
+      "  echofield swarm create \"North Sea\" --encrypt",
       "  echofield swarm invite van-2           the line to paste on the next machine"
     })
 public final class SwarmCreateCommand extends Subcommand {
@@ -39,6 +39,13 @@ public final class SwarmCreateCommand extends Subcommand {
       description = "delete the authority's key: then nobody can ever join or leave")
   private boolean noAuthority;
 
+  @Option(
+      names = "--encrypt",
+      negatable = true,
+      description =
+          "only members can read tasks and files, and earlier versions cannot join (default: ask at a terminal, else no)")
+  private Boolean encrypt;
+
   @Override
   public Integer call() {
     Map<String, Object> arguments = new LinkedHashMap<>();
@@ -52,6 +59,10 @@ public final class SwarmCreateCommand extends Subcommand {
     if (noAuthority) {
       arguments.put("no_authority", true);
       command.append(" --no-authority");
+    }
+    if (encrypt != null) {
+      arguments.put("encrypt", encrypt);
+      command.append(encrypt ? " --encrypt" : " --no-encrypt");
     }
     try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
       return new SwarmClosing(globals, agent, command.toString())

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.tools.cli.config.ConfigAcceptCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCheckCommand;
 import io.echofield.swarmkit.tools.cli.config.ConfigCommands;
 import io.echofield.swarmkit.tools.cli.config.ShareCommands;
+import io.echofield.swarmkit.tools.cli.ledger.DecodeCommand;
 import io.echofield.swarmkit.tools.cli.ledger.LedgerCommands;
 import io.echofield.swarmkit.tools.cli.ledger.LedgerMaintenanceCommands;
 import io.echofield.swarmkit.tools.cli.ledger.SyncCommands;
@@ -40,6 +41,7 @@ import io.echofield.swarmkit.tools.cli.swarm.NodeCommands;
 import io.echofield.swarmkit.tools.cli.swarm.RecoveryCommands;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmCommands;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmCreateCommand;
+import io.echofield.swarmkit.tools.cli.swarm.SwarmEncryptCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmLeaveCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskAddCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskCommands;
@@ -94,6 +96,7 @@ final class CommandTree {
               CommandEntry.of("replace", InviteCommands.Replace::new),
               CommandEntry.of("leave", SwarmLeaveCommand::new),
               CommandEntry.of("rotate", SwarmCommands.Rotate::new),
+              CommandEntry.of("encrypt", SwarmEncryptCommand::new),
               CommandEntry.of("pause", PauseCommands.OfSwarm::new),
               CommandEntry.of("resume", PauseCommands.ResumeSwarm::new),
               CommandEntry.of("backup", RecoveryCommands.Backup::new),
@@ -162,10 +165,11 @@ final class CommandTree {
               CommandEntry.of("inbox", SyncCommands.Inbox::new)),
           CommandEntry.group(
               "ledger",
-              "ledger hash|heads|verify|snapshot|repair|compact",
+              "ledger hash|heads|decode|verify|snapshot|repair|compact",
               "Shows, checks and repairs the ledger as a whole.",
               CommandEntry.of("hash", LedgerCommands.Hash::new),
               CommandEntry.of("heads", LedgerCommands.Heads::new),
+              CommandEntry.of("decode", DecodeCommand::new),
               CommandEntry.of("verify", LedgerMaintenanceCommands.Verify::new),
               CommandEntry.of("snapshot", LedgerMaintenanceCommands.Snapshot::new),
               CommandEntry.of("repair", LedgerMaintenanceCommands.Repair::new),

@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.app.ledger;
+
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.keys.KeyChain;
+import io.echofield.swarmkit.app.membership.keys.RecoveryText;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.BundleHead;
+import io.echofield.swarmkit.wire.BundleManifest;
+import io.echofield.swarmkit.wire.BundleReader;
+import io.echofield.swarmkit.wire.EntryWire;
+import io.echofield.swarmkit.wire.WireText;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Shows a captured frame or a bundle as text, with the keys of a member or with the recovery file.
+ */
+public final class CaptureDecoder {
+  private final Function<Bytes, Decoded<String>> frames;
+  private final Function<BundleHead, Optional<Bytes>> keys;
+  private final SwarmId swarm;
+
+  private CaptureDecoder(
+      SwarmId swarm,
+      Function<Bytes, Decoded<String>> frames,
+      Function<BundleHead, Optional<Bytes>> keys) {
+    this.swarm = swarm;
+    this.frames = frames;
+    this.keys = keys;
+  }
+
+  static CaptureDecoder of(StoredKeys member) {
+    Identity identity = member.identity();
+    return new CaptureDecoder(
+        identity.swarm().swarmId(),
+        frame -> WireText.ofFrame(frame, identity.hash(), member.chain().all()),
+        member::find);
+  }
+
+  /**
+   * Returns a decoder for snapshots.
+   *
+   * @throws KeyException if the text is no recovery file
+   */
+  public static CaptureDecoder ofRecovery(String text) throws KeyException {
+    RecoveryText recovery = RecoveryText.parse(text);
+    return new CaptureDecoder(
+        recovery.swarmId(),
+        frame -> new Decoded.Rejected<>("the recovery file opens only snapshots"),
+        head -> KeyChain.unwrap(head, recovery.authority()));
+  }
+
+  /**
+   * Passes on the text of a frame, or that of each entry of a bundle.
+   *
+   * @return why it could not be read to its end; empty if it was
+   */
+  public Optional<String> decode(InputStream source, Consumer<String> out) throws IOException {
+    BufferedInputStream in = new BufferedInputStream(source);
+    in.mark(BundleReader.MAGIC_BYTES);
+    boolean isBundle = BundleReader.isBundle(in.readNBytes(BundleReader.MAGIC_BYTES));
+    in.reset();
+    if (isBundle) {
+      BundleReader.End end =
+          new BundleReader(in, swarm, new EntryWire(new SwarmHash(swarm)))
+              .read(new Printer(out), keys);
+      return end instanceof BundleReader.Broken broken
+          ? Optional.of(broken.reason())
+          : Optional.empty();
+    }
+    // Twice the size, for hexadecimal digits, and a line's end.
+    byte[] bytes = in.readNBytes(2 * FrameCodec.FRAME_BYTES_MAX + 2);
+    String hex = new String(bytes, StandardCharsets.ISO_8859_1).strip();
+    Bytes frame =
+        hex.length() % 2 == 0 && hex.matches("\\p{XDigit}+")
+            ? Bytes.ofHex(hex.toLowerCase(Locale.ROOT))
+            : Bytes.copyOf(bytes);
+    return frames
+        .apply(frame)
+        .fold(
+            text -> {
+              out.accept(text);
+              return Optional.empty();
+            },
+            reason ->
+                Optional.of(
+                    reason.equals(FrameCodec.WRONG_MAC)
+                        ? "it is no frame of this swarm, or has a key that this node lacks"
+                        : reason));
+  }
+
+  private record Printer(Consumer<String> out) implements BundleReader.Visitor {
+    @Override
+    public void manifest(BundleManifest manifest) {
+      // sync verify shows it
+    }
+
+    @Override
+    public void proof(HeadSig proof) {
+      // says nothing to people
+    }
+
+    @Override
+    public void entries(List<Entry> entries) {
+      entries.forEach(entry -> out.accept(WireText.ofEntry(entry)));
+    }
+  }
+}

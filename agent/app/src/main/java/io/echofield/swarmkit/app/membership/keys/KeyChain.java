@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem;
+import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.AesSiv;
+import io.echofield.swarmkit.wire.BundleHead;
+import io.echofield.swarmkit.wire.BundleKey;
+import io.echofield.swarmkit.wire.KeyPurpose;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * All frame keys that a member has, for files of any age: the one with which it joined, those that
+ * the roster has for it, and the earlier ones that the roster's links lead to (K-16). Immutable.
+ */
+public final class KeyChain {
+  /** A bundle's wrapped keys have no version of their own. */
+  private static final int NO_VERSION = 0;
+
+  private final SwarmId swarm;
+  private final Bytes newest;
+  private final List<Bytes> all;
+
+  private KeyChain(SwarmId swarm, Bytes newest, Collection<Bytes> all) {
+    this.swarm = swarm;
+    this.newest = newest;
+    this.all = List.copyOf(all);
+  }
+
+  /** {@code version}: of the key in {@code joined}. */
+  public static KeyChain of(
+      SwarmCredentials joined, int version, Ed25519Signer self, RosterState roster) {
+    Bytes newest = joined.frameKey();
+    Set<Bytes> keys = new LinkedHashSet<>(List.of(newest));
+    for (RosterState.KeyGrant grant : roster.keyGrants()) {
+      Optional<Bytes> key =
+          KeyWrap.unwrap(joined.swarmId(), grant.keyVersion(), grant.wrapped(), self)
+              .map(SwarmCredentials::frameKeyOf);
+      key.ifPresent(keys::add);
+      newest = grant.keyVersion() >= version ? key.orElse(newest) : newest;
+    }
+    List<Bytes> links = roster.keyLinks();
+    for (Deque<Bytes> next = new ArrayDeque<>(keys); !links.isEmpty() && !next.isEmpty(); ) {
+      AesSiv cipher = KeyPurpose.CHAIN.cipher(next.remove());
+      links.forEach(
+          link -> cipher.decrypt(Bytes.EMPTY, link).filter(keys::add).ifPresent(next::add));
+    }
+    return new KeyChain(joined.swarmId(), newest, keys);
+  }
+
+  /**
+   * Returns the roster item that leads from a swarm key to the one before, or at first to itself.
+   */
+  static RosterItem.WrappedKey link(
+      Author authority, int keyVersion, Bytes swarmKey, Bytes before) {
+    AesSiv cipher = KeyPurpose.CHAIN.cipher(SwarmCredentials.frameKeyOf(swarmKey));
+    return new RosterItem.WrappedKey(
+        keyVersion, authority, cipher.encrypt(Bytes.EMPTY, SwarmCredentials.frameKeyOf(before)));
+  }
+
+  public Bytes newest() {
+    return newest;
+  }
+
+  public List<Bytes> all() {
+    return all;
+  }
+
+  /** Returns the frame key with this ID. */
+  public Optional<Bytes> find(Bytes keyId) {
+    return all.stream().filter(key -> KeyPurpose.idOf(key).equals(keyId)).findFirst();
+  }
+
+  /**
+   * Returns the newest key for a bundle that the owners of these public keys can read without a
+   * roster.
+   */
+  public BundleKey wrappedFor(List<Bytes> publicKeys, RandomGenerator random) throws KeyException {
+    List<Bytes> wrapped = new ArrayList<>();
+    for (Bytes publicKey : publicKeys) {
+      wrapped.add(KeyWrap.wrap(swarm, NO_VERSION, newest, publicKey, random));
+    }
+    return new BundleKey(newest, wrapped);
+  }
+
+  /** Returns the frame key of a bundle that has a copy of it for this owner. */
+  public static Optional<Bytes> unwrap(BundleHead head, Ed25519Signer owner) {
+    return head.wrappedKeys().stream()
+        .flatMap(wrapped -> KeyWrap.unwrap(head.swarm(), NO_VERSION, wrapped, owner).stream())
+        .findFirst();
+  }
+}

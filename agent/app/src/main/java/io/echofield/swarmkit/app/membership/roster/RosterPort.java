@@ -1,0 +1,81 @@
+package io.echofield.swarmkit.app.membership.roster;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/** What following the roster needs of a running node. The node's thread; nothing blocks. */
+public interface RosterPort {
+  /** Merges entries soon. */
+  void importEntries(List<Entry> entries);
+
+  /** Sends an enrolment message on one link, if it exists. */
+  void post(LinkName link, Bytes message);
+
+  /** Sends an enrolment message on every link. */
+  void postAll(Bytes message);
+
+  /** Returns the largest payload of a link; empty if it does not exist. */
+  Optional<Integer> frameBytesMax(LinkName link);
+
+  /** Deletes what transports retain of a former member. */
+  void clear(NodeId gone);
+
+  /** Sends everything that links retain again. */
+  void introduceAgain();
+
+  /** Tells the operator that this version of the roster has removed the node. */
+  void reportRemoval(long rosterVersion);
+
+  /** Returns the port of an agent's node. */
+  static RosterPort of(NodeDriver driver) {
+    return new RosterPort() {
+      @Override
+      public void importEntries(List<Entry> entries) {
+        CompletableFuture<Reply.Result> unused = driver.command(new Command.ImportEntries(entries));
+      }
+
+      @Override
+      public void post(LinkName link, Bytes message) {
+        driver.post(link, message);
+      }
+
+      @Override
+      public void postAll(Bytes message) {
+        driver.postAll(message);
+      }
+
+      @Override
+      public Optional<Integer> frameBytesMax(LinkName name) {
+        return driver.links().stream()
+            .filter(link -> link.name().equals(name))
+            .findFirst()
+            .map(link -> link.limits().frameBytesMax());
+      }
+
+      @Override
+      public void clear(NodeId gone) {
+        driver.clear(gone);
+      }
+
+      @Override
+      public void introduceAgain() {
+        driver.introduceAgain();
+      }
+
+      @Override
+      public void reportRemoval(long rosterVersion) {
+        LoggerFactory.getLogger(RosterResender.class)
+            .warn("roster={} member=removed next=\"echofield join CODE\"", rosterVersion);
+      }
+    };
+  }
+}

@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.app.membership.keys.KeyChain;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.carry.CarryKeys;
+import io.echofield.swarmkit.wire.BundleKey;
+import java.util.Optional;
+
+/**
+ * The keys of a running node for carried files. They are computed again only when the roster grows.
+ */
+final class NodeCarryKeys implements CarryKeys {
+  private final AgentNode node;
+
+  // the node's thread
+  private int rosterItems = -1;
+  private Optional<KeyChain> chain = Optional.empty();
+
+  NodeCarryKeys(AgentNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public Optional<BundleKey> forWriting() {
+    return encrypts() ? Optional.of(BundleKey.of(chain().newest())) : Optional.empty();
+  }
+
+  @Override
+  public boolean encrypts() {
+    return node.identity().keys().get().encrypted();
+  }
+
+  @Override
+  public Optional<Bytes> find(Bytes keyId) {
+    return chain().find(keyId);
+  }
+
+  @Override
+  public void encryptedRead() {
+    node.identity().keys().encrypt();
+  }
+
+  private KeyChain chain() {
+    return NodeAnswers.await(
+        node.driver()
+            .query(
+                core -> {
+                  if (core.roster().items() != rosterItems) {
+                    rosterItems = core.roster().items();
+                    chain = Optional.of(node.identity().keyChain(core.roster()));
+                  }
+                  return chain.orElseThrow();
+                }));
+  }
+}

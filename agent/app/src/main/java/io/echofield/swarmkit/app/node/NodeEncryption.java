@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Shows a node's keys, authority and links to the feature that switches encryption on. */
+record NodeEncryption(AgentNode node) implements EncryptionSwitch {
+  @Override
+  public boolean isOn() {
+    return node.identity().keys().get().encrypted();
+  }
+
+  @Override
+  public boolean isHere() {
+    try {
+      return node.authority().isHere() && !node.authority().hasLeft();
+    } catch (KeyException e) {
+      return false; // the commands that need the key report it
+    }
+  }
+
+  @Override
+  public void requireAuthority() throws KeyException {
+    try {
+      Ed25519Signer unused = node.authority().signer();
+    } catch (AgentException e) {
+      throw new CallRefusal(
+          e.exit(), "only the node with the authority key can switch encryption on", e.next(), e);
+    }
+  }
+
+  @Override
+  public void switchOn(Consumer<SwarmNode> check) throws KeyException {
+    try {
+      long unused = node.authority().encrypt(check);
+    } catch (AgentException e) {
+      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+    }
+  }
+
+  @Override
+  public List<String> documents(LinkName name) {
+    Settings settings = node.settings();
+    Optional<LinkSetting> link =
+        settings.links().stream().filter(one -> one.name().equals(name)).findFirst();
+    String health = "health, with the name and value of each reading, in ";
+    if (link.isEmpty()) {
+      // The node's own broker, or one that it found.
+      boolean isBroker =
+          node.driver().links().stream()
+              .anyMatch(one -> one.name().equals(name) && one.status().kind().equals("mqtt"));
+      return isBroker ? onBroker(health, settings) : List.of();
+    }
+    return link.get()
+        .fold(
+            mqtt ->
+                mqtt.radio().isPresent()
+                    ? List.of()
+                    : mqtt.documents()
+                        ? onBroker(health, settings)
+                        : List.of("that a node has lost its connection"),
+            folder -> List.of(health + "health.json"),
+            http -> List.of(),
+            radio -> List.of());
+  }
+
+  private static List<String> onBroker(String health, Settings settings) {
+    List<String> documents = new ArrayList<>(List.of(health + settings.topicRoot() + "/health/"));
+    documents.add("alerts and notify actions that name a topic");
+    if (settings.tools().taskEvents()) {
+      documents.add("every change of a task, in " + settings.topicRoot() + "/tasks/");
+    }
+    if (settings.tools().homeAssistant().isPresent()) {
+      documents.add("machines, readings and problems, for Home Assistant");
+    }
+    return documents;
+  }
+}

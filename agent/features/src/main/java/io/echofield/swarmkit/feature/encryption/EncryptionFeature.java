@@ -1,0 +1,183 @@
+package io.echofield.swarmkit.feature.encryption;
+
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Answers {@code swarm.encrypt} and the question of an operator, and adds to {@code status} and
+ * {@code link.show}.
+ */
+final class EncryptionFeature implements Feature {
+  private static final String CALL = "swarm.encrypt";
+  private static final String COMMAND = "echofield swarm encrypt";
+
+  /** Entries that arrive within this time are read together. */
+  private static final long GATHER_MILLIS = 500;
+
+  private final FeatureContext node;
+  private final EncryptionSwitch encryption;
+  private final NodeClient client;
+  private final OnDemandTimer timer = new OnDemandTimer("encryption", this::answer);
+
+  // log epochs of this node: the present one, and the one that has its answer
+  private volatile long epoch;
+  private volatile long answeredIn = -1;
+
+  EncryptionFeature(FeatureContext node, EncryptionSwitch encryption) {
+    this.node = node;
+    this.encryption = encryption;
+    this.client = new NodeClient(node.driver());
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive() && node.swarmTitle().isPresent() && !encryption.isOn()) {
+      AfterCommitHook entries =
+          timer.onEntries(GATHER_MILLIS, () -> answeredIn != epoch && !encryption.isOn());
+      node.driver()
+          .addHook(
+              (driver, core, now) -> {
+                epoch = core.epoch();
+                return entries.attend(driver, core, now);
+              });
+    }
+  }
+
+  private void answer() {
+    long before = epoch;
+    ask(EncryptionPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
+    if (ask(poll -> poll.isAsked() && poll.dueAnswer().isEmpty())) {
+      answeredIn = before;
+    }
+  }
+
+  private <T> T ask(Function<EncryptionPoll, T> question) {
+    client.untilTrue(core -> core.ledger().recentNext());
+    return client.ask(core -> question.apply(new EncryptionPoll(core)));
+  }
+
+  @Override
+  public List<Call> calls() {
+    CallSignature encrypt = CallSignature.of(CALL, CallSignature.Argument.flag("check"));
+    return List.of(
+        Call.of(
+            encrypt.changing("encrypt the swarm once all members can read it"),
+            given -> encrypt(given.flag("check"))));
+  }
+
+  /** Asks the members, and switches it on if all have answered. {@code check}: changes nothing. */
+  private Map<String, Object> encrypt(boolean check) throws KeyException {
+    if (node.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "the swarm is open, so everybody has its key",
+          "echofield swarm create TITLE --encrypt");
+    }
+    // Not by the keys: they also follow a member's encrypted frame, which no roster records.
+    if (!client.ask(core -> core.roster().encrypts())) {
+      encryption.requireAuthority();
+      if (check) {
+        return state(false);
+      } else if (ask(poll -> poll.missing().isEmpty())) {
+        encryption.switchOn(EncryptionFeature::requireAnswers);
+      } else {
+        if (!ask(EncryptionPoll::isAsked)) {
+          client.command(EncryptionPoll.question(), CALL).orRefuse();
+        }
+        return state(false);
+      }
+    }
+    return state(true);
+  }
+
+  private static void requireAnswers(SwarmNode core) {
+    if (!new EncryptionPoll(core).missing().isEmpty()) {
+      throw new IllegalArgumentException("a machine has joined just now; repeat the command");
+    }
+  }
+
+  private Row state(boolean on) {
+    List<Author> missing = on ? List.of() : ask(EncryptionPoll::missing);
+    long now = System.currentTimeMillis();
+    List<Row> rows =
+        client.ask(
+            core ->
+                missing.stream()
+                    .sorted(Comparator.comparing(core::nameOf))
+                    .map(
+                        member ->
+                            new Row()
+                                .with("node", core.nameOf(member))
+                                .with(
+                                    "reachable",
+                                    core.board()
+                                        .view(member, now)
+                                        .filter(peer -> peer.state().isThere())
+                                        .isPresent()))
+                    .toList());
+    return Documents.of(CALL).with("encrypted", on).with("waiting_for", rows);
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("status")) {
+      answer.put("encrypted", encryption.isOn());
+      if (!encryption.isOn()
+          && node.swarmTitle().isPresent()
+          && encryption.isHere()
+          && answer.get("next_steps") instanceof List<?> steps) {
+        Row step =
+            new Row().with("what", client.ask(EncryptionFeature::advice)).with("type", COMMAND);
+        answer.put("next_steps", Stream.concat(steps.stream(), Stream.of(step)).toList());
+      }
+    } else if (call.equals("link.show") && answer.get("link") instanceof Map<?, ?> link) {
+      List<String> visible = new ArrayList<>();
+      visible.add(
+          encryption.isOn()
+              ? "names and keys of members, and sizes and times of messages"
+              : "everything: tasks with their parameters and output, shared settings, health");
+      visible.addAll(encryption.documents(new LinkName(String.valueOf(link.get("name")))));
+      answer.put("encrypted", encryption.isOn());
+      answer.put("visible", visible);
+    }
+  }
+
+  /** Does not wait for the index: until that is built, the question may seem to be missing. */
+  private static String advice(SwarmNode core) {
+    EncryptionPoll poll = new EncryptionPoll(core);
+    if (!poll.isAsked()) {
+      return "brokers, shared folders and USB drives can read this swarm's tasks";
+    }
+    List<String> names = poll.missing().stream().map(core::nameOf).sorted().toList();
+    return names.isEmpty()
+        ? "all members can read encrypted messages now"
+        : "encryption waits for "
+            + MessageCatalog.names(names)
+            + ": away, or of an earlier version";
+  }
+
+  @Override
+  public void stop() {
+    timer.close();
+  }
+}

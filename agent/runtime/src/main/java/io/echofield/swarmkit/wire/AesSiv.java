@@ -1,0 +1,133 @@
+package io.echofield.swarmkit.wire;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * AES-SIV (RFC 5297) on the JDK's AES: authenticated encryption whose IV is the MAC of the message.
+ *
+ * <p>It needs no counter, clock or randomness, so a restored or copied node cannot use an IV for
+ * two different messages. Equal messages give equal bytes. Any thread.
+ */
+public final class AesSiv {
+  /** What encryption adds to a message: the IV, which is also its tag. */
+  public static final int TAG_BYTES = 16;
+
+  private static final int BLOCK = 16;
+
+  // guarded by this
+  private final Cipher cbc;
+  private final Cipher ctr;
+
+  private final SecretKeySpec ctrKey;
+  private final byte[] wholeSubkey;
+  private final byte[] paddedSubkey;
+  private final byte[] start;
+
+  /** {@code key}: 32 bytes, the first half for CMAC and the second for CTR. */
+  public AesSiv(Bytes key) {
+    byte[] both = key.toArray();
+    try {
+      cbc = Cipher.getInstance("AES/CBC/NoPadding");
+      cbc.init(
+          Cipher.ENCRYPT_MODE,
+          new SecretKeySpec(both, 0, BLOCK, "AES"),
+          new IvParameterSpec(new byte[BLOCK]));
+      ctr = Cipher.getInstance("AES/CTR/NoPadding");
+      ctrKey = new SecretKeySpec(both, BLOCK, BLOCK, "AES");
+      wholeSubkey = doubled(cbc.doFinal(new byte[BLOCK]));
+      paddedSubkey = doubled(wholeSubkey);
+      start = cmac(new byte[BLOCK]);
+    } catch (GeneralSecurityException e) {
+      throw missing(e);
+    }
+  }
+
+  /** Returns the tag and the ciphertext; {@code associated} is authenticated, but not included. */
+  public synchronized Bytes encrypt(Bytes associated, Bytes plain) {
+    try {
+      byte[] text = plain.toArray();
+      byte[] tag = s2v(associated.toArray(), text);
+      return Bytes.copyOf(tag).concat(Bytes.copyOf(counterMode(tag, text)));
+    } catch (GeneralSecurityException e) {
+      throw missing(e);
+    }
+  }
+
+  /** Returns the message; empty if it was made with another key or was changed. */
+  public synchronized Optional<Bytes> decrypt(Bytes associated, Bytes encrypted) {
+    if (encrypted.size() < TAG_BYTES) {
+      return Optional.empty();
+    }
+    try {
+      byte[] tag = encrypted.slice(0, TAG_BYTES).toArray();
+      byte[] text = counterMode(tag, encrypted.slice(TAG_BYTES, encrypted.size()).toArray());
+      return MessageDigest.isEqual(tag, s2v(associated.toArray(), text))
+          ? Optional.of(Bytes.copyOf(text))
+          : Optional.empty();
+    } catch (GeneralSecurityException e) {
+      throw missing(e);
+    }
+  }
+
+  /** Section 2.5: two bits of the counter are cleared. */
+  private byte[] counterMode(byte[] tag, byte[] text) throws GeneralSecurityException {
+    byte[] counter = tag.clone();
+    counter[8] &= 0x7f;
+    counter[12] &= 0x7f;
+    ctr.init(Cipher.ENCRYPT_MODE, ctrKey, new IvParameterSpec(counter));
+    return ctr.doFinal(text);
+  }
+
+  /** Section 2.4, for one associated string. */
+  private byte[] s2v(byte[] associated, byte[] text) throws GeneralSecurityException {
+    byte[] sum = xorEnd(doubled(start), cmac(associated));
+    return cmac(
+        text.length >= BLOCK ? xorEnd(text.clone(), sum) : xorEnd(padded(text), doubled(sum)));
+  }
+
+  /** RFC 4493. Each call of the cipher begins again with the IV of zeros. */
+  private byte[] cmac(byte[] message) throws GeneralSecurityException {
+    boolean whole = message.length > 0 && message.length % BLOCK == 0;
+    byte[] chain =
+        cbc.doFinal(
+            whole ? xorEnd(message.clone(), wholeSubkey) : xorEnd(padded(message), paddedSubkey));
+    return Arrays.copyOfRange(chain, chain.length - BLOCK, chain.length);
+  }
+
+  private static byte[] padded(byte[] message) {
+    byte[] blocks = Arrays.copyOf(message, (message.length / BLOCK + 1) * BLOCK);
+    blocks[message.length] = (byte) 0x80;
+    return blocks;
+  }
+
+  /** Changes the last block of {@code target}, and returns it. */
+  private static byte[] xorEnd(byte[] target, byte[] block) {
+    for (int i = 0; i < BLOCK; i++) {
+      target[target.length - BLOCK + i] ^= block[i];
+    }
+    return target;
+  }
+
+  /** Multiplies by x in GF(2^128), without a branch on the secret. */
+  private static byte[] doubled(byte[] block) {
+    ByteBuffer in = ByteBuffer.wrap(block);
+    long high = in.getLong();
+    long low = in.getLong();
+    return ByteBuffer.allocate(BLOCK)
+        .putLong((high << 1) | (low >>> 63))
+        .putLong((low << 1) ^ ((high >> 63) & 0x87))
+        .array();
+  }
+
+  private static IllegalStateException missing(GeneralSecurityException e) {
+    return new IllegalStateException("AES is part of every JDK", e);
+  }
+}

@@ -1,0 +1,25 @@
+package io.echofield.swarmkit.wire;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.util.List;
+
+/**
+ * The key with which a bundle is encrypted.
+ *
+ * @param wrapped copies of the key that the bundle carries, each for the owner of a private key
+ */
+public record BundleKey(Bytes frameKey, List<Bytes> wrapped) {
+  public BundleKey {
+    wrapped = List.copyOf(wrapped);
+  }
+
+  public static BundleKey of(Bytes frameKey) {
+    return new BundleKey(frameKey, List.of());
+  }
+
+  /** Omits the key: this text may end in a log. */
+  @Override
+  public String toString() {
+    return "bundle key";
+  }
+}

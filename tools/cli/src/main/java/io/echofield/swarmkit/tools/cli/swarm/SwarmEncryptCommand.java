@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.Prompt;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+
+@Command(
+    customSynopsis = "echofield swarm encrypt [--yes] [-o json]",
+    description = {
+      "Encrypts the swarm, so that only members can read its tasks and files.",
+      "It asks all members whether they can read encrypted messages, and waits up to 30 s.",
+      "If one has not answered, nothing changes: repeat the command when it is back or",
+      "upgraded. Encryption cannot be undone, and earlier versions can no longer take part."
+    },
+    footerHeading =
+        "%nExit code 0 if the swarm encrypts, 1 while members have not answered.%n%nExamples%n",
+    footer = "  echofield swarm encrypt")
+public final class SwarmEncryptCommand extends Subcommand {
+  private static final String CALL = "swarm.encrypt";
+  private static final long WAIT_SECONDS = 30;
+  private static final long LOOK_MILLIS = 500;
+  private static final String WARNING =
+      "Afterwards no machine of an earlier version can join, and no member can go back";
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
+      ApiAnswer answer = agent.call(CALL, Map.of("check", true));
+      if (!AnswerPrinter.check(answer).flag("encrypted")) {
+        if (globals.isDryRun()) {
+          return DryRun.say(globals, "encrypt the swarm once all members can read it");
+        }
+        confirm();
+        answer = poll(agent);
+      }
+      int exit = AnswerPrinter.check(answer).flag("encrypted") ? Exit.OK : Exit.FAILED;
+      return print(
+          new ApiAnswer(exit, answer.document()),
+          (doc, colours, now) -> SwarmFormatter.encryption(doc, colours));
+    }
+  }
+
+  private void confirm() {
+    HintPrinter.print(globals, List.of(WARNING, "to one. Encryption cannot be switched off."));
+    if (globals.isYes()) {
+      return;
+    } else if (!Prompt.isPossible(globals)) {
+      throw new Failure(
+          Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
+    } else if (!Prompt.yes(globals, "Encrypt the swarm?")) {
+      throw new Failure(Exit.DENIED, "nothing was changed", "");
+    }
+  }
+
+  /** Repeats the call while a member that may still answer is missing. */
+  private ApiAnswer poll(AgentCalls agent) throws InterruptedException {
+    long start = System.nanoTime();
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      while (true) {
+        ApiAnswer answer = agent.call(CALL, Map.of());
+        List<String> awaited = SwarmFormatter.unanswered(AnswerPrinter.check(answer), true);
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+        if (awaited.isEmpty() || seconds >= WAIT_SECONDS) {
+          return answer;
+        }
+        line.waiting("waiting for " + MessageCatalog.names(awaited), seconds);
+        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.echofield.swarmkit.tools.sim.encryption;
+
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.lab.swarm.SwarmParts;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.wire.AesSiv;
+import io.echofield.swarmkit.wire.FrameCipher;
+import io.echofield.swarmkit.wire.FrameWire;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/** Reads every frame of a swarm as a broker's owner could, and as each removed machine could. */
+final class Eavesdropper {
+  /** The action of every task that an encrypting node creates. */
+  static final String SECRET = "secret";
+
+  private static final int NONCE_OFFSET = 10;
+
+  private final VirtualSwarm swarm;
+  private final Consumer<String> violation;
+  private final Map<Bytes, Bytes> byNonce = new HashMap<>();
+
+  /** Each key that a member has used, and its version. */
+  private final Map<Bytes, Reader> readers = new HashMap<>();
+
+  private record Reader(int keyVersion, FrameCodec codec) {}
+
+  Eavesdropper(VirtualSwarm swarm, Consumer<String> violation) {
+    this.swarm = swarm;
+    this.violation = violation;
+  }
+
+  /** Gets a copy of the newest key of a node. */
+  void steal(ClosedSwarm keys) {
+    SwarmParts parts = swarm.parts();
+    readers.computeIfAbsent(
+        keys.credentials().frameKey(),
+        key ->
+            new Reader(
+                keys.keyVersion(),
+                new FrameWire(parts.hash(), key, parts.authority().author(), parts.codec())));
+  }
+
+  /** Returns how many different encrypted frames it has seen. */
+  int encryptedFrames() {
+    return byNonce.size();
+  }
+
+  /** {@code before}: the sender's keys before the event that made this frame. */
+  void check(VirtualNode sender, ClosedSwarm before, Bytes frame) {
+    if (FrameCipher.isEncrypted(frame)) {
+      Bytes known =
+          byNonce.putIfAbsent(frame.slice(NONCE_OFFSET, NONCE_OFFSET + AesSiv.TAG_BYTES), frame);
+      if (known != null && !known.equals(frame)) {
+        violation.accept(sender + " used one nonce for two messages");
+      }
+      if (read(frame, version -> version < before.keyVersion())
+          .anyMatch(message -> !isRoster(message))) {
+        violation.accept(
+            sender + " has a new key, and wrote more than the roster with an earlier one");
+      }
+    } else if (before.encrypted()) {
+      violation.accept(sender + " encrypts, and sent a plain frame");
+    } else if (read(frame, version -> true)
+        .flatMap(Eavesdropper::entries)
+        .anyMatch(Eavesdropper::isSecret)) {
+      violation.accept(sender + " passed on in plain text a task that it got encrypted");
+    }
+  }
+
+  private Stream<Message> read(Bytes frame, IntPredicate versions) {
+    return readers.values().stream()
+        .filter(reader -> versions.test(reader.keyVersion()))
+        .flatMap(
+            reader ->
+                reader
+                    .codec()
+                    .decode(frame)
+                    .fold(read -> Stream.of(read.message()), reason -> Stream.empty()));
+  }
+
+  private static Stream<Entry> entries(Message message) {
+    if (message instanceof Message.Delta delta) {
+      return delta.entries().stream();
+    }
+    return message instanceof Message.Entries some ? some.entries().stream() : Stream.empty();
+  }
+
+  private static boolean isRoster(Message message) {
+    return entries(message).findAny().isPresent()
+        && entries(message).allMatch(entry -> entry.body() instanceof Body.RosterItem);
+  }
+
+  private static boolean isSecret(Entry entry) {
+    return entry.body() instanceof Body.Create create && create.action().text().equals(SECRET);
+  }
+}

@@ -1,0 +1,313 @@
+package io.echofield.swarmkit.tools.sim.encryption;
+
+import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.RosterChange;
+import io.echofield.swarmkit.app.membership.keys.RosterComposer;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.encryption.EncryptionPoll;
+import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
+import io.echofield.swarmkit.lab.swarm.Tamper;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.tools.sim.ScenarioCampaign;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/**
+ * Simulates a closed swarm on two brokers whose operator wants encryption while some members run an
+ * earlier version. Machines crash, lose links, are upgraded, restored from backups, cloned and
+ * removed, and the key changes. Checks that encryption begins only when all members can read it,
+ * that ledgers are equal in the end, and what {@link Eavesdropper} checks.
+ */
+public final class EncryptionSchedule implements Tamper, SwarmWatcher {
+  private static final int STEPS = 40;
+  private static final int STEP_MILLIS_MAX = 6_000;
+
+  /** Covers the longest pause between two requests for the roster. */
+  private static final long SETTLE_MILLIS = 30 * 60_000;
+
+  private final long seed;
+  private final SplittableRandom random;
+  private final VirtualSwarm swarm;
+  private final ClosedSwarm joined;
+  private final Eavesdropper eavesdropper;
+  private final Set<String> violations = new LinkedHashSet<>();
+  private final Map<VirtualNode, KeyedNode> keyed = new TreeMap<>();
+  private final Map<VirtualNode, ClosedSwarm> keysBefore = new HashMap<>();
+  private final Map<VirtualNode, Backup> backups = new HashMap<>();
+  private final List<KeyedNode> members = new ArrayList<>();
+  private final KeyedNode base;
+
+  /** A copy of a whole data folder. */
+  private record Backup(List<List<Write>> store, boolean marked) {}
+
+  private EncryptionSchedule(long seed) {
+    this.seed = seed;
+    this.random = new SplittableRandom(seed);
+    this.swarm = new VirtualSwarm(VirtualSettings.real(seed));
+    this.eavesdropper = new Eavesdropper(swarm, violations::add);
+    byte[] key = new byte[SwarmCredentials.KEY_BYTES];
+    random.nextBytes(key);
+    this.joined =
+        ClosedSwarm.of(
+            "swarm",
+            swarm.parts().id(),
+            Bytes.copyOf(key),
+            swarm.parts().authority().publicKey(),
+            "sim",
+            SwarmKeys.FIRST_VERSION);
+    VirtualCell west = swarm.cell("west");
+    VirtualCell east = swarm.cell("east");
+    east.quality = random.nextBoolean() ? LinkQuality.GOOD : LinkQuality.BAD;
+    this.base = adopt(swarm.node(west));
+    members.add(adopt(swarm.node(west, east)));
+    for (int left = random.nextInt(2, 5); left > 0; left--) {
+      members.add(adopt(swarm.node(random.nextBoolean() ? west : east)));
+    }
+    members.forEach(member -> member.earlier = random.nextInt(3) == 0);
+    swarm.tamper(this);
+    swarm.watch(this);
+  }
+
+  /** Runs one seed; its deeds are the different encrypted frames. */
+  public static ScenarioCampaign.Result run(long seed) {
+    return new EncryptionSchedule(seed).run();
+  }
+
+  private ScenarioCampaign.Result run() {
+    swarm.startAll();
+    for (int step = 0; step < STEPS; step++) {
+      swarm.run(random.nextInt(4) == 0 ? 0 : random.nextInt(STEP_MILLIS_MAX));
+      tryToEncrypt();
+      disturb(members.get(random.nextInt(members.size())));
+      work(random.nextInt(3) == 0 ? base : members.get(random.nextInt(members.size())));
+    }
+    settle();
+    return new ScenarioCampaign.Result(
+        seed, keyed.size(), eavesdropper.encryptedFrames(), List.copyOf(violations));
+  }
+
+  private KeyedNode adopt(VirtualNode node) {
+    return keyed.computeIfAbsent(
+        node, given -> new KeyedNode(given, joined.credentials(), keyed::get));
+  }
+
+  private void work(KeyedNode at) {
+    if (at.node.running()) {
+      String action = at.keys().get().encrypted() ? Eavesdropper.SECRET : "noop";
+      Optional<TaskId> unused =
+          at.node.add(members.get(random.nextInt(members.size())).node, action);
+    }
+  }
+
+  private void disturb(KeyedNode member) {
+    VirtualNode node = member.node;
+    VirtualCell cell = node.cells().get(random.nextInt(node.cells().size()));
+    if (!node.running()) {
+      node.start();
+    } else if (node.isCut(cell)) {
+      node.heal(cell);
+    } else if (member.earlier && random.nextBoolean()) {
+      upgrade(member);
+    } else {
+      switch (random.nextInt(12)) {
+        case 0, 1 -> node.crash();
+        case 2, 3 -> node.cut(cell);
+        case 4 -> node.restart();
+        case 5 -> change(RosterChange.rotate());
+        case 6 -> remove(member);
+        case 7, 8 -> backUpOrRestore(member);
+        case 9 -> copy(member);
+        case 10 -> backUpOrRestore(base);
+        default -> cell.wipe();
+      }
+    }
+  }
+
+  private void upgrade(KeyedNode member) {
+    member.node.leave();
+    member.earlier = false;
+    member.node.start();
+  }
+
+  private void backUpOrRestore(KeyedNode member) {
+    Backup backup = backups.remove(member.node);
+    if (backup == null) {
+      backups.put(member.node, new Backup(member.node.backup(), member.marked));
+    } else {
+      member.node.crash();
+      member.node.restore(backup.store());
+      member.marked = backup.marked();
+      member.node.start();
+    }
+  }
+
+  /** Starts a second machine from a copy of the SD card; both run until the end. */
+  private void copy(KeyedNode member) {
+    if (!member.earlier && keyed.size() < members.size() + 3) {
+      member.node.crash();
+      KeyedNode clone = adopt(swarm.copyOf(member.node, swarm.cell(random.nextInt(2))));
+      clone.marked = member.marked;
+      member.node.start();
+      clone.node.start();
+      work(clone);
+    }
+  }
+
+  /**
+   * The removed machine keeps running. The gateway stays, because nothing else joins the brokers.
+   */
+  private void remove(KeyedNode member) {
+    Author author = member.node.author();
+    if (members.size() > 2 && member.node.cells().size() == 1 && isMember(member)) {
+      change(
+          RosterChange.remove(
+              new Body.RosterItem.Revoke(author, base.node.core().ledger().headsOf(author))));
+    }
+  }
+
+  private boolean isMember(KeyedNode one) {
+    return base.node.core().roster().member(one.node.author()).isPresent();
+  }
+
+  /** Does what members and {@code swarm encrypt} do. */
+  private void tryToEncrypt() {
+    keyed.values().stream()
+        .filter(one -> one.node.running() && !one.keys().get().encrypted())
+        .forEach(KeyedNode::answer);
+    if (base.node.core().roster().encrypts()) {
+      return;
+    }
+    EncryptionPoll poll = base.poll();
+    if (!poll.isAsked()) {
+      base.node.command(EncryptionPoll.question());
+    } else if (poll.missing().isEmpty()) {
+      members.stream()
+          .filter(one -> one.earlier && isMember(one))
+          .forEach(one -> violations.add("encryption began, and locked out " + one.node));
+      change(RosterChange.encryption());
+    }
+  }
+
+  private void change(RosterChange change) {
+    SwarmNode core = base.node.core();
+    RosterComposer composer =
+        new RosterComposer(
+            joined.credentials().swarmId(),
+            KeyedNode.signer("authority"),
+            swarm.parts().codec(),
+            random);
+    try {
+      base.node.importEntries(
+          composer.compose(
+              composer.base(core.roster(), core.ledger(), base.keys()),
+              change,
+              HybridTime.ofWall(base.node.wallMillis())));
+    } catch (KeyException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Ends all failures, and lets every member write once more. */
+  private void settle() {
+    keyed.values().stream()
+        .filter(one -> !one.equals(base) && !members.contains(one))
+        .forEach(clone -> clone.node.crash());
+    for (KeyedNode member : members) {
+      member.node.cells().forEach(member.node::heal);
+      member.node.crash();
+      member.earlier = false;
+      member.node.start();
+    }
+    long end = swarm.nowMillis() + SETTLE_MILLIS;
+    for (int round = 0; round < 2; round++) {
+      do {
+        members.stream().filter(one -> one.node.running()).forEach(this::stopIfRemoved);
+        tryToEncrypt();
+        swarm.run(STEP_MILLIS_MAX);
+      } while (!isSettled() && swarm.nowMillis() < end);
+      if (!isSettled()) {
+        violations.add(
+            base.node.core().roster().encrypts() ? "ledgers differ" : "encryption never began");
+      }
+      members.forEach(this::work);
+    }
+  }
+
+  private void stopIfRemoved(KeyedNode member) {
+    if (!isMember(member)) {
+      member.node.crash();
+    }
+  }
+
+  private boolean isSettled() {
+    return base.node.core().roster().encrypts() && swarm.converged();
+  }
+
+  @Override
+  public NodeParts parts(VirtualNode node, NodeParts parts) {
+    return new NodeParts(
+        parts.hash(),
+        parts.entryCodec(),
+        keyed.get(node).begin(),
+        parts.signer(),
+        parts.verifier(),
+        parts.authorityKey(),
+        parts.reader(),
+        parts.gate(),
+        parts.random(),
+        Optional.empty());
+  }
+
+  @Override
+  public Event event(VirtualNode node, Event event) {
+    SwarmKeys keys = keyed.get(node).keys();
+    keys.begin(node.core().roster());
+    ClosedSwarm known = keysBefore.get(node);
+    if (known == null
+        || known.encrypted() != keys.get().encrypted()
+        || !known.credentials().accountKey().equals(keys.currentSwarmKey())) {
+      keysBefore.put(node, joined.withKey(keys));
+      eavesdropper.steal(keysBefore.get(node));
+    }
+    return event;
+  }
+
+  @Override
+  public void committed(VirtualNode node, Event event, Outcome outcome) {
+    keyed.get(node).attend();
+  }
+
+  @Override
+  public void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+    eavesdropper.check(node, keysBefore.get(node), frame);
+  }
+
+  @Override
+  public void fell(VirtualNode node, Event event, RuntimeException why) {
+    violations.add(node + " failed: " + why);
+  }
+}

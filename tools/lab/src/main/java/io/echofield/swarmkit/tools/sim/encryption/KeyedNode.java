@@ -1,0 +1,197 @@
+package io.echofield.swarmkit.tools.sim.encryption;
+
+import io.echofield.swarmkit.app.membership.keys.KeyRequests;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.app.membership.roster.RosterPort;
+import io.echofield.swarmkit.app.membership.roster.RosterResender;
+import io.echofield.swarmkit.app.membership.roster.RosterWatch;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.feature.encryption.EncryptionPoll;
+import io.echofield.swarmkit.lab.swarm.DecodingBy;
+import io.echofield.swarmkit.lab.swarm.RealKeys;
+import io.echofield.swarmkit.lab.swarm.SwarmParts;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.security.Ed25519Signer;
+import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EnrolWire;
+import io.echofield.swarmkit.wire.FrameCipher;
+import io.echofield.swarmkit.wire.FrameWire;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** What an agent adds to the core for the swarm's keys, on a virtual node. */
+final class KeyedNode implements RosterPort {
+  private static final Map<String, Ed25519Signer> SIGNERS = new ConcurrentHashMap<>();
+
+  final VirtualNode node;
+
+  /** Whether it runs a version that cannot decrypt. */
+  boolean earlier;
+
+  /** Whether its key file says that the swarm encrypts. */
+  boolean marked;
+
+  private final VirtualSwarm swarm;
+  private final SwarmCredentials joined;
+  private final Function<VirtualNode, KeyedNode> peers;
+
+  // of the running process
+  private SwarmKeys keys;
+  private RosterResender courier;
+  private RosterWatch watch;
+  private long wakeMono;
+
+  KeyedNode(VirtualNode node, SwarmCredentials joined, Function<VirtualNode, KeyedNode> peers) {
+    this.node = node;
+    this.swarm = node.swarm();
+    this.joined = joined;
+    this.peers = peers;
+  }
+
+  /** Returns the agent's kind of key for a name; computing one takes a millisecond. */
+  static Ed25519Signer signer(String name) {
+    return SIGNERS.computeIfAbsent(name, key -> Ed25519Signer.ofSeed(RealKeys.seed(key)));
+  }
+
+  SwarmKeys keys() {
+    return keys;
+  }
+
+  /** Begins a process, and returns its codec. */
+  FrameCodec begin() {
+    Ed25519Signer self = signer(node.id().text());
+    SwarmParts parts = swarm.parts();
+    keys = new SwarmKeys(joined, SwarmKeys.FIRST_VERSION, self);
+    if (marked) {
+      keys.encrypt();
+    }
+    keys.onEncryption(() -> marked = true);
+    courier =
+        new RosterResender(
+            new KeyRequests(joined.swarmId(), self, parts.keys().verifier()),
+            parts.authority().author(),
+            parts.codec(),
+            swarm.random().split());
+    watch = new RosterWatch(keys, courier);
+    wakeMono = Long.MAX_VALUE;
+    FrameCodec codec = new FrameWire(parts.hash(), keys, node.author(), parts.codec());
+    return earlier
+        ? new DecodingBy(
+            codec,
+            frame ->
+                FrameCipher.isEncrypted(frame)
+                    ? new Decoded.Rejected<>(FrameCodec.WRONG_MAC)
+                    : codec.decode(frame))
+        : codec;
+  }
+
+  /** Does what the agent does after each commit. */
+  void attend() {
+    keys.begin(node.core().roster());
+    Now now = node.clock.now();
+    long due = watch.attend(this, node.core(), now);
+    if (due != Long.MAX_VALUE && (due < wakeMono || wakeMono <= now.monoMillis())) {
+      wakeMono = due;
+      soon(Math.max(1, due - now.monoMillis()), this::attend);
+    }
+  }
+
+  /** Answers the operator's question, as the agent does soon after it has arrived. */
+  void answer() {
+    if (!earlier) {
+      poll().dueAnswer().ifPresent(node::command);
+    }
+  }
+
+  EncryptionPoll poll() {
+    boolean indexed = false;
+    while (!indexed) {
+      indexed = node.core().ledger().recentNext();
+    }
+    return new EncryptionPoll(node.core());
+  }
+
+  /** Runs something later, unless the process has ended by then. */
+  private void soon(long millis, Runnable what) {
+    long process = node.startsAndStops();
+    swarm.plan(
+        millis,
+        () -> {
+          if (node.startsAndStops() == process) {
+            what.run();
+          }
+        });
+  }
+
+  @Override
+  public void importEntries(List<Entry> entries) {
+    soon(0, () -> node.importEntries(entries));
+  }
+
+  @Override
+  public void post(LinkName link, Bytes message) {
+    EnrolMessage read = ((Decoded.Accepted<EnrolMessage>) EnrolWire.decode(message)).value();
+    for (VirtualCell cell : node.cells()) {
+      if (cell.name().equals(link) && cell.connected(node)) {
+        cell.connected().stream()
+            .filter(
+                other -> !other.equals(node) && swarm.random().nextDouble() >= cell.quality.loss())
+            .map(peers)
+            .forEach(
+                peer ->
+                    peer.soon(
+                        5,
+                        () -> {
+                          peer.courier.received(link, read);
+                          peer.attend();
+                        }));
+      }
+    }
+  }
+
+  @Override
+  public void postAll(Bytes message) {
+    node.cells().forEach(cell -> post(cell.name(), message));
+  }
+
+  @Override
+  public Optional<Integer> frameBytesMax(LinkName link) {
+    return Optional.of(VirtualSwarm.LAN.frameBytesMax());
+  }
+
+  @Override
+  public void clear(NodeId gone) {
+    // A broker need not obey, so these keep what a removed member left.
+  }
+
+  @Override
+  public void introduceAgain() {
+    soon(
+        0,
+        () -> {
+          for (VirtualCell cell : node.cells()) {
+            if (cell.connected(node)) {
+              node.cut(cell);
+              node.heal(cell);
+            }
+          }
+        });
+  }
+
+  @Override
+  public void reportRemoval(long rosterVersion) {
+    // The schedule knows whom it removed.
+  }
+}
