@@ -44,7 +44,7 @@ final class ContainerStory {
       base.start();
       awaitAlive(base);
       assertThat(type(base, "id -u")).isEqualTo("10001");
-      type(base, "echofield swarm create Sea");
+      type(base, "echofield swarm create Sea --encrypt");
       String line = type(base, "echofield swarm invite") + " --label site=north";
 
       String key = joinWhileCritical(base, line);
@@ -54,7 +54,7 @@ final class ContainerStory {
         again.start();
         awaitAlive(again);
         assertThat(type(base, "echofield task add collect-diagnostics --on van --wait"))
-            .contains("done");
+            .contains("wrote");
         assertThat(type(again, "cat node/keys/node.key")).isEqualTo(key);
         assertThat(type(again, "echofield status -o json; true")).contains("\"state\":\"whole\"");
         assertThat(again.getLogs()).doesNotContain("is a member");
