@@ -172,6 +172,15 @@ public final class RosterState implements Roster {
     return keyVersion;
   }
 
+  /** Returns the first version of the roster that has the greatest version of a swarm key. */
+  public int versionOfNewestKey() {
+    return versions.entrySet().stream()
+        .filter(each -> each.getValue().keyVersion() == keyVersion)
+        .mapToInt(Map.Entry::getKey)
+        .findFirst()
+        .orElse(version);
+  }
+
   /**
    * Returns the number of the authority's items, in force or not. The roster changes only when it
    * grows.

@@ -31,6 +31,11 @@ import java.util.function.Function;
 final class VirtualProcess {
   private static final long NEVER = Long.MAX_VALUE;
 
+  /**
+   * More timers within one millisecond are a busy loop, in which virtual time would stand still.
+   */
+  private static final int TICKS_AT_ONCE_MAX = 50_000;
+
   // fixed
   private final VirtualNode node;
   private final VirtualSwarm swarm;
@@ -45,6 +50,8 @@ final class VirtualProcess {
   // planned work
   private long wakeAtMillis = NEVER;
   private long plannedMillis = NEVER;
+  private long tickMillis = -1;
+  private int ticksAtOnce;
   private Optional<Job.RunRemedy> carryingOut = Optional.empty();
   private final List<Function<Now, Event>> endedMeanwhile = new ArrayList<>();
   private long commands;
@@ -330,6 +337,11 @@ final class VirtualProcess {
   private void wake() {
     if (wakeAtMillis <= swarm.nowMillis()) {
       wakeAtMillis = NEVER;
+      ticksAtOnce = tickMillis == swarm.nowMillis() ? ticksAtOnce + 1 : 0;
+      tickMillis = swarm.nowMillis();
+      if (ticksAtOnce > TICKS_AT_ONCE_MAX) {
+        throw new IllegalStateException(node + " asks to be woken at once, again and again");
+      }
       apply(Event.Tick::new);
     } else if (wakeAtMillis < NEVER) {
       planWake();

@@ -61,6 +61,13 @@ class ScenarioCampaignTest {
     assertThat(summary.deeds()).isGreaterThan(4L * schedules);
   }
 
+  /** The restored base writes a version with a new key again, which is not the newest one. */
+  @Test
+  @Shows("K-13")
+  void aBaseThatWasRestoredAndChangedTheKeyIsNotLockedOut() {
+    assertThat(EncryptionSchedule.run(327).violations()).isEmpty();
+  }
+
   /** A member's answer is lost in a log that ended with a restore or a fork. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {28, 46})

@@ -219,9 +219,14 @@ public final class RosterResender {
     nonces.put(request.nonce(), true);
     long earliest = answeredMono.getOrDefault(link, -ANSWER_PAUSE_MILLIS) + ANSWER_PAUSE_MILLIS;
     long atMono = Math.max(earliest, mono + random.nextLong(ANSWER_WAIT_MILLIS));
+    // With equal versions, the one that brought the key was written twice, as by a restored base.
+    int from =
+        request.rosterVersion() == roster.version()
+            ? roster.versionOfNewestKey()
+            : request.rosterVersion();
     answers.merge(
         link,
-        new Answer(atMono, request.rosterVersion()),
+        new Answer(atMono, from),
         (a, b) -> new Answer(a.atMono(), Math.min(a.fromVersion(), b.fromVersion())));
   }
 
