@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -62,6 +63,11 @@ final class PublishedNodes {
   /** Forgets the documents about a node that is reachable on this link itself. */
   void speaksItself(NodeId node) {
     places.remove(node);
+  }
+
+  /** Forgets the documents about all other nodes, and that they were due. */
+  void keepOnly(Set<NodeId> nodes) {
+    places.keySet().retainAll(nodes);
   }
 
   /**

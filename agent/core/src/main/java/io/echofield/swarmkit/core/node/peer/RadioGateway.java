@@ -139,6 +139,7 @@ public final class RadioGateway {
         .removeIf(far -> far.author().filter(a -> node.board.peer(a).isEmpty()).isPresent());
     dueMono = nodes.isEmpty() ? PublishedNodes.NEVER : nowMono + LOOK_MILLIS;
     for (Map.Entry<LinkName, PublishedNodes> place : places.entrySet()) {
+      place.getValue().keepOnly(nodes.keySet());
       SortedSet<String> speakers = speakers(place.getKey(), nowMono);
       for (Map.Entry<NodeId, Far> far : nodes.entrySet()) {
         if (speakers.contains(far.getKey().text())) {
