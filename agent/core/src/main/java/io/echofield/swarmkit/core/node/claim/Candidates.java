@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -54,6 +55,13 @@ final class Candidates {
       freshUntilMono = mono + FRESH_MILLIS;
     }
     return present;
+  }
+
+  /**
+   * Whether the last call of {@link #present} returned this peer; does not look at all peers again.
+   */
+  boolean wasPresent(Author peer) {
+    return Collections.binarySearch(present, peer) >= 0;
   }
 
   /** A node may claim tasks before its first health report. */

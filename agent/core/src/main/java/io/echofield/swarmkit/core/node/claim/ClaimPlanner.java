@@ -158,7 +158,7 @@ public final class ClaimPlanner {
 
   /** Takes a peer's live beacon that is newer than all before. */
   public void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
-    if (distances.way(sender).isEmpty() || !candidates.present().contains(sender)) {
+    if (distances.way(sender).isEmpty() || !candidates.wasPresent(sender)) {
       candidates.refresh();
     }
     distances.heard(link, sender, beacon);

@@ -409,6 +409,10 @@ final class Outbox implements MessageSender {
   private long delivered(long nowMono) {
     confirmMono = NEVER;
     long to = afterLearned(cursor);
+    // In a large cell most calls end at the first entry, and a page would be read in vain.
+    if (!page(to, 1).stream().allMatch(this::delivered)) {
+      return to;
+    }
     List<StoredEntry> page = page(to);
     for (StoredEntry stored : page) {
       if (!delivered(stored)) {
@@ -426,9 +430,13 @@ final class Outbox implements MessageSender {
   }
 
   private List<StoredEntry> page(long afterArrival) {
+    return page(afterArrival, PAGE_ENTRIES);
+  }
+
+  private List<StoredEntry> page(long afterArrival, int entriesMax) {
     return afterArrival >= link.context.ledger().arrivals()
         ? List.of()
-        : link.context.ledger().reader().arrivals(afterArrival, PAGE_ENTRIES);
+        : link.context.ledger().reader().arrivals(afterArrival, entriesMax);
   }
 
   private boolean delivered(StoredEntry stored) {
