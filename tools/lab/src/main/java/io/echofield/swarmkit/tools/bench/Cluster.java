@@ -93,7 +93,7 @@ final class Cluster implements Benchmark {
 
   private static List<Measurement> ours(Path folder, List<String> names, int seconds)
       throws IOException, InterruptedException, AgentException {
-    try (NatsCluster cluster = NatsCluster.start(Files.createDirectory(folder.resolve("nats")));
+    try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")));
         ClusterAgents agents = new ClusterAgents(folder)) {
       agents.start(names, cluster);
       TimeUnit.SECONDS.sleep(Math.min(seconds, SHORT_SECONDS_MAX));

@@ -41,19 +41,21 @@ final class ClusterAgents implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Starts the agents, and returns when the first has heard of all scripts. */
+  /**
+   * Starts the agents and then the servers, and returns when the first agent has heard of all
+   * scripts. In the other order, all agents would greet each newcomer while the next ones start.
+   */
   void start(List<String> names, NatsCluster cluster)
       throws IOException, InterruptedException, AgentException {
     FieldSwarm swarm = FieldSwarm.make(folder, names);
     for (String name : names) {
       Path data = swarm.dataDir(name);
       addScript(data);
-      // All agents share one machine, whose load is not that of any of them.
+      // All agents share one machine. Its load is not that of any of them, and would make checks
+      // time out.
       Path config = folder.resolve(name + ".yaml");
-      Files.writeString(
-          config,
-          "node_id: %s\ndata_dir: %s\nhealth: {checks: {load: {degraded: 999, critical: 1000}}}\n"
-              .formatted(name, data));
+      String health = "health: {interval: 10m, checks: {load: {degraded: 999, critical: 1000}}}\n";
+      Files.writeString(config, "node_id: " + name + "\ndata_dir: " + data + "\n" + health);
       Surroundings here = new Surroundings(Map.of(), folder, data, name, config);
       AgentFlags flags =
           AgentFlags.none()
@@ -62,6 +64,7 @@ final class ClusterAgents implements AutoCloseable {
       Settings settings = new SettingsLoader(here).load(flags).orElseThrow();
       agents.add(Agent.start(settings, RunningAgents.of(here), Optional.empty()));
     }
+    cluster.startAll();
     for (String name : names) {
       Wait.until(
           name + " has reported its script",

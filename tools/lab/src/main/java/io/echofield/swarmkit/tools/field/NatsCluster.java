@@ -56,12 +56,12 @@ public final class NatsCluster implements AutoCloseable {
   }
 
   /**
-   * Starts the servers, and waits until they have a leader.
+   * Writes the files of the servers, and starts none.
    *
    * @param folder exists; for their files
    * @throws IOException if a program is missing; the message says what to install
    */
-  public static NatsCluster start(Path folder) throws IOException, InterruptedException {
+  public static NatsCluster prepare(Path folder) throws IOException, InterruptedException {
     if (!FieldProcess.isInstalled(PROGRAM, "-v")
         || !FieldProcess.isInstalled("openssl", "version")) {
       throw new IOException(
@@ -69,19 +69,15 @@ public final class NatsCluster implements AutoCloseable {
     }
     NatsCluster cluster = new NatsCluster(folder);
     cluster.configure();
+    return cluster;
+  }
+
+  /** Starts the servers, and waits until they have a leader. */
+  public void startAll() throws IOException, InterruptedException {
     for (int server = 1; server <= SERVERS; server++) {
-      cluster.start(server);
+      start(server);
     }
-    boolean ready = false;
-    try {
-      Wait.until("the cluster has a leader", READY_MILLIS_MAX, cluster::hasLeader);
-      ready = true;
-      return cluster;
-    } finally {
-      if (!ready) {
-        cluster.close();
-      }
-    }
+    Wait.until("the cluster has a leader", READY_MILLIS_MAX, this::hasLeader);
   }
 
   private void configure() throws IOException, InterruptedException {

@@ -32,7 +32,8 @@ class ClusterIT extends InLab {
 
   @Test
   void losingAnyServerLosesNoTaskAndRaisesNoAlert() throws Exception {
-    try (NatsCluster cluster = NatsCluster.start(Files.createDirectory(folder.resolve("nats")))) {
+    try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")))) {
+      cluster.startAll();
       Path alerts = folder.resolve("alerts");
       Path sender =
           Files.writeString(
