@@ -633,8 +633,12 @@ public final class Ledger implements Trust {
 
   /** Whether a head signature covers an entry, and no other one has its place in the log. */
   public boolean isVerified(Entry entry) {
-    LogState log = log(entry.log());
-    return log.provenSeq() >= entry.seq()
-        && (!log.forked() || reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() == 1);
+    return log(entry.log()).provenSeq() >= entry.seq() && !isForked(entry);
+  }
+
+  /** Whether another entry has the same place in the log. */
+  public boolean isForked(Entry entry) {
+    return log(entry.log()).forked()
+        && reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() != 1;
   }
 }

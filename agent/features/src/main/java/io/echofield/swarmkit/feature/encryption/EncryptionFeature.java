@@ -10,7 +10,6 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -32,16 +31,12 @@ final class EncryptionFeature implements Feature {
   private static final String COMMAND = "echofield swarm encrypt";
 
   /** Entries that arrive within this time are read together. */
-  private static final long GATHER_MILLIS = 500;
+  private static final long GATHER_MILLIS = 1_000;
 
   private final FeatureContext node;
   private final EncryptionSwitch encryption;
   private final NodeClient client;
   private final OnDemandTimer timer = new OnDemandTimer("encryption", this::answer);
-
-  // log epochs of this node: the present one, and the one that has its answer
-  private volatile long epoch;
-  private volatile long answeredIn = -1;
 
   EncryptionFeature(FeatureContext node, EncryptionSwitch encryption) {
     this.node = node;
@@ -52,23 +47,12 @@ final class EncryptionFeature implements Feature {
   @Override
   public void start() {
     if (node.isLive() && node.swarmTitle().isPresent() && !encryption.isOn()) {
-      AfterCommitHook entries =
-          timer.onEntries(GATHER_MILLIS, () -> answeredIn != epoch && !encryption.isOn());
-      node.driver()
-          .addHook(
-              (driver, core, now) -> {
-                epoch = core.epoch();
-                return entries.attend(driver, core, now);
-              });
+      node.driver().addHook(timer.onEntries(GATHER_MILLIS, () -> !encryption.isOn()));
     }
   }
 
   private void answer() {
-    long before = epoch;
     ask(EncryptionPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
-    if (ask(poll -> poll.isAsked() && poll.dueAnswer().isEmpty())) {
-      answeredIn = before;
-    }
   }
 
   private <T> T ask(Function<EncryptionPoll, T> question) {

@@ -59,16 +59,16 @@ public final class EncryptionPoll {
   }
 
   /**
-   * Returns this node's answer, if there is a question and it has given none in its present log.
-   * One in an earlier log may never be verified, if that log ended with a restore or a fork.
+   * Returns this node's answer, if there is a question and no earlier answer can be verified. One
+   * in a log that ended with a restore may never be, nor one whose place a clone has used too.
    */
   public Optional<Command> dueAnswer() {
+    LogId own = new LogId(node.self(), (int) node.epoch());
     boolean due =
         isAsked()
             && node.ledger().mayWrite(node.self())
             && answers()
-                .noneMatch(
-                    answer -> answer.log().equals(new LogId(node.self(), (int) node.epoch())));
+                .noneMatch(answer -> answer.log().equals(own) && !node.ledger().isForked(answer));
     return due ? Optional.of(new Command.AddNote(questions.get(0), ANSWER)) : Optional.empty();
   }
 
