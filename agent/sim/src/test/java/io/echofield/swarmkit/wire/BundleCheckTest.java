@@ -76,7 +76,9 @@ final class BundleCheckTest {
     Decoded<BundleHead> head = BundleCheck.head(new ByteArrayInputStream(bundle()));
     BundleManifest manifest =
         new BundleManifest(MAKER.author(), new HybridTime(77), written.size(), 3);
-    assertThat(head).isEqualTo(new Decoded.Accepted<>(new BundleHead(SWARM, manifest)));
+    assertThat(head)
+        .isEqualTo(
+            new Decoded.Accepted<>(new BundleHead(SWARM, manifest, Optional.empty(), List.of())));
     assertThat(BundleCheck.head(new ByteArrayInputStream(new byte[99])))
         .isEqualTo(new Decoded.Rejected<>(BundleHead.NO_BUNDLE));
   }

@@ -101,7 +101,7 @@ final class GoldenFiles {
           switch (record.getRecordCase()) {
             case ENTRIES_DEFLATED -> plain.concat(framed(entries(record.getEntriesDeflated())));
             case END -> plain.concat(framed(end(plain).toByteArray()));
-            case MANIFEST, HEADS, HEAD_SIG, ENTRIES, CHECKPOINT, RECORD_NOT_SET ->
+            case MANIFEST, HEADS, HEAD_SIG, ENTRIES, CHECKPOINT, ENCRYPTED, RECORD_NOT_SET ->
                 plain.concat(bundle.slice(at, end));
           };
       at = end;
