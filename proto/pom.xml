@@ -21,6 +21,15 @@
 
   <build>
     <plugins>
+      <!-- Names of variables and numbers of lines say little about generated code, and enlarge the package. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <debuglevel>source</debuglevel>
+          <parameters>false</parameters>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

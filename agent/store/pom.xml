@@ -28,6 +28,7 @@
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>kotlin-stdlib</artifactId>
         </exclusion>
+        <!-- MapDB uses no class of eclipse-collections-forkjoin, so that stays out. -->
         <exclusion>
           <groupId>org.eclipse.collections</groupId>
           <artifactId>*</artifactId>
@@ -63,10 +64,6 @@
     <dependency>
       <groupId>org.eclipse.collections</groupId>
       <artifactId>eclipse-collections-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.collections</groupId>
-      <artifactId>eclipse-collections-forkjoin</artifactId>
     </dependency>
   </dependencies>
 
