@@ -173,7 +173,10 @@ final class Suppression implements Benchmark {
     long answers = 0;
     for (int i = 0; i < repeats; i++) {
       double[] times =
-          random.doubles(members, 0, RepairBackoff.longestMillis(members)).sorted().toArray();
+          random
+              .doubles(members, 0, (double) RepairBackoff.longestMillis(members))
+              .sorted()
+              .toArray();
       int said = 0;
       while (said < members && times[said] <= times[0] + heardMillis(members)) {
         said++;
