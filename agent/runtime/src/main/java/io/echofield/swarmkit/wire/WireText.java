@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.wire;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -10,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Shows frames and entries to people, as {@code protoc --decode} does, but decrypted and inflated.
+ * Shows frames and entries to people, much as {@code protoc --decode} does, but decrypted and
+ * inflated.
  */
 public final class WireText {
   private WireText() {}
@@ -47,8 +49,35 @@ public final class WireText {
         .fold(text -> text, reason -> "# " + reason + "\n");
   }
 
-  /** Escapes all but printable ASCII, so that no text of a member can steer a terminal. */
   private static String text(com.google.protobuf.Message message) {
-    return TextFormat.printer().printToString(message);
+    StringBuilder out = new StringBuilder();
+    print(message, "", out);
+    return out.toString();
+  }
+
+  /**
+   * Shows bytes in hex, as commands do, and escapes strings, so that no member can steer a
+   * terminal.
+   */
+  private static void print(com.google.protobuf.Message message, String indent, StringBuilder out) {
+    message
+        .getAllFields()
+        .forEach(
+            (field, values) -> {
+              for (Object value : values instanceof List<?> list ? list : List.of(values)) {
+                out.append(indent).append(field.getName());
+                if (value instanceof com.google.protobuf.Message part) {
+                  print(part, indent + "  ", out.append(" {\n"));
+                  out.append(indent).append("}\n");
+                } else if (value instanceof ByteString bytes) {
+                  out.append(": ").append(Limits.bytes(bytes).hex()).append('\n');
+                } else {
+                  out.append(
+                      TextFormat.printer()
+                          .printFieldToString(field, field.isRepeated() ? List.of(value) : value)
+                          .substring(field.getName().length()));
+                }
+              }
+            });
   }
 }

@@ -10,10 +10,12 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.FrameCodec;
+import io.echofield.swarmkit.link.drop.FrameFile;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.BundleHead;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
+import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.WireText;
 import java.io.BufferedInputStream;
@@ -65,7 +67,8 @@ public final class CaptureDecoder {
   }
 
   /**
-   * Passes on the text of a frame, or that of each entry of a bundle.
+   * Passes on the text of a frame, of each frame in a file of a shared folder, or of each entry of
+   * a bundle.
    *
    * @return why it could not be read to its end; empty if it was
    */
@@ -82,13 +85,26 @@ public final class CaptureDecoder {
           ? Optional.of(broken.reason())
           : Optional.empty();
     }
-    // Twice the size, for hexadecimal digits, and a line's end.
-    byte[] bytes = in.readNBytes(2 * FrameCodec.FRAME_BYTES_MAX + 2);
+    byte[] bytes = in.readNBytes(FrameFile.FILE_BYTES_MAX);
+    List<Bytes> batch = FrameFile.payloads(bytes);
+    if (!batch.isEmpty()) {
+      return batch.stream().map(frame -> show(frame, out)).toList().stream()
+          .flatMap(Optional::stream)
+          .findFirst();
+    }
     String hex = new String(bytes, StandardCharsets.ISO_8859_1).strip();
-    Bytes frame =
+    return show(
         hex.length() % 2 == 0 && hex.matches("\\p{XDigit}+")
             ? Bytes.ofHex(hex.toLowerCase(Locale.ROOT))
-            : Bytes.copyOf(bytes);
+            : Bytes.copyOf(bytes),
+        out);
+  }
+
+  private Optional<String> show(Bytes frame, Consumer<String> out) {
+    if (EnrolWire.isEnrolment(frame)) {
+      out.accept("# a message to join the swarm or to fetch its roster\n");
+      return Optional.empty();
+    }
     return frames
         .apply(frame)
         .fold(

@@ -54,7 +54,7 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
     Settings settings = node.settings();
     Optional<LinkSetting> link =
         settings.links().stream().filter(one -> one.name().equals(name)).findFirst();
-    String health = "health, with the name and value of each reading, in ";
+    String health = "health, with names of checks and schedules and their values, in ";
     if (link.isEmpty()) {
       // The node's own broker, or one that it found.
       boolean isBroker =

@@ -140,6 +140,9 @@ final class EncryptionFeature implements Feature {
           encryption.isOn()
               ? "names and keys of members, and sizes and times of messages"
               : "everything: tasks with their parameters and output, shared settings, health");
+      if (encryption.isOn()) {
+        visible.add("what members left here before encryption, until they use this link again");
+      }
       visible.addAll(encryption.documents(new LinkName(String.valueOf(link.get("name")))));
       answer.put("encrypted", encryption.isOn());
       answer.put("visible", visible);

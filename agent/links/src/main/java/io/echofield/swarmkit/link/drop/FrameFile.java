@@ -16,9 +16,9 @@ import java.util.zip.CRC32C;
  * channel (u8: 1 DELTA, 2 SYNC), the CRC32C of channel and payload (u32 big-endian) and the
  * payload.
  */
-final class FrameFile {
+public final class FrameFile {
   /** Larger files are not read, so no batch exceeds this. */
-  static final int FILE_BYTES_MAX = 1024 * 1024;
+  public static final int FILE_BYTES_MAX = 1024 * 1024;
 
   static final int OVERHEAD_BYTES = 9;
   static final int MAGIC_BYTES = 4;
@@ -49,6 +49,11 @@ final class FrameFile {
       out.putInt(payload.length).put(code).putInt(crc(code, payload)).put(payload);
     }
     return out.array();
+  }
+
+  /** Returns the intact frames of a file; none if it is of another kind. */
+  public static List<Bytes> payloads(byte[] file) {
+    return decode(file).frames().stream().map(Frame::payload).toList();
   }
 
   /** Reads a file. Accepts any bytes. */

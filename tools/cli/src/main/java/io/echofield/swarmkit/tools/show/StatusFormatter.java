@@ -67,7 +67,7 @@ public final class StatusFormatter {
     Lines lines =
         new Lines()
             .painted(headline(status, colours, now))
-            .add("  swarm   " + swarm(status.doc("swarm"), status.text("title")))
+            .add("  swarm   " + swarm(status.doc("swarm"), status))
             .add("  ledger  " + ledger(status, tasks));
     status.docs("forks").forEach(fork -> lines.add("  fork    " + fork.fill(FORK)));
     AnswerFields notices = status.doc("notices");
@@ -86,13 +86,17 @@ public final class StatusFormatter {
         + (runs ? ", up " + TimeText.seconds(status.number("uptime_s")) : "");
   }
 
-  private static String swarm(AnswerFields swarm, String title) {
+  private static String swarm(AnswerFields swarm, AnswerFields status) {
     if (swarm.flag("open")) {
       String next = swarm.text("next").isEmpty() ? "" : " (close it: " + swarm.text("next") + ")";
       return swarm.text("name") + ", open swarm" + next;
     }
+    String title = status.text("title");
     String name = title.isEmpty() ? swarm.text("name") : "\"" + Table.printable(title) + "\"";
-    return name + ", closed, roster version " + swarm.number("roster_version");
+    return name
+        + (status.flag("encrypted") ? ", encrypted" : ", closed")
+        + ", roster version "
+        + swarm.number("roster_version");
   }
 
   /** Counts tasks under way. Expired tasks are open, but not under way. */

@@ -93,7 +93,18 @@ class EncryptionIT extends InLab {
             .findFirst()
             .orElseThrow();
     Files.writeString(folder.resolve("beacon.hex"), beacon.split(" ", 2)[1] + "\n");
-    assertThat(run("ledger decode beacon.hex -n late").out()).contains("beacon {");
+    assertThat(run("ledger decode beacon.hex -n late").out())
+        .contains("beacon {")
+        .containsPattern("sender: \\p{XDigit}{12}\n");
+    try (Stream<Path> files = Files.list(shared.resolve("swarm/van/out"))) {
+      Path batch =
+          files
+              .filter(file -> file.toString().endsWith(".frames"))
+              .max(Path::compareTo)
+              .orElseThrow();
+      assertThat(run("ledger decode " + batch + " -n late").out()).contains("sender: ");
+    }
+    assertThat(type("status -n base").out()).contains("\"Depot\", encrypted");
     assertThat(run("ledger decode drive/base.snapshot --recovery depot.recovery").out())
         .contains(TEXT, OUTPUT);
     restoreWithKeysAlone(base);
@@ -123,7 +134,7 @@ class EncryptionIT extends InLab {
             () ->
                 assertThat(List.of(SECRETS.in(shared), SECRETS.in(drive), SECRETS.in(retained())))
                     .allMatch(found -> found.containsAll(List.of(TEXT, ACTION, OUTPUT))));
-    assertThat(run("status -n base").out()).contains("echofield swarm encrypt");
+    assertThat(type("status -n base").out()).contains("echofield swarm encrypt");
     assertThat(run("link show stranger -n base").out()).contains("everything");
     assertThat(type("swarm encrypt -n base").exit()).isEqualTo(Exit.USAGE);
     assertThat(type("swarm encrypt --yes -n van").exit()).isEqualTo(Exit.DENIED);
