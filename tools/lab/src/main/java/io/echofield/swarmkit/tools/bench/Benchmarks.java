@@ -17,6 +17,7 @@ public final class Benchmarks {
           new RadioFrames(),
           new RadioIdle(),
           new RadioTasks(),
+          new EncryptionCost(),
           new HealRounds(),
           new Suppression(),
           new DurableAppend(),
