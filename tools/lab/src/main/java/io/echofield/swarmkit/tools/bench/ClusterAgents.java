@@ -34,6 +34,9 @@ final class ClusterAgents implements AutoCloseable {
   private static final long WAIT_MILLIS_MAX = 1_800_000;
   private static final long LOOK_MILLIS = 200;
 
+  /** Among more agents, health checks would time out on the shared machine, and cause more load. */
+  private static final int USUAL_CHECKS_AGENTS_MAX = 100;
+
   private final Path folder;
   private final List<Agent> agents = new ArrayList<>();
 
@@ -51,10 +54,11 @@ final class ClusterAgents implements AutoCloseable {
     for (String name : names) {
       Path data = swarm.dataDir(name);
       addScript(data);
-      // All agents share one machine. Its load is not that of any of them, and would make checks
-      // time out.
+      // All agents share one machine, whose load is not that of any of them.
       Path config = folder.resolve(name + ".yaml");
-      String health = "health: {interval: 10m, checks: {load: {degraded: 999, critical: 1000}}}\n";
+      String health =
+          "health: {interval: %s, checks: {load: {degraded: 999, critical: 1000}}}\n"
+              .formatted(names.size() > USUAL_CHECKS_AGENTS_MAX ? "10m" : "30s");
       Files.writeString(config, "node_id: " + name + "\ndata_dir: " + data + "\n" + health);
       Surroundings here = new Surroundings(Map.of(), folder, data, name, config);
       AgentFlags flags =
