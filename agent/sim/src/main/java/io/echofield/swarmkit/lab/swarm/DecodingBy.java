@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,33 @@ public final class DecodingBy implements FrameCodec {
                 ? new Decoded.Accepted<>(earlier(accepted.value()))
                 : decode.apply(frame),
         DecodingBy::earlier);
+  }
+
+  static Decoded<Frame> withoutFarNodes(Decoded<Frame> decoded) {
+    if (!(decoded instanceof Decoded.Accepted<Frame> read)
+        || !(read.value().message() instanceof Message.Beacon all)
+        || all.far().isEmpty()) {
+      return decoded;
+    }
+    Message near =
+        new Message.Beacon(
+            all.stamp(),
+            all.digests(),
+            all.rosterVersion(),
+            all.pauseVersion(),
+            all.liveOnly(),
+            all.leases(),
+            all.health(),
+            all.name(),
+            all.publicKey(),
+            all.goodbye(),
+            all.version(),
+            List.of(),
+            all.card(),
+            all.manner());
+    Frame frame = read.value();
+    return new Decoded.Accepted<>(
+        new Frame(frame.sender(), near, frame.signature(), frame.signedPart()));
   }
 
   private static Frame earlier(Frame frame) {

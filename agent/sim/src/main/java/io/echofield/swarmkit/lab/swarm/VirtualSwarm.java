@@ -54,6 +54,7 @@ public final class VirtualSwarm {
   private final List<Signer> guests = new ArrayList<>();
   private List<Entry> roster = List.of();
   private Tamper tamper = Tamper.NONE;
+  private boolean farNodes = true;
   private FrameKeys frameKeys = FrameKeys.of(FRAME_KEY);
   // future events
   private final PriorityQueue<Happening> happenings = new PriorityQueue<>();
@@ -239,7 +240,13 @@ public final class VirtualSwarm {
 
   /** Decodes a frame; caches recent results. */
   public Decoded<Frame> decode(Bytes frame) {
-    return memory.decode(frame);
+    Decoded<Frame> decoded = memory.decode(frame);
+    return farNodes ? decoded : DecodingBy.withoutFarNodes(decoded);
+  }
+
+  /** Lets all nodes ignore what gateways report of nodes in other cells. */
+  public void ignoreFarNodes() {
+    farNodes = false;
   }
 
   public boolean isOpen() {

@@ -32,6 +32,12 @@ public final class CellsRun {
   /** A cell needs a second node to communicate with. */
   public static final int CELL_NODES_MIN = 2;
 
+  /**
+   * In larger swarms nodes ignore reports on other cells. Each node would keep 1 kB for each other
+   * one, which a real node can, but not one process for all of them.
+   */
+  private static final int FAR_HEALTH_NODES_MAX = 1_500;
+
   /** How the cells are joined. */
   public enum Shape {
     CHAIN,
@@ -83,7 +89,7 @@ public final class CellsRun {
     public String line(Options options) {
       return Texts.format(
           "%d nodes in %s, %s: %s %s; for each node %.1f frames, %.0f bytes"
-              + " carried, %.0f bytes of heap",
+              + " carried, %.0f bytes of heap%s",
           options.nodes(),
           Plural.of(cells, "cell"),
           Plural.of(hops, "hop"),
@@ -95,7 +101,8 @@ public final class CellsRun {
                   convergedMillis / 1_000.0, beaconIntervals()),
           framesPerNode,
           bytesPerNode,
-          heapPerNode);
+          heapPerNode,
+          options.nodes() > FAR_HEALTH_NODES_MAX ? "; without the health of other cells" : "");
     }
   }
 
@@ -129,6 +136,9 @@ public final class CellsRun {
     long heapBefore = heap();
     long begun = System.nanoTime();
     int cells = build();
+    if (options.nodes() > FAR_HEALTH_NODES_MAX) {
+      swarm.ignoreFarNodes();
+    }
     swarm.startAll();
     swarm.run(SETTLE_MILLIS);
     long frames = frames();

@@ -233,6 +233,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   /** Ends all failures, and lets every member write once more. */
   private void settle() {
+    swarm.cells().forEach(cell -> cell.quality = LinkQuality.GOOD);
     keyed.values().stream()
         .filter(one -> !one.equals(base) && !members.contains(one))
         .forEach(clone -> clone.node.crash());
