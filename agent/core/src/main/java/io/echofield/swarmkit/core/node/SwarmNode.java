@@ -115,7 +115,7 @@ public final class SwarmNode {
     }
     if (writable && !core.leaving) {
       DisruptionGuard guard = core.repairs.guard();
-      guard.linked(node.engine.views().stream().anyMatch(LinkView::up), now);
+      guard.linked(node.engine.isAnyLinkUp(), now);
       core.writer.runner().pump(now, tick);
       if (guard.takeChange()) {
         core.reporter.report(uptimeSeconds(), now);

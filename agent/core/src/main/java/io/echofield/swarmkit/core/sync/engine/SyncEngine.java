@@ -479,6 +479,10 @@ public final class SyncEngine {
     return wake;
   }
 
+  public boolean isAnyLinkUp() {
+    return links.values().stream().anyMatch(link -> link.up);
+  }
+
   /** Returns the state of all links, in the order of names. */
   public List<LinkView> views() {
     List<LinkView> views = new ArrayList<>();
