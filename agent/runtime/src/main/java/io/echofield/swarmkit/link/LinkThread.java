@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The daemon thread on which a link connects, sends and reconnects until the link is stopped. It
@@ -36,9 +37,13 @@ public final class LinkThread {
     start(Thread.currentThread().getThreadGroup(), work);
   }
 
-  /** Starts the thread in a group of its own, which the threads that it creates inherit. */
-  public void startInOwnGroup(Work work) {
-    start(new ThreadGroup(threadName()), work);
+  /**
+   * Starts the thread in a group of its own, which the threads that it creates inherit.
+   *
+   * @param groups creates the group from its name
+   */
+  public void startInOwnGroup(Function<String, ThreadGroup> groups, Work work) {
+    start(groups.apply(threadName()), work);
   }
 
   private void start(ThreadGroup group, Work work) {

@@ -155,7 +155,7 @@ public final class MqttLink extends RecordingLink {
     if (!settings.documents()) {
       erase(Channel.HEALTH, 0);
     }
-    thread.startInOwnGroup(this::run); // see PahoThreads
+    thread.startInOwnGroup(PahoThreads::group, this::run);
   }
 
   @Override

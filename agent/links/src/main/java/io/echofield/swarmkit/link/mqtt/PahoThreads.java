@@ -32,6 +32,32 @@ final class PahoThreads {
   private PahoThreads() {}
 
   /**
+   * Returns a group for a thread that opens clients.
+   *
+   * <p>Paho 1.2.5 closes a client without waiting for its threads, and sets their fields to null. A
+   * thread that is in the middle of a packet then ends with a NullPointerException. It was to end
+   * anyway, so the group keeps that out of the log. It reports every other failure.
+   */
+  static ThreadGroup group(String name) {
+    return new ThreadGroup(name) {
+      @Override
+      public void uncaughtException(Thread thread, Throwable failure) {
+        if (!outlivedItsClient(thread, failure)) {
+          super.uncaughtException(thread, failure);
+        }
+      }
+    };
+  }
+
+  private static boolean outlivedItsClient(Thread thread, Throwable failure) {
+    // Java leaves out the stack trace of an exception that compiled code has thrown often.
+    StackTraceElement[] stack = failure.getStackTrace();
+    return thread.getName().startsWith("MQTT ")
+        && failure instanceof NullPointerException
+        && (stack.length == 0 || stack[0].getClassName().startsWith("org.eclipse.paho."));
+  }
+
+  /**
    * Shortens Paho's sleeps while it connects: it starts three threads one after the other and
    * sleeps for 100 ms after each before it checks whether that thread runs. An interrupt only ends
    * such a sleep; Paho checks again and sleeps again if necessary.

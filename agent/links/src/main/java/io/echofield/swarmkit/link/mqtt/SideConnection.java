@@ -96,8 +96,7 @@ public final class SideConnection implements AutoCloseable {
         new ConnectNegotiator(
             name, settings.broker(), new ClientIdentity(settings, clientId), new Traffic());
     String called = "side-" + name;
-    // In a group of its own, see PahoThreads.
-    this.thread = new Thread(new ThreadGroup(called), this::run, called);
+    this.thread = new Thread(PahoThreads.group(called), this::run, called);
     thread.setDaemon(true);
   }
 

@@ -3,8 +3,21 @@ package io.echofield.swarmkit.link.mqtt;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.link.Traffic;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class PahoThreadsTest {
@@ -49,6 +62,131 @@ class PahoThreadsTest {
               PahoThreads.hurryConnector(() -> !connector.isAlive());
               assertThat(connector.isAlive()).isFalse();
             });
+  }
+
+  @Test
+  void aPacketThatArrivesWhileItsClientIsClosedIsNoFailure() throws Exception {
+    assertThat(failuresOfALatePacket(ThreadGroup::new))
+        .as("Paho still has this bug")
+        .singleElement()
+        .isInstanceOf(NullPointerException.class);
+    assertThat(failuresOfALatePacket(PahoThreads::group)).isEmpty();
+  }
+
+  @Test
+  void aFailureOfOurOwnCodeIsReportedAlsoOnPahosThreads() throws Exception {
+    NullPointerException ours = new NullPointerException();
+
+    List<Throwable> failures =
+        failuresIn(
+            PahoThreads::group,
+            () -> {
+              Thread.currentThread().setName("MQTT Rec: node-a");
+              throw ours;
+            });
+
+    assertThat(failures).containsExactly(ours);
+  }
+
+  private static List<Throwable> failuresOfALatePacket(Function<String, ThreadGroup> groups)
+      throws InterruptedException {
+    return failuresIn(
+        groups,
+        () -> {
+          SlowBroker broker = new SlowBroker();
+          Mqtt3Connection connection = new Mqtt3Connection();
+          try {
+            connection.open(
+                DialledSocket.dial(
+                    broker,
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
+                    1_000,
+                    new DialledSocket.Way(
+                        null, Optional.empty(), Optional.empty(), Optional.empty()),
+                    new Traffic()),
+                new BrokerConnection.Hello(
+                    "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),
+                new Deaf(),
+                BrokerConnection.ANSWER_MILLIS_MAX);
+            Thread receiver = broker.reader.join();
+            connection.abandon();
+            broker.late.complete(null);
+            receiver.join();
+            PahoThreads.endSenders();
+          } catch (IOException | BrokerConnection.ConnectException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
+  }
+
+  /** Runs the work in such a group, and returns the failures that the group passes on. */
+  private static List<Throwable> failuresIn(Function<String, ThreadGroup> groups, Runnable work)
+      throws InterruptedException {
+    List<Throwable> failures = new CopyOnWriteArrayList<>();
+    ThreadGroup parent =
+        new ThreadGroup("parent") {
+          @Override
+          public void uncaughtException(Thread thread, Throwable failure) {
+            failures.add(failure);
+          }
+        };
+    CompletableFuture<ThreadGroup> group = new CompletableFuture<>();
+    new Thread(parent, () -> group.complete(groups.apply("link-a"))).start();
+    Thread link = new Thread(group.join(), work);
+    link.start();
+    link.join();
+    return failures;
+  }
+
+  /** Accepts the client, and delivers the next packet only when it is told to. */
+  private static final class SlowBroker extends Socket {
+    private static final int CONNACK_BYTES = 4;
+
+    private final CompletableFuture<Thread> reader = new CompletableFuture<>();
+    private final CompletableFuture<Void> late = new CompletableFuture<>();
+
+    @Override
+    public void connect(SocketAddress endpoint, int timeout) {}
+
+    @Override
+    public OutputStream getOutputStream() {
+      return OutputStream.nullOutputStream();
+    }
+
+    @Override
+    public InputStream getInputStream() {
+      byte[] connackAndPingAnswer = {0x20, 2, 0, 0, (byte) 0xd0, 0};
+      return new InputStream() {
+        private int at;
+
+        @Override
+        public int read() {
+          if (at == CONNACK_BYTES) {
+            reader.complete(Thread.currentThread());
+            late.join();
+          }
+          return at < connackAndPingAnswer.length ? connackAndPingAnswer[at++] & 0xff : -1;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) {
+          int next = read();
+          target[offset] = (byte) next;
+          return next < 0 ? -1 : 1;
+        }
+      };
+    }
+  }
+
+  private static final class Deaf implements BrokerConnection.Listener {
+    @Override
+    public void arrived(String topic, byte[] payload, boolean retained) {}
+
+    @Override
+    public void answered(long itemId, int reasonCode) {}
+
+    @Override
+    public void lost(int reasonCode, String why) {}
   }
 
   private static void sleepLong() {
