@@ -413,7 +413,13 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                WIRE, SCHEMA, CORE, "java..", "javax.crypto..", "com.google.protobuf..", "com.fasterxml.jackson.."));
+                WIRE,
+                SCHEMA,
+                CORE,
+                "java..",
+                "javax.crypto..",
+                "com.google.protobuf..",
+                "com.fasterxml.jackson.."));
   }
 
   /** Released classes in {@code app} both name what the packages below it use, and start them. */
