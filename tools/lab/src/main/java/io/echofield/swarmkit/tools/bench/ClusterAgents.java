@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.Agent;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -36,6 +37,12 @@ final class ClusterAgents implements AutoCloseable {
 
   /** Among more agents, health checks would time out on the shared machine, and cause more load. */
   private static final int USUAL_CHECKS_AGENTS_MAX = 100;
+
+  /**
+   * More agents than that get an order in batches. All at once they read so slowly that each
+   * answers requests which others have answered already, and the machine never catches up.
+   */
+  private static final int BATCH = 20;
 
   private final Path folder;
   private final List<Agent> agents = new ArrayList<>();
@@ -109,7 +116,11 @@ final class ClusterAgents implements AutoCloseable {
   double orderAll(Runnable meanwhile) throws IOException, InterruptedException {
     Files.deleteIfExists(runsFile());
     long start = System.nanoTime();
-    ApiAnswer added = operator().call("task.add", Map.of("action", SCRIPT, "all", true));
+    Row order = new Row().with("action", SCRIPT).with("all", true);
+    if (agents.size() > USUAL_CHECKS_AGENTS_MAX) {
+      order.with("batch", BATCH).with("unchecked", true);
+    }
+    ApiAnswer added = operator().call("task.add", order);
     if (added.isError()) {
       throw new IOException("the order was refused: " + added.document());
     }

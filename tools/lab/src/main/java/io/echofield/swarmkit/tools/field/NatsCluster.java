@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.field;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -105,7 +106,12 @@ public final class NatsCluster implements AutoCloseable {
   /** Starts a server, 1 to {@value #SERVERS}, that does not run. */
   public void start(int server) throws IOException, InterruptedException {
     String name = "hub-" + server;
-    List<String> command = List.of(PROGRAM, "-c", folder.resolve(name + ".conf").toString());
+    List<String> command = new ArrayList<>();
+    if (ThisUser.isRoot()) {
+      // Real servers have CPUs of their own. Beside hundreds of agents they would elect no leader.
+      command.addAll(List.of("nice", "-n", "-20"));
+    }
+    command.addAll(List.of(PROGRAM, "-c", folder.resolve(name + ".conf").toString()));
     servers.put(
         server, FieldProcess.start(name, command, folder, folder.resolve(name + ".log"), Map.of()));
   }
