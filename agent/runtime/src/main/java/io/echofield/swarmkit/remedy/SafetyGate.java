@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether this node may run a task now.
@@ -232,6 +234,10 @@ public final class SafetyGate implements ExecutionGate {
 
   Verdict judge(Asked asked, Author self, Roster roster, Situation now, long wallMillis) {
     TaskView task = asked.task();
+    Optional<TransferKind> transfer = TransferKind.of(task).filter(any -> asked.rule().isEmpty());
+    if (transfer.isPresent()) {
+      return transfer(asked, transfer.get(), self, roster, now.forAction(true), wallMillis);
+    }
     Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
     Optional<Action> action = order.or(() -> catalog.action(asked.action()));
     boolean own = task.creator().equals(self) && task.specEntry().author().equals(self);
@@ -270,6 +276,30 @@ public final class SafetyGate implements ExecutionGate {
                 machine(action.get(), order.isPresent(), situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
+  }
+
+  /**
+   * Only operators may ask for a transfer. One that writes has the brakes of an order. One that
+   * only reads needs no approval and ignores pauses, in which people look for the cause of a
+   * problem.
+   */
+  private static Verdict transfer(
+      Asked asked, TransferKind kind, Author self, Roster roster, Situation now, long wallMillis) {
+    TaskView task = asked.task();
+    boolean stranger =
+        Stream.of(task.creator(), task.specEntry().author())
+            .anyMatch(author -> forbidden(author, RiskClass.R2, self, roster, now).isPresent());
+    if (stranger) {
+      return new Refuse("only operators of a closed swarm may ask for logs and files");
+    }
+    boolean brakes = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
+    return time(task, false, now, wallMillis)
+        .or(
+            () ->
+                brakes
+                    ? brakes(RiskClass.R2, asked.approved(), roster.paused(), now)
+                    : Optional.empty())
+        .orElseGet(() -> new Run(asked.parameters(), false));
   }
 
   /** Only a task for this node that could run as an order waits for a script. */

@@ -31,6 +31,7 @@ public final class SwarmHash {
   private static final String FINGERPRINT = "echofield fingerprint v1";
   private static final String BUNDLE = "echofield bundle v1";
   private static final String HISTORY = "echofield history v1";
+  private static final String OFFER = "echofield offer v1";
   private static final String RANK = "echofield rank v1";
 
   private final Bytes swarmId;
@@ -81,6 +82,11 @@ public final class SwarmHash {
   /** Returns the bytes that the author of a message about past health signs. */
   public Bytes historySignInput(Bytes message) {
     return input(HISTORY, message);
+  }
+
+  /** Returns the bytes that the source of a transfer signs. */
+  public Bytes offerSignInput(Bytes offer) {
+    return input(OFFER, offer);
   }
 
   /** Returns the first 8 bytes of the frame's HMAC-SHA256, big-endian. */

@@ -9,8 +9,10 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -231,6 +233,25 @@ final class CommandHandler implements Command.Visitor {
     Optional<TaskView> task = node.ledger.task(note.task());
     String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);
     return task.isEmpty() ? unknown(note.task()) : writeTo(task.get(), new Body.Note(text));
+  }
+
+  @Override
+  public Reply.Result endTransfer(Command.EndTransfer end) {
+    Optional<TaskView> running =
+        node.ledger
+            .task(end.task())
+            .filter(task -> TransferKind.of(task).isPresent())
+            .filter(task -> task.target().equals(Optional.of(node.self)))
+            .filter(task -> task.status() == TaskStatus.RUNNING)
+            .filter(task -> task.gen() == end.gen() && task.term() == end.term());
+    if (running.isEmpty()) {
+      return new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, "that transfer does not run here");
+    }
+    return write(
+        () -> {
+          writer.writeEnd(end.task(), end.gen(), end.term(), end.done(), end.text());
+          return running.map(TaskView::id);
+        });
   }
 
   private Reply.Result writeTo(TaskView task, Body body) {

@@ -45,6 +45,7 @@ import io.echofield.swarmkit.core.time.ClockStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /**
  * A node of the swarm: a deterministic core that turns each event into an outcome and performs no
@@ -251,9 +252,9 @@ public final class SwarmNode {
     return node.engine.hopTo(link, member, node.now.monoMillis());
   }
 
-  /** {@link SyncEngine#hopTo(Author, long)}. */
-  public Optional<Hop> hopTo(Author member) {
-    return node.engine.hopTo(member, node.now.monoMillis());
+  /** {@link SyncEngine#hopTo(Author, Predicate, long)}. */
+  public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
+    return node.engine.hopTo(member, usable, node.now.monoMillis());
   }
 
   /** Whether a link is a radio that is up. */
@@ -444,6 +445,19 @@ public final class SwarmNode {
   /** Returns whether {@link Command.StartRun} would start an action now, or why not. */
   public ExecutionGate.Verdict judgeOwn(ActionName action, SortedMap<String, String> parameters) {
     return core.writer.runner().judgeOwn(action, parameters);
+  }
+
+  /**
+   * Returns the unsettled transfers that this node has created or is the target of: the same object
+   * until one changes. After a start it takes some steps to find all.
+   */
+  public List<TaskView> transfers() {
+    return core.writer.runner().transfers();
+  }
+
+  /** Returns whether a task for this node may run now. */
+  public ExecutionGate.Verdict judge(TaskView task) {
+    return core.writer.runner().judge(task, node.now);
   }
 
   /** Returns the tasks that do not run here for this reason. */

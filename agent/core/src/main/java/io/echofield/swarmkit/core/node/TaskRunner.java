@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
 import io.echofield.swarmkit.core.node.claim.LeaseTable;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
@@ -89,6 +90,7 @@ final class TaskRunner {
   private final SortedMap<TaskKey, Reason> waiting = new TreeMap<>();
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
   private final Approvals approvals = new Approvals();
+  private final OpenTransfers transfers = new OpenTransfers();
   private final List<Run> running = new ArrayList<>(2);
   private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
   private boolean adopted;
@@ -288,6 +290,16 @@ final class TaskRunner {
     return node.ledger.task(key).flatMap(task -> claims.lease(task, runs(task), now));
   }
 
+  List<TaskView> transfers() {
+    return transfers.list();
+  }
+
+  /** Returns whether a task of this node may run now. */
+  ExecutionGate.Verdict judge(TaskView task, Now now) {
+    ExecutionGate.Asked asked = approvals.with(ExecutionGate.Asked.of(task));
+    return node.parts.gate().judge(asked, node.self, node.roster, now.wallMillis());
+  }
+
   int dueCount() {
     return due.size();
   }
@@ -459,6 +471,7 @@ final class TaskRunner {
   }
 
   private void settle(TaskKey key) {
+    transfers.remove(key);
     if (due.drop(key)) {
       node.out.due(key, false);
     }
@@ -470,16 +483,29 @@ final class TaskRunner {
 
   private NextStep look(TaskView task, boolean order, Now now) {
     if (!task.counts() || task.collision()) {
+      transfers.remove(task.id().key());
       return new NextStep.Waits(
           (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
     }
     if (!node.ledger.mayWrite(node.self)) {
       return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
     }
+    boolean isTransfer = TransferKind.of(task).isPresent();
+    if (isTransfer) {
+      transfers.put(task);
+      if (!task.target().equals(Optional.of(node.self))) {
+        return new NextStep.Rests();
+      }
+    }
     Optional<TaskId> earlier = undone(task);
     boolean begun = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
     if (earlier.isPresent() && !begun) {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
+    }
+    if (isTransfer) {
+      // It is no job: the shell finds it among the open transfers, and ends it by a command.
+      NextStep step = bound.look(task, true, true, now);
+      return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
     }
     return task.target().isPresent()
         ? bound.look(task, isFree(order), runs(task), now)
@@ -650,6 +676,8 @@ final class TaskRunner {
   }
 
   private boolean concerns(TaskView task) {
-    return task.target().isEmpty() || task.target().get().equals(node.self);
+    return task.target().isEmpty()
+        || task.target().get().equals(node.self)
+        || (task.creator().equals(node.self) && TransferKind.of(task).isPresent());
   }
 }

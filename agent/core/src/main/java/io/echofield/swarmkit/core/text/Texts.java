@@ -26,4 +26,14 @@ public final class Texts {
         ? names.get(0)
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
+
+  /** Formats a size in decimal units: {@code 812 B}, {@code 38.2 MB}. */
+  public static String size(long bytes) {
+    if (bytes < 1_000) {
+      return bytes + " B";
+    } else if (bytes < 1_000_000) {
+      return format("%.1f kB", bytes / 1e3);
+    }
+    return bytes < 1_000_000_000 ? format("%.1f MB", bytes / 1e6) : format("%.1f GB", bytes / 1e9);
+  }
 }

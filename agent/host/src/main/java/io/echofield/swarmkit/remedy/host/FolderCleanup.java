@@ -203,7 +203,7 @@ final class FolderCleanup {
   /** Describes the files that went, or would have. */
   String files() {
     StringBuilder text = new StringBuilder();
-    text.append(files).append(files == 1 ? " file, " : " files, ").append(size(bytes));
+    text.append(files).append(files == 1 ? " file, " : " files, ").append(Texts.size(bytes));
     text.append(", in ").append(root);
     if (!examples.isEmpty()) {
       text.append(", such as ").append(String.join(" and ", examples));
@@ -304,7 +304,13 @@ final class FolderCleanup {
     if (size > biggestBytes) {
       biggestBytes = size;
       biggest =
-          root.relativize(path) + ", " + size(size) + ", by " + use.pid() + " " + use.process();
+          root.relativize(path)
+              + ", "
+              + Texts.size(size)
+              + ", by "
+              + use.pid()
+              + " "
+              + use.process();
     }
   }
 
@@ -330,16 +336,5 @@ final class FolderCleanup {
   /** Returns the file system of a path. */
   private static Object device(Path path) throws IOException {
     return Files.getAttribute(path, "unix:dev", LinkOption.NOFOLLOW_LINKS);
-  }
-
-  static String size(long bytes) {
-    if (bytes < 1_000) {
-      return bytes + " B";
-    } else if (bytes < 1_000_000) {
-      return Texts.format("%.1f kB", bytes / 1e3);
-    }
-    return bytes < 1_000_000_000
-        ? Texts.format("%.1f MB", bytes / 1e6)
-        : Texts.format("%.1f GB", bytes / 1e9);
   }
 }

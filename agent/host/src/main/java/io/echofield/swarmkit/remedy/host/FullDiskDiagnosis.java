@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.process.OpenFiles;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class FullDiskDiagnosis {
   /** A process that keeps deleted files open. */
   record Holder(long bytes, long pid, String process) {
     String text() {
-      return FolderCleanup.size(bytes)
+      return Texts.size(bytes)
           + " of deleted files are held open by "
           + pid
           + " "
@@ -123,7 +124,7 @@ final class FullDiskDiagnosis {
     Sized most = Collections.max(files, Comparator.comparingLong(Sized::bytes));
     boolean alone = most.bytes() >= sum(files) / 2;
     String who = alone ? " " + one : " and " + (files.size() - 1) + " files beside it " + several;
-    String amount = FolderCleanup.size(alone ? most.bytes() : sum(files)) + unit;
+    String amount = Texts.size(alone ? most.bytes() : sum(files)) + unit;
     return name(most.path()) + who + " " + amount + writer(most.path());
   }
 

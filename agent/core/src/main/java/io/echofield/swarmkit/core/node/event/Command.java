@@ -46,6 +46,8 @@ public sealed interface Command {
 
     Reply.Result addNote(AddNote addNote);
 
+    Reply.Result endTransfer(EndTransfer endTransfer);
+
     Reply.Result importEntries(ImportEntries importEntries);
 
     Reply.Result takeCarried(TakeCarried carried);
@@ -217,6 +219,19 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.addNote(this);
+    }
+  }
+
+  /**
+   * End the attempt of a transfer that runs on this node.
+   *
+   * @param text the result, or the reason of a failure
+   */
+  record EndTransfer(TaskKey task, int gen, int term, boolean done, String text)
+      implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.endTransfer(this);
     }
   }
 

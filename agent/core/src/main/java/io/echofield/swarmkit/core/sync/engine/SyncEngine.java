@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -519,9 +520,10 @@ public final class SyncEngine {
   }
 
   /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
-  public Optional<Hop> hopTo(Author member, long nowMono) {
+  public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable, long nowMono) {
     return up().filter(link -> link.hears(member, nowMono))
         .map(link -> link.hopTo(member, nowMono))
+        .filter(hop -> usable.test(hop.link()))
         .min(Comparator.comparing(Hop::cost));
   }
 

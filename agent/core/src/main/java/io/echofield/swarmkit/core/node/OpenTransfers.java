@@ -1,0 +1,35 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The unsettled transfers that a node has created or is the target of. One thread. */
+final class OpenTransfers {
+  private final SortedMap<TaskKey, TaskView> tasks = new TreeMap<>();
+
+  /** Null after a change. */
+  private List<TaskView> list = List.of();
+
+  void put(TaskView task) {
+    if (!task.equals(tasks.put(task.id().key(), task))) {
+      list = null;
+    }
+  }
+
+  void remove(TaskKey key) {
+    if (tasks.remove(key) != null) {
+      list = null;
+    }
+  }
+
+  /** Returns the same object until one of them changes. */
+  List<TaskView> list() {
+    if (list == null) {
+      list = List.copyOf(tasks.values());
+    }
+    return list;
+  }
+}

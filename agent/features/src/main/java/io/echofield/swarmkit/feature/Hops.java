@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.wire.HistoryWire;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the way to a node, for messages that travel beside the ledger. The node's thread. */
+public final class Hops {
+  private Hops() {}
+
+  /**
+   * Returns the first step: directly, or through the member that reports the node. Empty if it is
+   * not reachable.
+   *
+   * @param direct returns the way to a member on one of this node's links
+   */
+  public static Optional<Hop> first(
+      Author target, SwarmNode node, Function<Author, Optional<Hop>> direct) {
+    Optional<Author> next = Optional.of(target);
+    for (int i = 0; i <= HistoryWire.HOPS_MAX && next.isPresent(); i++) {
+      Optional<PeerView> view = node.board().view(next.get(), node.now().wallMillis());
+      PeerState state = view.map(PeerView::state).orElse(PeerState.OFFLINE);
+      if (state == PeerState.OFFLINE || state == PeerState.SUSPECT) {
+        break;
+      }
+      Optional<Hop> hop = direct.apply(next.get());
+      if (hop.isPresent()) {
+        return hop;
+      }
+      next = view.get().via().filter(via -> state.isThere());
+    }
+    return Optional.empty();
+  }
+}
