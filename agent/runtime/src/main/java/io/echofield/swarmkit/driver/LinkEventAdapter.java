@@ -11,6 +11,7 @@ import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.wire.EnrolWire;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -80,6 +81,9 @@ final class LinkEventAdapter implements LinkEvents {
       return inbox.offerFrame(loop -> {}, 0);
     }
     interceptor.coming(link.name(), incoming);
+    if (FrameCipher.isTransfer(incoming.payload())) {
+      return true;
+    }
     return offer(
         now ->
             new Event.FrameReceived(

@@ -69,6 +69,27 @@ public interface Link {
    */
   default void readTails(List<TailFilter> filters) {}
 
+  /** Returns the size of the largest packet of a transfer; 0 if it carries none. Any thread. */
+  default int packetBytesMax() {
+    return 0;
+  }
+
+  /**
+   * Accepts a packet of a transfer for one node on this link, which receives it as a payload of
+   * {@link Channel#FEED}. Never blocks. Any thread.
+   *
+   * @return false if the link is down or has no room now
+   */
+  default boolean offerPacket(NodeId to, Bytes packet) {
+    return false;
+  }
+
+  /**
+   * Sets whether this node expects packets of transfers; at first it does not. A link may deliver
+   * them anyway if that costs nothing. Never blocks.
+   */
+  default void expectPackets(boolean expected) {}
+
   /**
    * Deletes what the transport retains of a node that is gone for good, if the transport does not
    * do so itself. Never blocks.

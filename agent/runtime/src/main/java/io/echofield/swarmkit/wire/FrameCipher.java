@@ -23,6 +23,9 @@ public final class FrameCipher {
   /** Links pass past health on beside the node, and should not decrypt each frame to find it. */
   private static final Bytes ENCRYPTED_HISTORY = Bytes.ofHex("08031206");
 
+  /** Begins each packet of a transfer. */
+  static final Bytes TRANSFER = Bytes.ofHex("08041200");
+
   /** More keys than a node tries on one frame. */
   private static final int CIPHERS_MAX = 32;
 
@@ -33,6 +36,11 @@ public final class FrameCipher {
   /** Whether a payload begins like an encrypted frame. */
   public static boolean isEncrypted(Bytes payload) {
     return payload.size() > HEADER_BYTES && (payload.startsWith(ENCRYPTED) || isHistory(payload));
+  }
+
+  /** Whether a payload begins like a packet of a transfer, which is no frame. */
+  public static boolean isTransfer(Bytes payload) {
+    return payload.startsWith(TRANSFER);
   }
 
   static boolean isHistory(Bytes payload) {

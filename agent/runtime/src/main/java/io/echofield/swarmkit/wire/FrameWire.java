@@ -158,6 +158,11 @@ public final class FrameWire implements FrameCodec {
         : covered.concat(macField(now.current(), covered));
   }
 
+  /** Returns the codec of transfers, which has the same keys. */
+  public TransferWire transfers() {
+    return new TransferWire(keys);
+  }
+
   /** Returns what encryption adds to each frame at present. */
   int extraBytes() {
     return keys.get().encrypted() ? FrameCipher.EXTRA_BYTES : 0;

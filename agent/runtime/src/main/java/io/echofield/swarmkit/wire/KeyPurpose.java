@@ -10,6 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 public enum KeyPurpose {
   FRAMES("frames"),
   FILES("files"),
+  TRANSFERS("transfers"),
   /** The frame key before this one, in the roster. */
   CHAIN("chain");
 

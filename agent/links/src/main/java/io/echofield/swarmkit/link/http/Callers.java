@@ -2,11 +2,13 @@ package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.http.Caller.Held;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.EnrolWire;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,7 +108,7 @@ final class Callers {
   boolean tell(HttpFrame frame, Author author, String cell) {
     boolean sync = frame.channel() == Channel.SYNC;
     boolean enrolment = sync && EnrolWire.isEnrolment(frame.payload());
-    int share = Math.min(OutboundFrames.BYTES_MAX, BYTES_MAX / Math.max(1, all.size()));
+    int share = share();
     boolean anybody = false;
     boolean taken = false;
     for (Caller each : all.values()) {
@@ -125,6 +127,33 @@ final class Callers {
       }
     }
     return taken || !anybody;
+  }
+
+  /**
+   * Gives a packet of a transfer to the member of this name. Packets leave half of its room to the
+   * ledger.
+   *
+   * @return false if it is not connected or has no room
+   */
+  boolean pass(NodeId from, NodeId to, Bytes packet) {
+    long now = LinkThread.monoMillis();
+    // The connection of a killed process stays for a minute.
+    Optional<Caller> caller =
+        all.values().stream()
+            .filter(each -> each.isMember() && each.opening.node().equals(to))
+            .max(
+                Comparator.comparingLong((Caller each) -> each.opening.process())
+                    .thenComparingLong(each -> -each.silentMillis(now)));
+    HttpFrame frame = new HttpFrame(Channel.FEED, 0, false, Optional.of(from), packet);
+    int room = Math.max(share() / 2, frame.size());
+    boolean taken = caller.isPresent() && caller.get().outbound.offer(frame, room);
+    caller.ifPresent(this::wake);
+    return taken;
+  }
+
+  /** Returns how many bytes may wait for one member. */
+  private int share() {
+    return Math.min(OutboundFrames.BYTES_MAX, BYTES_MAX / Math.max(1, all.size()));
   }
 
   /** Answers the waiting call of this caller soon, if there is one and there are frames for it. */

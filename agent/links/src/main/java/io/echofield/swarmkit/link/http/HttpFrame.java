@@ -16,7 +16,8 @@ import java.util.Optional;
  *
  * @param slot 0 to {@link Channel#slots} - 1
  * @param kept whether the hub had stored it before the reader connected
- * @param writer the node from which the hub received it; empty on the way to the hub
+ * @param writer the node from which the hub received it; on the way to the hub empty, or the
+ *     addressee of a packet of a transfer
  */
 record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> writer, Bytes payload) {
   /** Size of the largest frame with its header. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
@@ -15,6 +16,7 @@ import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.web.HttpPort;
 import io.echofield.swarmkit.wire.EnrolWire;
+import io.echofield.swarmkit.wire.FrameCipher;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -123,6 +125,20 @@ public final class HttpHub extends RecordingLink {
     boolean taken = callers.tell(frame, self, settings.cell());
     if (taken) {
       recorder.sent(outgoing.payload().size());
+    }
+    return taken;
+  }
+
+  @Override
+  public int packetBytesMax() {
+    return LinkLimits.LAN_FRAME_BYTES;
+  }
+
+  @Override
+  public boolean offerPacket(NodeId to, Bytes packet) {
+    boolean taken = node != null && callers.pass(node, to, packet);
+    if (taken) {
+      recorder.sent(packet.size());
     }
     return taken;
   }
@@ -240,6 +256,10 @@ public final class HttpHub extends RecordingLink {
 
   /** Passes a frame of a caller to the node and then to all other callers. */
   private boolean take(Caller caller, HttpFrame received) {
+    if (caller.isMember() && FrameCipher.isTransfer(received.payload())) {
+      received.writer().ifPresent(to -> takePacket(caller.opening.node(), to, received.payload()));
+      return true;
+    }
     boolean allowed =
         caller.rank == Rank.MEMBER
             || (received.channel() == Channel.SYNC && EnrolWire.isEnrolment(received.payload()));
@@ -262,6 +282,14 @@ public final class HttpHub extends RecordingLink {
       callers.tell(frame, caller.author, caller.opening.cell());
     }
     return true;
+  }
+
+  /** A packet that finds no room is requested again. */
+  private void takePacket(NodeId from, NodeId to, Bytes packet) {
+    boolean unused =
+        to.equals(node)
+            ? deliver(new HttpFrame(Channel.FEED, 0, false, Optional.of(from), packet))
+            : callers.pass(from, to, packet);
   }
 
   /**

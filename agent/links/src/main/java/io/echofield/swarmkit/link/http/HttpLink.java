@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
@@ -122,6 +124,25 @@ public final class HttpLink extends RecordingLink {
     boolean taken =
         outbound.offer(
             new HttpFrame(channel, outgoing.slot(), false, Optional.empty(), outgoing.payload()));
+    thread.wake();
+    return taken;
+  }
+
+  @Override
+  public int packetBytesMax() {
+    return frameBytesMax;
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The frame names the addressee in place of its writer. A released hub drops it, as any feed.
+   */
+  @Override
+  public boolean offerPacket(NodeId to, Bytes packet) {
+    HttpFrame frame = new HttpFrame(Channel.FEED, 0, false, Optional.of(to), packet);
+    boolean taken =
+        up && packet.size() <= frameBytesMax && outbound.offer(frame, OutboundFrames.BYTES_MAX / 2);
     thread.wake();
     return taken;
   }

@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,6 +92,7 @@ public final class MqttLink extends RecordingLink {
   private volatile ConnectionLimits connectionLimits = ConnectionLimits.defaults();
   private volatile Listening listening = Listening.FEED;
   private volatile List<Filter> tails = List.of();
+  private volatile boolean packetsExpected;
 
   /**
    * @param healthReader returns a hint if a peer's health payload reports that the peer is gone.
@@ -271,6 +273,38 @@ public final class MqttLink extends RecordingLink {
   public void readTails(List<TailFilter> filters) {
     if (!isMetered() && settings.radio().isEmpty()) {
       tails = filters.stream().map(topics::tails).toList();
+      thread.wake();
+    }
+  }
+
+  @Override
+  public int packetBytesMax() {
+    return settings.radio().isPresent()
+        ? 0
+        : Math.max(0, connectionLimits.frameBytesMax() - Topics.PACKET_TOPIC_EXTRA_BYTES);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Packets leave half of the queue to the ledger.
+   */
+  @Override
+  public boolean offerPacket(NodeId to, Bytes packet) {
+    if (!up || packet.size() > packetBytesMax() || queue.bytes() > SendQueue.BYTES_MAX / 2) {
+      return false;
+    }
+    String topic = topics.packets(hello.node(), to);
+    boolean taken =
+        !denials.isDead(topic, LinkThread.monoMillis()) && queue.offer(topic, false, false, packet);
+    thread.wake();
+    return taken;
+  }
+
+  @Override
+  public void expectPackets(boolean expected) {
+    if (expected != packetsExpected && settings.radio().isEmpty()) {
+      packetsExpected = expected;
       thread.wake();
     }
   }
@@ -464,9 +498,11 @@ public final class MqttLink extends RecordingLink {
     return listening;
   }
 
-  /** Returns the subscriptions of the tails that the node needs now. */
-  List<Filter> tails() {
-    return tails;
+  /** Returns the subscriptions that the node needs only for a while: tails and packets. */
+  List<Filter> onDemand() {
+    return packetsExpected
+        ? Stream.concat(tails.stream(), Stream.of(topics.packetsFor(hello.node()))).toList()
+        : tails;
   }
 
   /** Whether the link receives the sync topic only for enrolment messages, if at all. */

@@ -71,8 +71,8 @@ final class MqttSession implements BrokerConnection.Listener {
   private volatile Optional<PingSchedule> pingSchedule = Optional.empty();
   private List<Filter> subscribed = List.of();
 
-  // on any other link
-  private List<Filter> tails = List.of();
+  // on any link
+  private List<Filter> onDemand = List.of();
 
   // set by Paho's threads
   private volatile Loss loss;
@@ -139,9 +139,9 @@ final class MqttSession implements BrokerConnection.Listener {
           Optional<MqttFault> unused = subscribe(filters);
         }
       }
-      tails = link.tails();
-      if (!tails.isEmpty()) {
-        Optional<MqttFault> unused = subscribe(tails); // it is in the log
+      onDemand = link.onDemand();
+      if (!onDemand.isEmpty()) {
+        Optional<MqttFault> unused = subscribe(onDemand); // it is in the log
       }
       return Optional.empty();
     } catch (ConnectException e) {
@@ -190,19 +190,19 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /**
-   * Subscribes to the tails that the node needs now. It does not wait, because on a slow line the
-   * broker's answer may come long after the segments of the previous subscription.
+   * Subscribes to the tails and packets that the node needs now. It does not wait, because on a
+   * slow line the broker's answer may come long after the segments of the previous subscription.
    *
    * @return false if the connection is lost
    */
-  private boolean adjustTails() {
-    List<Filter> wanted = link.tails();
-    if (wanted.equals(tails)) {
+  private boolean adjustOnDemand() {
+    List<Filter> wanted = link.onDemand();
+    if (wanted.equals(onDemand)) {
       return true;
     }
-    List<Filter> ended = tails.stream().filter(old -> !wanted.contains(old)).toList();
-    List<Filter> added = wanted.stream().filter(any -> !tails.contains(any)).toList();
-    tails = wanted;
+    List<Filter> ended = onDemand.stream().filter(old -> !wanted.contains(old)).toList();
+    List<Filter> added = wanted.stream().filter(any -> !onDemand.contains(any)).toList();
+    onDemand = wanted;
     try {
       connection.resubscribe(ended, added);
       return true;
@@ -288,7 +288,7 @@ final class MqttSession implements BrokerConnection.Listener {
       if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
         continue;
       }
-      if (!adjustTails() || !sendAll()) {
+      if (!adjustOnDemand() || !sendAll()) {
         return MqttFault.ofLoss(loss.code(), loss.why(), link.parties());
       }
       if (link.thread.isStopping() && (link.queue.isIdle() || link.thread.isGraceOver())) {

@@ -26,7 +26,11 @@ final class Receiver {
   }
 
   void arrived(String topic, byte[] payload, boolean retained) {
-    Optional<Topics.Place> place = link.topics.parse(topic);
+    Optional<Topics.Place> place =
+        link.topics
+            .writerOfPacket(topic, self)
+            .map(writer -> new Topics.Place(Channel.FEED, Optional.of(writer), 0))
+            .or(() -> link.topics.parse(topic));
     if (place.isEmpty() || payload.length > FrameCodec.FRAME_BYTES_MAX) {
       link.recorder.refused(1);
       return;

@@ -22,6 +22,7 @@ import java.util.Optional;
  * root/ledger/head/node        HEAD
  * root/ledger/tail/node/slot   TAIL
  * root/ledger/delta/node       DELTA and PULSE; read as DELTA
+ * root/ledger/file/node/to     packets of transfers
  * root/sync/cell               SYNC
  * root/feed/node               FEED
  * root/r/node                  everything sent by radio; read as DELTA
@@ -33,7 +34,11 @@ import java.util.Optional;
 record Topics(String prefix, String root, String cell) {
   static final int TOPIC_BYTES_MAX = 59;
 
+  /** A topic of packets has a second name, and so may be this much longer. */
+  static final int PACKET_TOPIC_EXTRA_BYTES = 32;
+
   private static final String RADIO = "r";
+  private static final String PACKETS = "ledger/file/";
 
   /**
    * What a topic stands for. {@code writer} is absent on the shared sync topic; {@code slot} is 0
@@ -73,6 +78,27 @@ record Topics(String prefix, String root, String cell) {
    */
   String tasks(NodeId writer) {
     return own("tasks/" + writer);
+  }
+
+  /** Returns the topic on which {@code writer} sends packets of transfers to one node. */
+  String packets(NodeId writer, NodeId to) {
+    return own(PACKETS + writer + "/" + to);
+  }
+
+  /** Returns the subscription of the packets for a node. */
+  Filter packetsFor(NodeId self) {
+    return new Filter(own(PACKETS + "+/" + self), false, false);
+  }
+
+  /** Returns the writer if this is a topic of packets for {@code self}. Accepts any text. */
+  Optional<NodeId> writerOfPacket(String topic, NodeId self) {
+    if (!topic.contains(PACKETS) || !topic.startsWith(own(PACKETS))) {
+      return Optional.empty();
+    }
+    String[] names = topic.substring(own(PACKETS).length()).split("/", -1);
+    return names.length == 2 && NodeId.isLegal(names[0]) && names[1].equals(self.text())
+        ? Optional.of(new NodeId(names[0]))
+        : Optional.empty();
   }
 
   /** Returns a topic or filter of this swarm, given the part after its root. */

@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.wire;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+
+/**
+ * A message of a transfer, as {@code transfer.proto} defines it.
+ *
+ * @param hops how often it was passed on
+ */
+public record TransferMessage(
+    Author from, Author to, int hops, TaskId task, int attempt, Content content) {
+  public static final long FILE_BYTES_MAX = 1L << 32;
+  public static final int REQUEST_BYTES_MAX = 1 << 20;
+  public static final int PART_BYTES_MAX = 32_768;
+
+  /** A request names a file by so many bytes of its ID. */
+  public static final int FILE_PREFIX_BYTES = 8;
+
+  /** Returns an answer to its author. */
+  public TransferMessage reply(Content answer) {
+    return new TransferMessage(to, from, 0, task, attempt, answer);
+  }
+
+  /** What a message says. */
+  public sealed interface Content {}
+
+  /** Asks for a range of the stream. */
+  public record Request(
+      Bytes file, int round, long offset, int length, int partBytes, long missing, boolean paid)
+      implements Content {
+    /** Returns the same request for parts of at most this size. */
+    public Request within(int bytesMax) {
+      return new Request(file, round, offset, length, Math.min(partBytes, bytesMax), missing, paid);
+    }
+  }
+
+  /** Bytes of the stream. */
+  public record Part(int round, long offset, Bytes bytes) implements Content {}
+
+  /** Names the file that the source has for this task. */
+  public record Offer(long size, Bytes file, Bytes signature) implements Content {}
+
+  /** The reader has the file, or gives up because of a {@code fault} that is not empty. */
+  public record Receipt(String fault) implements Content {}
+
+  /** Why a request is not served. */
+  public enum Refusal implements Content {
+    UNREACHABLE,
+    METERED,
+    BUDGET,
+    GONE
+  }
+}
