@@ -40,6 +40,7 @@ const VIEWS = {
   ledger: () => import('./ledger.js'),
   log: () => import('./log.js'),
   schedules: () => import('./schedules.js'),
+  transfers: () => import('./transfers.js'),
   node: () => import('./machine.js'),
 };
 

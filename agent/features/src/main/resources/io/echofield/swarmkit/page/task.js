@@ -16,7 +16,8 @@ export async function loadDetail(id) {
     ask('task.history', { id, limit: ENTRIES_MAX }),
     ask('why.task', { id }),
   ]);
-  return { task: shown.task, machines: shown.machines, entries: history.entries, why };
+  const output = shown.machines ? {} : await ask('task.output', { id });
+  return { task: shown.task, machines: shown.machines, entries: history.entries, why, output };
 }
 
 /**
@@ -24,7 +25,7 @@ export async function loadDetail(id) {
  * @param {any} overview
  * @param {string} back the address of the list alone
  */
-export function detail({ task, machines, entries, why }, overview, back) {
+export function detail({ task, machines, entries, why, output }, overview, back) {
   if (machines) {
     return groupDetail(task, machines, back);
   }
@@ -49,6 +50,12 @@ export function detail({ task, machines, entries, why }, overview, back) {
             </div>`,
         )}
       </dl>`
+    }
+    ${output.stored && html`<pre class="output" role="region" aria-label="Output" tabindex="0">${output.text}</pre>`}
+    ${
+      output.more_there &&
+      !output.stored &&
+      html`<p>${output.node} has more: <code>echofield task output ${task.id.slice(0, 8)}</code></p>`
     }
     <ol class="log tight">
       ${entries.map(

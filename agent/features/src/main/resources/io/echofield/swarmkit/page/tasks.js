@@ -45,6 +45,7 @@ export function show({ overview, data, route }) {
       ${filters(counts, route)}
       ${list.tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(list.tasks, overview, route)}
       ${more(list, route)}
+      ${overview.has_transfers && html`<p class="more"><a href="#transfers">Logs and files, with their progress</a></p>`}
     </div>
   </section>`;
 }

@@ -1,8 +1,12 @@
 package io.echofield.swarmkit.machine;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Makes named threads that do not keep the process alive. */
 public final class Daemons {
@@ -29,5 +33,20 @@ public final class Daemons {
   /** Returns an executor with one thread. */
   public static ScheduledExecutorService timer(String name) {
     return Executors.newSingleThreadScheduledExecutor(named(name));
+  }
+
+  /**
+   * Returns one thread that exists only while it has work. Work that comes after its shutdown is
+   * dropped.
+   */
+  public static ExecutorService onDemand(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        1,
+        10,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        named(name),
+        new ThreadPoolExecutor.DiscardPolicy());
   }
 }

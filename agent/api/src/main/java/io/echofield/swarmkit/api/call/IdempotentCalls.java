@@ -10,6 +10,9 @@ public final class IdempotentCalls {
           "broker.account.list",
           "broker.certificate",
           "config.show",
+          "file.check",
+          "file.list",
+          "file.read",
           "health.history",
           "health.run",
           "health.show",
@@ -42,6 +45,7 @@ public final class IdempotentCalls {
           "task.check",
           "task.history",
           "task.list",
+          "task.output",
           "task.show",
           "why.health",
           "why.task");

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.feature.pause.PauseModule;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.shared.SharedSettingsModule;
 import io.echofield.swarmkit.feature.traffic.TrafficModule;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.setting.Setting;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class Features {
         new HomeAssistantModule(),
         new AlertsModule(),
         new GroupModule(),
+        new TransferModule(),
         new SchedulesModule(), // after history, which would record the times of runs as
         // measurements
         new SharedSettingsModule());

@@ -50,6 +50,11 @@ public final class HostJobs implements Jobs {
   /** Finds what runs an action. */
   public interface Handlers {
     Optional<RemediationHandler> of(Action action, Job.RunRemedy job);
+
+    /** Returns what waits for an action that an earlier session gave to root's process. */
+    default RemediationHandler ofResumed(Job.RunRemedy job) {
+      return (parameters, dryRun, deadlineNanos) -> new RootResults(Path.of("/")).await(job);
+    }
   }
 
   /** With the limits of a real node. */
@@ -127,11 +132,12 @@ public final class HostJobs implements Jobs {
   /** Needs no action: an upgrade may have removed the script that ran it. */
   private String resume(Job.RunRemedy job) throws ExecutionException {
     long extraNanos = job.order() ? ScriptHandler.EXTRA_NANOS_MAX : 0;
+    long deadline = System.nanoTime() + remedyNanos + extraNanos;
     return TimedCalls.await(
         remedies.start(
             job.order() ? "resumed order" : "resumed action",
-            () -> new RootResults(Path.of("/")).await(job)),
-        System.nanoTime() + remedyNanos + extraNanos);
+            () -> handlers.ofResumed(job).run(job.parameters(), false, deadline)),
+        deadline);
   }
 
   private String run(Job.RunRemedy job) throws ExecutionException {

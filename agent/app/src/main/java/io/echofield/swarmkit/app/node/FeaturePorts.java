@@ -5,12 +5,14 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -27,12 +29,15 @@ import io.echofield.swarmkit.feature.pause.PauseTargets;
 import io.echofield.swarmkit.feature.schedules.ScheduleSource;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.traffic.Tariffs;
+import io.echofield.swarmkit.feature.transfer.LogSource;
+import io.echofield.swarmkit.feature.transfer.SecretFiles;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.security.KeyException;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +106,28 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   ScheduleSource schedules() {
     return new NodeSchedules(node);
+  }
+
+  @Provides
+  LogSource logs() {
+    return (service, since, lines) -> new RootLogs().lines(service, since, lines);
+  }
+
+  @Provides
+  SecretFiles secrets() {
+    return () -> {
+      List<Optional<Path>> files = new ArrayList<>(List.of(node.settings().proxy().passwordFile()));
+      for (LinkSetting link : node.settings().links()) {
+        if (link instanceof MqttLinkSetting mqtt) {
+          MqttLinkSetting.Security.Client client = mqtt.security().client();
+          files.addAll(List.of(mqtt.passwordFile(), client.key(), client.certificate()));
+        } else if (link instanceof HttpLinkSetting http) {
+          MqttLinkSetting.Security.Client client = http.security().client();
+          files.addAll(List.of(http.passwordFile(), client.key(), client.certificate()));
+        }
+      }
+      return files.stream().flatMap(Optional::stream).toList();
+    };
   }
 
   @Provides

@@ -7,6 +7,7 @@ import com.google.inject.multibindings.MapBinder;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.jobs.HostJobs;
+import io.echofield.swarmkit.app.jobs.KeptOutput;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
 import io.echofield.swarmkit.app.root.MachineBusy;
 import io.echofield.swarmkit.app.root.RootActions;
@@ -32,6 +33,7 @@ import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
+import io.echofield.swarmkit.remedy.TaskOutputs;
 import io.echofield.swarmkit.remedy.host.CleanDirectoryHandler;
 import io.echofield.swarmkit.remedy.host.CollectDiagnosticsHandler;
 import io.echofield.swarmkit.remedy.host.DiagnosedHandler;
@@ -164,12 +166,22 @@ final class RemedyModule extends AbstractModule {
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
     Program.endLeftovers();
-    Jobs jobs =
-        new HostJobs(
-            checks,
-            catalog,
-            (action, job) -> handler(action, job, handlers, hooks),
-            settings.healthIntervalMillis());
+    HostJobs.Handlers all =
+        new HostJobs.Handlers() {
+          @Override
+          public Optional<RemediationHandler> of(Action action, Job.RunRemedy job) {
+            return handler(action, job, handlers, hooks);
+          }
+
+          @Override
+          public RemediationHandler ofResumed(Job.RunRemedy job) {
+            RemediationHandler waiting = HostJobs.Handlers.super.ofResumed(job);
+            // The job no longer names the service whose consent its report would need.
+            boolean isScript = job.order() && !Orders.isBuiltIn(job.action().text());
+            return isScript ? output(job).around(waiting, false) : waiting;
+          }
+        };
+    Jobs jobs = new HostJobs(checks, catalog, all, settings.healthIntervalMillis());
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
@@ -181,19 +193,27 @@ final class RemedyModule extends AbstractModule {
       Job.RunRemedy job,
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
-    RemediationHandler diagnostics = handlers.get(CollectDiagnosticsHandler.NAME);
+    KeptOutput output = output(job);
+    RemediationHandler diagnostics =
+        new CollectDiagnosticsHandler(
+            settings.dataDir(), InstantSource.system(), this::summary, output::report);
     // Not among the handlers by name: a plugin may have one of its own with that name.
     boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
-    return Optional.ofNullable(isScript ? new ScriptHandler() : handlers.get(action.handler()))
+    boolean restarts = action.handler().equals(RestartHandler.NAME);
+    return Optional.ofNullable(
+            isScript ? new ScriptHandler(output::text) : handlers.get(action.handler()))
         .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
+        .map(any -> any instanceof RestartHandler restart ? restart.reporting(output::text) : any)
+        .map(any -> any instanceof CollectDiagnosticsHandler ? diagnostics : any)
         .map(local -> rootActions.handler(action, job, local))
         .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
         .map(handler -> hooked(action, handler, hooks))
-        .map(
-            handler ->
-                action.handler().equals(RestartHandler.NAME)
-                    ? new DiagnosedHandler(handler, diagnostics)
-                    : handler);
+        .map(handler -> restarts ? new DiagnosedHandler(handler, diagnostics) : handler)
+        .map(handler -> output.around(handler, restarts));
+  }
+
+  private KeptOutput output(Job.RunRemedy job) {
+    return new KeptOutput(new TaskOutputs(settings.dataDir()), job);
   }
 
   private static RemediationHandler hooked(

@@ -8,7 +8,6 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.host.ScriptFolder;
-import io.echofield.swarmkit.remedy.host.SharedScript;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,12 +51,13 @@ public final class OrderRegistry implements Supplier<Orders> {
             .read(file -> others.stream().anyMatch(action -> clashes(action, file)));
     List<Action> actions = new ArrayList<>(setting.actions());
     Orders local = new Orders(false, found.scripts(), found.faults());
-    actions.removeIf(action -> SharedScript.is(action) && isTaken(action.name(), local, others));
+    actions.removeIf(
+        action -> action.handler().equals(Orders.SCRIPT) && isTaken(action.name(), local, others));
     actions.addAll(found.scripts());
     return new Orders(setting.accepted(), actions, found.faults());
   }
 
-  /** A shared script never stands in for a local one, not even for one that has a mistake. */
+  /** No script from elsewhere stands in for a local one, not even for one that has a mistake. */
   private static boolean isTaken(ActionName name, Orders local, List<Action> others) {
     return local.action(name).isPresent()
         || local.fault(name).isPresent()

@@ -66,6 +66,9 @@ public final class RootProcess {
 
   private final PrintStream log;
 
+  /** The whole output of a script, or the report before a restart. */
+  private String output = "";
+
   /**
    * @param log gets a line for each request and each answer
    */
@@ -88,6 +91,9 @@ public final class RootProcess {
     Decoded<RootRequest> request = RootRequest.read(text);
     Optional<RootResults.Pending> pending = request.fold(this::begin, reason -> Optional.empty());
     RootAnswer answer = answer(request, lifetime);
+    if (request instanceof Decoded.Accepted<RootRequest> good && !output.isEmpty()) {
+      storeOutput(good.value());
+    }
     pending.ifPresent(result -> store(result, answer));
     log.println(answer.line());
     out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
@@ -100,14 +106,26 @@ public final class RootProcess {
       return Optional.empty();
     }
     try {
-      UserPrincipal caller =
-          FileSystems.getDefault()
-              .getUserPrincipalLookupService()
-              .lookupPrincipalByName(RootSetup.CALLER);
-      return Optional.of(new RootResults(Path.of("/")).begin(request, caller));
+      return Optional.of(new RootResults(Path.of("/")).begin(request, caller()));
     } catch (IOException e) {
       log.println("cannot store the result: " + e);
       return Optional.empty();
+    }
+  }
+
+  private static UserPrincipal caller() throws IOException {
+    return FileSystems.getDefault()
+        .getUserPrincipalLookupService()
+        .lookupPrincipalByName(RootSetup.CALLER);
+  }
+
+  private void storeOutput(RootRequest request) {
+    try {
+      String title = request.attempt().map(Attempt::text).orElse("");
+      new RootResults(Path.of("/"))
+          .store(RootResults.kind(request.order()), title, output, caller());
+    } catch (IOException e) {
+      log.println("cannot store the output: " + e);
     }
   }
 
@@ -138,6 +156,9 @@ public final class RootProcess {
     Settings settings = settings();
     RootRequest request = accepted(asked);
     RemedyMode mode = settings.remediation().mode();
+    if (RootLogs.isAsked(request) && mode != RemedyMode.OFF) {
+      return RootLogs.serve(request, settings, caller());
+    }
     boolean actsInDryRun = request.order() || isAcceptedRepair(request.action(), settings);
     if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !actsInDryRun)) {
       throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
@@ -202,7 +223,7 @@ public final class RootProcess {
       try {
         count(action, precautions);
         Program.endLeftovers(); // of a process like this one that was killed
-        return new ScriptHandler().run(action.fixed(), false, deadlineNanos);
+        return new ScriptHandler(text -> output = text).run(action.fixed(), false, deadlineNanos);
       } finally {
         Files.deleteIfExists(file);
       }
@@ -253,10 +274,11 @@ public final class RootProcess {
         .orElseThrow();
   }
 
-  private static RemediationHandler handler(Action action, Settings settings) {
+  private RemediationHandler handler(Action action, Settings settings) {
     Path root = Path.of("/");
     return switch (action.handler()) {
-      case RestartHandler.NAME -> new RestartHandler(new Services(), new Interfaces());
+      case RestartHandler.NAME ->
+          new RestartHandler(new Services(), new Interfaces()).reporting(text -> output = text);
       case PowerHandler.REBOOT -> PowerHandler.reboot(root);
       case PowerHandler.POWEROFF -> PowerHandler.poweroff(root);
       case ProgramHandler.NAME -> new ProgramHandler();

@@ -8,8 +8,10 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -38,6 +40,7 @@ public final class RootResults {
       List.of("var/lib/echofield-results", "run/echofield-results");
 
   private static final int BYTES_MAX = 8_192;
+  private static final String TEXT = ".txt";
 
   private final Path root;
 
@@ -67,7 +70,11 @@ public final class RootResults {
    */
   Pending begin(RootRequest request, UserPrincipal reader) throws IOException {
     String title = request.attempt().orElseThrow().text() + " " + request.action();
-    List<Path> files = files(request.order());
+    return begin(files(request.order()), title, reader);
+  }
+
+  private static Pending begin(List<Path> files, String title, UserPrincipal reader)
+      throws IOException {
     try {
       return begin(files.get(0), title, reader);
     } catch (IOException e) {
@@ -103,6 +110,34 @@ public final class RootResults {
       file.write(bytes);
     }
     file.force(true); // the action may have begun a reboot
+  }
+
+  /** Stores a text that is too long for an answer, in place of the last one of this kind. */
+  void store(String kind, String title, String text, UserPrincipal reader) throws IOException {
+    List<Path> files = files(kind + TEXT);
+    try (Pending file = begin(files, title, reader)) {
+      append(file.file(), text);
+    }
+  }
+
+  /** Returns the text that {@link #store} has stored with this title; empty if there is none. */
+  Optional<String> text(String kind, String title) {
+    for (Path file : files(kind + TEXT)) {
+      try (InputStream in = Files.newInputStream(file)) {
+        String text = new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), UTF_8);
+        if (text.startsWith(title + "\n") && text.length() > title.length() + 1) {
+          return Optional.of(text.substring(title.length() + 1, text.length() - 1));
+        }
+      } catch (IOException e) {
+        // The other folder may have it.
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the whole output of a script, or the report before a restart, if root has one. */
+  public Optional<String> output(Job.RunRemedy job) {
+    return text(kind(job.order()), Attempt.of(job).text());
   }
 
   /** Returns the latest attempts that root began for this user, whether or not they have ended. */
@@ -178,9 +213,15 @@ public final class RootResults {
     return lines.subList(0, lines.size() - 1);
   }
 
+  static String kind(boolean order) {
+    return order ? "order" : "action";
+  }
+
   private List<Path> files(boolean order) {
-    return FOLDERS.stream()
-        .map(name -> root.resolve(name).resolve(order ? "order" : "action"))
-        .toList();
+    return files(kind(order));
+  }
+
+  private List<Path> files(String name) {
+    return FOLDERS.stream().map(folder -> root.resolve(folder).resolve(name)).toList();
   }
 }

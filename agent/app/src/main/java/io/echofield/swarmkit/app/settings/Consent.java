@@ -2,14 +2,24 @@ package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.setting.Wording;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -17,30 +27,95 @@ import java.util.stream.Stream;
  *
  * @param orders operators may order a reboot, and a restart of the services that the machine names
  * @param scripts shared settings may bring scripts and schedules
- * @param repairs the services that shared rules restart also in the mode dry-run
+ * @param lists those that are not empty
  */
-public record Consent(boolean orders, boolean scripts, SortedSet<String> repairs) {
-  public static final Consent NONE = new Consent(false, false, new TreeSet<>());
+public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedSet<String>> lists) {
+  public static final Consent NONE = new Consent(false, false, new TreeMap<>());
 
-  /** Most services in {@link #repairs}. */
-  public static final int REPAIRS_MAX = 64;
+  /** Most items in a list. */
+  public static final int ITEMS_MAX = 64;
 
   private static final String ORDERS = "orders";
   private static final String SCRIPTS = "scripts";
-  private static final String REPAIRS = "repairs";
+
+  /** The kinds of consent that name what they apply to. */
+  public enum Listed {
+    /** The services that shared rules restart also in the mode dry-run. */
+    REPAIRS,
+    /** The services and files whose last lines operators may fetch. */
+    LOGS,
+    /** The folders in which operators may get and put files. */
+    FILES,
+    /** The public keys whose signed packages operators may install. */
+    UPGRADES;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    SettingKey<List<String>> key() {
+      return switch (this) {
+        case REPAIRS -> SettingKey.ACCEPT_REPAIRS;
+        case LOGS -> SettingKey.ACCEPT_LOGS;
+        case FILES -> SettingKey.ACCEPT_FILES;
+        case UPGRADES -> SettingKey.ACCEPT_UPGRADES;
+      };
+    }
+
+    Decoded<String> read(String item) {
+      return switch (this) {
+        case REPAIRS -> service(item);
+        case LOGS -> item.startsWith("/") ? path(item) : service(item);
+        case FILES -> path(item);
+        case UPGRADES -> UpgradeOrder.readKey(item);
+      };
+    }
+  }
 
   public Consent {
-    repairs = Collections.unmodifiableSortedSet(new TreeSet<>(repairs));
-    if (repairs.size() > REPAIRS_MAX) {
-      throw new IllegalArgumentException("repairs takes at most " + REPAIRS_MAX + " services");
-    }
+    SortedMap<Listed, SortedSet<String>> copy = new TreeMap<>();
+    lists.forEach(
+        (kind, items) -> {
+          if (items.size() > ITEMS_MAX) {
+            throw new IllegalArgumentException(
+                kind.word() + " takes at most " + ITEMS_MAX + " names");
+          } else if (!items.isEmpty()) {
+            copy.put(kind, Collections.unmodifiableSortedSet(new TreeSet<>(items)));
+          }
+        });
+    lists = Collections.unmodifiableSortedMap(copy);
   }
 
   /** Returns what a node with these settings accepts, from whichever file. */
   public static Consent of(Settings settings) {
     RemediationSetting own = settings.remediation();
     return new Consent(
-        own.orders().accepted(), own.sharing().scripts(), new TreeSet<>(own.sharing().repairs()));
+        own.orders().accepted(),
+        own.sharing().scripts(),
+        each(
+            kind ->
+                switch (kind) {
+                  case REPAIRS -> own.sharing().repairs();
+                  case LOGS -> settings.features().get(TransferModule.LOGS);
+                  case FILES ->
+                      settings.features().get(TransferModule.FILES).stream()
+                          .filter(folder -> !folder.equals(UpgradeOrder.FOLDER))
+                          .toList();
+                  case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
+                }));
+  }
+
+  /** Returns all lists. */
+  static SortedMap<Listed, SortedSet<String>> each(Function<Listed, Collection<String>> items) {
+    SortedMap<Listed, SortedSet<String>> lists = new TreeMap<>();
+    for (Listed kind : Listed.values()) {
+      lists.put(kind, new TreeSet<>(items.apply(kind)));
+    }
+    return lists;
+  }
+
+  public SortedSet<String> items(Listed kind) {
+    return lists.getOrDefault(kind, Collections.emptySortedSet());
   }
 
   /**
@@ -50,62 +125,90 @@ public record Consent(boolean orders, boolean scripts, SortedSet<String> repairs
    */
   public static Consent parse(List<String> arguments) {
     Set<String> words = new TreeSet<>();
-    SortedSet<String> services = new TreeSet<>();
+    SortedMap<Listed, SortedSet<String>> lists = each(kind -> List.of());
     for (String argument : arguments) {
-      boolean ofRepairs = false;
+      Optional<Listed> open = Optional.empty();
       for (String word : argument.split(",", -1)) {
+        Optional<Listed> begun =
+            Stream.of(Listed.values())
+                .filter(kind -> word.startsWith(kind.word() + "="))
+                .findFirst();
         if (word.equals(ORDERS) || word.equals(SCRIPTS)) {
           words.add(word);
-          ofRepairs = false;
-        } else if (ofRepairs || word.startsWith(REPAIRS + "=")) {
-          services.add(service(word.replaceFirst("^" + REPAIRS + "=", "")));
-          ofRepairs = true;
+          open = Optional.empty();
+        } else if (begun.isPresent() || open.isPresent()) {
+          Listed kind = begun.isPresent() ? begun.get() : open.get();
+          String item = begun.isPresent() ? word.substring(kind.word().length() + 1) : word;
+          lists.get(kind).add(item(kind, item));
+          open = Optional.of(kind);
         } else {
           throw new IllegalArgumentException(
               "cannot accept "
                   + Wording.shown(word)
-                  + "; write orders, scripts or repairs=SERVICE,SERVICE");
+                  + "; write orders, scripts, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
     }
-    return new Consent(words.contains(ORDERS), words.contains(SCRIPTS), services);
+    return new Consent(words.contains(ORDERS), words.contains(SCRIPTS), lists);
   }
 
-  private static String service(String name) {
-    if (readService(name) instanceof Decoded.Rejected<String> fault) {
-      throw new IllegalArgumentException(REPAIRS + ": " + fault.reason());
-    }
-    return name;
+  private static String item(Listed kind, String text) {
+    return kind.read(text)
+        .fold(
+            good -> good,
+            reason -> {
+              throw new IllegalArgumentException(kind.word() + ": " + reason);
+            });
   }
 
-  static Decoded<String> readService(String name) {
+  private static Decoded<String> service(String name) {
     return LocalService.isLegalName(name)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
             Wording.shown(name) + " is not the name of a service; write one like nginx");
   }
 
-  public Consent plus(Consent more) {
-    SortedSet<String> all = new TreeSet<>(repairs);
-    all.addAll(more.repairs);
-    return new Consent(orders || more.orders, scripts || more.scripts, all);
+  private static Decoded<String> path(String text) {
+    String plain = text.replaceAll("/+", "/").replaceFirst("(.)/$", "$1");
+    return AcceptedFolders.isPlain(plain)
+        ? new Decoded.Accepted<>(plain)
+        : new Decoded.Rejected<>(
+            Wording.shown(text) + " is no whole path below /; write one like /srv/maps");
   }
 
-  /** Takes back what these arguments name; {@code repairs} alone means all services. */
+  public Consent plus(Consent more) {
+    return new Consent(
+        orders || more.orders,
+        scripts || more.scripts,
+        each(kind -> Stream.concat(items(kind).stream(), more.items(kind).stream()).toList()));
+  }
+
+  /**
+   * Takes back what these arguments name; a word such as {@code repairs} alone means its whole
+   * list.
+   */
   public Consent minus(List<String> arguments) {
-    Consent less = parse(arguments.stream().filter(word -> !word.equals(REPAIRS)).toList());
-    SortedSet<String> rest = new TreeSet<>(repairs);
-    rest.removeAll(arguments.contains(REPAIRS) ? repairs : less.repairs);
-    return new Consent(orders && !less.orders, scripts && !less.scripts, rest);
+    List<String> whole = Stream.of(Listed.values()).map(Listed::word).toList();
+    Consent less = parse(arguments.stream().filter(word -> !whole.contains(word)).toList());
+    return new Consent(
+        orders && !less.orders,
+        scripts && !less.scripts,
+        each(
+            kind ->
+                items(kind).stream()
+                    .filter(
+                        item ->
+                            !arguments.contains(kind.word()) && !less.items(kind).contains(item))
+                    .toList()));
   }
 
   /** Returns its words, which {@link #parse} reads. */
   public List<String> words() {
-    return Stream.of(
-            orders ? ORDERS : "",
-            scripts ? SCRIPTS : "",
-            repairs.isEmpty() ? "" : REPAIRS + "=" + String.join(",", repairs))
+    List<String> words = new ArrayList<>();
+    Stream.of(orders ? ORDERS : "", scripts ? SCRIPTS : "")
         .filter(word -> !word.isEmpty())
-        .toList();
+        .forEach(words::add);
+    lists.forEach((kind, items) -> words.add(kind.word() + "=" + String.join(",", items)));
+    return words;
   }
 }

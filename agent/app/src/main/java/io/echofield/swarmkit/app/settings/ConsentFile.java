@@ -23,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -95,7 +96,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
         new Consent(
             isTrue(stored, SettingKey.ACCEPT_ORDERS),
             isTrue(stored, SettingKey.ACCEPT_SCRIPTS),
-            repairs(stored)),
+            Consent.each(kind -> items(stored, kind))),
         labels);
   }
 
@@ -109,13 +110,13 @@ public record ConsentFile(Path path, boolean ofRoot) {
         own.put(key, stored.get(key));
       }
     }
-    SortedSet<String> services = repairs(own);
-    Layer source = services.isEmpty() ? stored : own;
-    services.addAll(repairs(stored));
-    List<String> first = services.stream().limit(Consent.REPAIRS_MAX).toList();
-    source
-        .get(SettingKey.ACCEPT_REPAIRS)
-        .ifPresent(given -> own.put(SettingKey.ACCEPT_REPAIRS, first, given.origin()));
+    for (Consent.Listed kind : Consent.Listed.values()) {
+      SortedSet<String> items = items(own, kind);
+      Layer source = items.isEmpty() ? stored : own;
+      items.addAll(items(stored, kind));
+      List<String> first = items.stream().limit(Consent.ITEMS_MAX).toList();
+      source.get(kind.key()).ifPresent(given -> own.put(kind.key(), first, given.origin()));
+    }
     SortedMap<String, SourcedValue<String>> labels = labels(own);
     labels(stored)
         .forEach(
@@ -154,9 +155,8 @@ public record ConsentFile(Path path, boolean ofRoot) {
     return layer.get(key).map(SourcedValue::value).orElse(false);
   }
 
-  private static SortedSet<String> repairs(Layer layer) {
-    return new TreeSet<>(
-        layer.get(SettingKey.ACCEPT_REPAIRS).map(SourcedValue::value).orElse(List.of()));
+  private static SortedSet<String> items(Layer layer, Consent.Listed kind) {
+    return new TreeSet<>(layer.get(kind.key()).map(SourcedValue::value).orElse(List.of()));
   }
 
   private static SortedMap<String, SourcedValue<String>> labels(Layer layer) {
@@ -194,18 +194,21 @@ public record ConsentFile(Path path, boolean ofRoot) {
         accept:
           orders: %s
           scripts: %s
-          repairs: [%s]
-        labels: {%s}
+        %slabels: {%s}
         """
         .formatted(
             content.consent().orders(),
             content.consent().scripts(),
-            content.consent().repairs().stream()
-                .map(ConsentFile::quoted)
-                .collect(Collectors.joining(", ")),
+            content.consent().lists().entrySet().stream()
+                .map(list -> "  " + list.getKey().word() + ": " + quoted(list.getValue()) + "\n")
+                .collect(Collectors.joining()),
             content.labels().entrySet().stream()
                 .map(label -> quoted(label.getKey()) + ": " + quoted(label.getValue()))
                 .collect(Collectors.joining(", ")));
+  }
+
+  private static String quoted(Set<String> items) {
+    return items.stream().map(ConsentFile::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 
   private static String quoted(String text) {

@@ -65,7 +65,7 @@ final class FileReader {
     FileReader reader = new FileReader(new Section("", file, faults), none, none, faults);
     reader.value(SettingKey.ACCEPT_ORDERS);
     reader.value(SettingKey.ACCEPT_SCRIPTS);
-    reader.repairs();
+    reader.acceptedLists();
     reader.labels();
     reader.finish();
     return reader.layer;
@@ -76,7 +76,7 @@ final class FileReader {
     flat(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
     flat(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
     flat(SettingKey.MAX_AGE, "max_sync_age_seconds");
-    repairs();
+    acceptedLists();
     labels();
     peers();
     ProxyReader.exceptions(root, layer);
@@ -98,11 +98,13 @@ final class FileReader {
     sections.values().forEach(section -> section.ifPresent(Section::finish));
   }
 
-  private void repairs() {
-    layer.put(
-        SettingKey.ACCEPT_REPAIRS,
-        section("accept")
-            .flatMap(accept -> accept.texts("repairs", Consent.REPAIRS_MAX, Consent::readService)));
+  private void acceptedLists() {
+    for (Consent.Listed kind : Consent.Listed.values()) {
+      layer.put(
+          kind.key(),
+          section("accept")
+              .flatMap(accept -> accept.texts(kind.word(), Consent.ITEMS_MAX, kind::read)));
+    }
   }
 
   private <T> void value(SettingKey.Value<T> setting) {

@@ -34,10 +34,13 @@ final class OwnOrders {
   /** Adds {@link SettingKey#ORDERS} to what was read from this file and the {@link ConsentFile}. */
   static void addTo(Layer own, Optional<Path> file) {
     boolean accepted = own.get(SettingKey.ACCEPT_ORDERS).map(SourcedValue::value).orElse(false);
-    List<Action> actions = accepted ? new OwnOrders(own).orders() : List.of();
+    List<Action> actions = new ArrayList<>(accepted ? new OwnOrders(own).orders() : List.of());
     boolean installed =
         file.map(path -> path.normalize().getParent())
             .equals(Optional.of(Path.of(Orders.FOLDER).getParent()));
+    own.get(SettingKey.ACCEPT_UPGRADES)
+        .filter(keys -> installed && !keys.value().isEmpty())
+        .ifPresent(keys -> actions.add(UpgradeOrder.of(keys.value())));
     own.put(SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
   }
 

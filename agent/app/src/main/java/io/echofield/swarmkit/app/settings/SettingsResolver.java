@@ -39,6 +39,7 @@ import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
@@ -159,7 +160,7 @@ public final class SettingsResolver {
         told,
         proxy,
         level,
-        features());
+        withTransfers(features(), config));
   }
 
   private SettingValues features() {
@@ -172,6 +173,23 @@ public final class SettingsResolver {
         each -> note(ScheduleReader.key(each.value()), each.value().text(), each.origin()));
     return values.with(
         SchedulesModule.SCHEDULES, schedules.stream().map(SourcedValue::value).toList());
+  }
+
+  private SettingValues withTransfers(SettingValues values, Optional<Path> config) {
+    List<String> logs = accepted(SettingKey.ACCEPT_LOGS);
+    List<String> folders = new ArrayList<>(accepted(SettingKey.ACCEPT_FILES));
+    if (!accepted(SettingKey.ACCEPT_UPGRADES).isEmpty()) {
+      folders.add(UpgradeOrder.FOLDER);
+    }
+    boolean needed = !logs.isEmpty() || !folders.isEmpty();
+    return values
+        .with(TransferModule.LOGS, logs)
+        .with(TransferModule.FILES, List.copyOf(folders))
+        .with(TransferModule.CONFIGURATION, config.filter(any -> needed).stream().toList());
+  }
+
+  private List<String> accepted(SettingKey<List<String>> key) {
+    return choose(key, List.<String>of(), names -> String.join(", ", names));
   }
 
   private <T> SettingValues withChosen(SettingValues values, SettingKey.Declared<T> declared) {
@@ -484,8 +502,7 @@ public final class SettingsResolver {
         .get(SettingKey.HEALTH_INTERVAL)
         .ifPresent(any -> keep.add(SettingKey.HEALTH_INTERVAL.name()));
     boolean scripts = choose(SettingKey.ACCEPT_SCRIPTS);
-    List<String> repairs =
-        choose(SettingKey.ACCEPT_REPAIRS, List.<String>of(), names -> String.join(", ", names));
+    List<String> repairs = accepted(SettingKey.ACCEPT_REPAIRS);
     return new SharingSetting(programs, keep, Optional.empty(), scripts, repairs);
   }
 

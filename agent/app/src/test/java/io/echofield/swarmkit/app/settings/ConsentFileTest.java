@@ -48,7 +48,11 @@ class ConsentFileTest {
         "repairs",
         "repairs=",
         "repairs=/bin/sh",
-        "repairs=a,logs=b"
+        "repairs=a,mail=b",
+        "files=maps",
+        "files=/srv/../etc",
+        "files=/",
+        "upgrades=abc"
       })
   void aWrongWordIsRefused(String word) {
     assertThatIllegalArgumentException().isThrownBy(() -> Consent.parse(List.of(word)));

@@ -19,6 +19,8 @@ final class ReadOnlyCalls {
           Map.entry("task.list", Set.of("limit")),
           Map.entry("task.show", Set.of()),
           Map.entry("task.history", Set.of("after", "limit")),
+          Map.entry("task.output", Set.of()),
+          Map.entry("file.list", Set.of()),
           Map.entry("why.task", Set.of()),
           Map.entry("schedule.list", Set.of()),
           Map.entry("node.list", Set.of()),

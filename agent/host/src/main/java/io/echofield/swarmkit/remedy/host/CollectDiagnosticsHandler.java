@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   private final Path dataFolder;
   private final InstantSource clock;
   private final Supplier<String> nodeSummary;
+  private final Consumer<Path> written;
 
   /**
    * {@code nodeSummary}: returns the state of the node, in any number of lines; called from the
@@ -56,6 +58,13 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
    */
   public CollectDiagnosticsHandler(
       Path dataFolder, InstantSource clock, Supplier<String> nodeSummary) {
+    this(dataFolder, clock, nodeSummary, file -> {});
+  }
+
+  /** {@code written}: receives each new report. */
+  public CollectDiagnosticsHandler(
+      Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written) {
+    this.written = written;
     this.dataFolder = dataFolder;
     this.clock = clock;
     this.nodeSummary = nodeSummary;
@@ -78,6 +87,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
       Files.writeString(temporary, text.substring(0, Math.min(text.length(), FILE_CHARACTERS_MAX)));
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       dropOldest(folder);
+      written.accept(file);
     } catch (IOException e) {
       throw new RemedyException("cannot write diagnostics to " + folder, e);
     }

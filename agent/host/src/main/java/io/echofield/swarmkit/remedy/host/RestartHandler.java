@@ -2,11 +2,14 @@ package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.service.Service;
+import io.echofield.swarmkit.machine.service.ServiceLog;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /** Restarts a service or a network interface of this machine ({@code service}). */
 public final class RestartHandler implements RemediationHandler {
@@ -15,9 +18,22 @@ public final class RestartHandler implements RemediationHandler {
   private final Services services;
   private final Interfaces interfaces;
 
+  private final Consumer<String> before;
+
   public RestartHandler(Services services, Interfaces interfaces) {
+    this(services, interfaces, name -> {});
+  }
+
+  private RestartHandler(Services services, Interfaces interfaces, Consumer<String> before) {
     this.services = services;
     this.interfaces = interfaces;
+    this.before = before;
+  }
+
+  /** Returns a handler that first passes on the state and the last log lines of the service. */
+  public RestartHandler reporting(Consumer<String> report) {
+    return new RestartHandler(
+        services, interfaces, name -> report.accept(new ServiceLog(Path.of("/")).report(name)));
   }
 
   @Override
@@ -29,6 +45,9 @@ public final class RestartHandler implements RemediationHandler {
     String kind = isInterface ? "interface" : kind(name, deadlineNanos);
     if (dryRun) {
       return OneLine.result("would restart " + name + " (" + kind + ")");
+    }
+    if (!isInterface) {
+      before.accept(name);
     }
     String how =
         isInterface

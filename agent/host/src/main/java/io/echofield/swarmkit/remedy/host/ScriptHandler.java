@@ -7,10 +7,15 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Runs a script of a {@link ScriptFolder} or a {@link SharedScript} without arguments, and ends all
@@ -25,6 +30,36 @@ public final class ScriptHandler implements RemediationHandler {
 
   static final String FILE = "file";
   static final String TIMEOUT = "timeout_ms";
+
+  /** The parameter with the argument of a script of the package. */
+  public static final String ARGUMENT = "argument";
+
+  private final Consumer<String> whole;
+
+  /** For a script of which only the result is kept. */
+  public ScriptHandler() {
+    this(output -> {});
+  }
+
+  /** {@code whole}: receives the output if the result has only its end. */
+  public ScriptHandler(Consumer<String> whole) {
+    this.whole = whole;
+  }
+
+  /** Returns an order that runs a script of the package as root, with one argument. */
+  public static Action ofPackage(String name, String file, String argument, Duration timeout) {
+    Map<String, String> fixed =
+        Map.of(
+            FILE,
+            file,
+            ARGUMENT,
+            argument,
+            TIMEOUT,
+            Long.toString(timeout.toMillis()),
+            ProgramHandler.AS,
+            ProgramHandler.ROOT);
+    return Action.of(name, Orders.SCRIPT, RiskClass.R2, fixed, List.of());
+  }
 
   /** Returns how much longer than other actions this one may take, in nanoseconds. */
   public static long extraNanos(Action action) {
@@ -44,9 +79,11 @@ public final class ScriptHandler implements RemediationHandler {
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Program.Ended ended =
         MachineCall.within(
-            deadlineNanos,
-            end -> run(file, parameters.get(SharedScript.TEXT), end - timeout < 0 ? end : timeout));
+            deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
     String output = ScriptOutput.end(ended.output());
+    if (output.startsWith(TaskOutputs.CUT)) {
+      whole.accept(ended.output());
+    }
     if (ended.late()) {
       throw new RemedyException(
           "the script was killed after its timeout of " + Spans.text(millis) + "\n" + output);
@@ -58,11 +95,13 @@ public final class ScriptHandler implements RemediationHandler {
         : ScriptOutput.end(output + "\n(ended the processes that the script left running)");
   }
 
-  /** {@code text}: null unless the script is a shared one. */
-  private static Program.Ended run(String file, String text, long deadlineNanos)
+  private static Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)
       throws IOException, InterruptedException {
-    return text == null
-        ? Program.runScript(List.of(file), deadlineNanos)
-        : ScriptText.run(file, text, deadlineNanos);
+    if (parameters.containsKey(SharedScript.TEXT)) {
+      return ScriptText.run(file, parameters.get(SharedScript.TEXT), deadlineNanos);
+    }
+    return Program.runVerboseScript(
+        parameters.containsKey(ARGUMENT) ? List.of(file, parameters.get(ARGUMENT)) : List.of(file),
+        deadlineNanos);
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.remedy.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.util.regex.Pattern;
 
 /** Makes the end of what a script printed fit for a task's result. Pure. */
@@ -18,18 +19,23 @@ final class ScriptOutput {
   private ScriptOutput() {}
 
   /**
-   * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes, in whole characters. The line feed is
-   * the only control character in them.
+   * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes, in whole characters, and marked if
+   * there were more. The line feed is the only control character in them.
    */
   static String end(String output) {
+    String plain = plain(output);
+    // All nodes would report that the script has not run.
+    String safe = plain.startsWith(RepairNote.DRY_RUN) ? " " + plain : plain;
+    if (safe.getBytes(UTF_8).length > OneLine.RESULT_BYTES_MAX) {
+      return TaskOutputs.CUT + last(safe, OneLine.RESULT_BYTES_MAX - TaskOutputs.CUT.length());
+    }
+    return safe.isEmpty() ? NOTHING : safe;
+  }
+
+  private static String plain(String output) {
     String lines = LINE_END.matcher(ESCAPE.matcher(output).replaceAll("")).replaceAll("\n");
     String plain = UNPRINTABLE.matcher(lines.replace('\t', ' ')).replaceAll("?").stripTrailing();
-    String end = last(plain, OneLine.RESULT_BYTES_MAX);
-    // All nodes would report that the script has not run.
-    if (end.startsWith(RepairNote.DRY_RUN)) {
-      return " " + last(end, OneLine.RESULT_BYTES_MAX - 1);
-    }
-    return end.isEmpty() ? NOTHING : end;
+    return plain.replaceFirst("^\n+", "");
   }
 
   private static String last(String text, int bytesMax) {

@@ -57,7 +57,8 @@ class ScriptTextsTest {
 
   @Test
   void longOutputKeepsItsLastWholeCharacters() {
-    assertThat(ScriptOutput.end("€".repeat(1_000) + "!")).isEqualTo("€".repeat(170) + "!");
+    assertThat(ScriptOutput.end("€".repeat(1_000) + "!"))
+        .isEqualTo("[...] " + "€".repeat(168) + "!");
   }
 
   @Test

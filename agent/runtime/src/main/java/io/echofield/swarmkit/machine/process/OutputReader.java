@@ -10,31 +10,43 @@ import java.nio.charset.StandardCharsets;
 final class OutputReader implements Runnable {
   private static final int BEGINNING_BYTES = Program.OUTPUT_BYTES_MAX / 2;
 
-  /** One byte less, for the line end that replaces the part left out. */
-  private static final int END_BYTES = Program.OUTPUT_BYTES_MAX - BEGINNING_BYTES - 1;
-
-  private static final int BUFFER_BYTES = END_BYTES / 2;
+  private static final int BUFFER_BYTES = BEGINNING_BYTES / 2 - 1;
 
   private static final long STEP_MILLIS = 10;
 
   private final InputStream from;
   private final Thread thread;
 
+  /** Replaces the part that is left out. */
+  private final byte[] gap;
+
   // guarded by this
   private final ByteArrayOutputStream beginning = new ByteArrayOutputStream();
-  private final byte[] end = new byte[END_BYTES];
+  private final byte[] end;
   private int endBytes;
   private boolean cut;
 
   private volatile boolean stopped;
 
-  private OutputReader(InputStream from) {
+  private OutputReader(InputStream from, int bytesMax, String gap) {
     this.from = from;
+    this.gap = gap.getBytes(StandardCharsets.UTF_8);
+    this.end = new byte[bytesMax - BEGINNING_BYTES - this.gap.length];
     this.thread = Daemons.thread("program-output", this);
   }
 
   static OutputReader of(InputStream from) {
-    OutputReader reader = new OutputReader(from);
+    return started(new OutputReader(from, Program.OUTPUT_BYTES_MAX, "\n"));
+  }
+
+  /** Keeps more, for people to read. */
+  static OutputReader ofLong(InputStream from) {
+    return started(
+        new OutputReader(
+            from, Program.LONG_OUTPUT_BYTES_MAX, "\n[... the middle is left out ...]\n"));
+  }
+
+  private static OutputReader started(OutputReader reader) {
     reader.thread.start();
     return reader;
   }
@@ -56,7 +68,7 @@ final class OutputReader implements Runnable {
     int first = Math.min(read, BEGINNING_BYTES - beginning.size());
     beginning.write(buffer, 0, first);
     int more = read - first;
-    int dropped = Math.max(0, endBytes + more - END_BYTES);
+    int dropped = Math.max(0, endBytes + more - end.length);
     endBytes -= dropped;
     System.arraycopy(end, dropped, end, 0, endBytes);
     System.arraycopy(buffer, first, end, endBytes, more);
@@ -75,7 +87,7 @@ final class OutputReader implements Runnable {
       ByteArrayOutputStream all = new ByteArrayOutputStream();
       all.writeBytes(beginning.toByteArray());
       if (cut) {
-        all.write('\n');
+        all.writeBytes(gap);
       }
       all.write(end, 0, endBytes);
       return all.toString(StandardCharsets.UTF_8);

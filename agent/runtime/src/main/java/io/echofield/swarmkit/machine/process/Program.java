@@ -23,6 +23,9 @@ public final class Program {
   /** Longest output that is kept, in bytes. Of a longer one, the beginning and the end are kept. */
   public static final int OUTPUT_BYTES_MAX = 65_536;
 
+  /** The same for output that people read: that of an order, and logs. */
+  public static final int LONG_OUTPUT_BYTES_MAX = 1_000_000;
+
   /** Time between the request to end (TERM) and KILL. */
   public static final long GRACE_MILLIS = 5_000;
 
@@ -82,15 +85,23 @@ public final class Program {
    * @param reads whether its output is needed
    * @param apart whether standard error is kept apart from the output
    * @param script whether it gets the environment of a script
+   * @param verbose whether its output may have {@link #LONG_OUTPUT_BYTES_MAX}
    */
   private record Terms(
-      boolean launches, boolean reads, Judge judge, boolean apart, boolean script) {
+      boolean launches,
+      boolean reads,
+      Judge judge,
+      boolean apart,
+      boolean script,
+      boolean verbose) {
+    static final Terms VERBOSE = new Terms(false, true, pid -> false, false, false, true);
+
     Terms(boolean launches, boolean reads) {
-      this(launches, reads, pid -> false, false, false);
+      this(launches, reads, pid -> false, false, false, false);
     }
 
     Terms ofScript() {
-      return new Terms(launches, reads, judge, apart, true);
+      return new Terms(launches, reads, judge, apart, true, verbose);
     }
   }
 
@@ -128,6 +139,18 @@ public final class Program {
     return script(command, "", new Terms(false, true), deadlineNanos);
   }
 
+  /** Like {@link #run}, with up to {@link #LONG_OUTPUT_BYTES_MAX} of output. */
+  public static Ended runVerbose(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return run(command, "", Terms.VERBOSE, deadlineNanos);
+  }
+
+  /** Like {@link #runVerbose}, for a script. */
+  public static Ended runVerboseScript(List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(command, "", Terms.VERBOSE, deadlineNanos);
+  }
+
   /** Like {@link #launch}, for a script. */
   public static Ended launchScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -143,7 +166,8 @@ public final class Program {
   /** Like {@link #runScript}, but keeps standard error apart from the output. */
   public static Ended runApart(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return script(command, "", new Terms(false, true, pid -> false, true, true), deadlineNanos);
+    return script(
+        command, "", new Terms(false, true, pid -> false, true, true, false), deadlineNanos);
   }
 
   /**
@@ -169,7 +193,7 @@ public final class Program {
   /** Like {@link #launch}, for a program that may become the service instead of starting it. */
   public static Ended launch(List<String> command, Judge judge, long deadlineNanos)
       throws IOException, InterruptedException {
-    return run(command, "", new Terms(true, false, judge, false, false), deadlineNanos);
+    return run(command, "", new Terms(true, false, judge, false, false, false), deadlineNanos);
   }
 
   /** Like {@link #launch}, but reads the output. For programs whose services write elsewhere. */
@@ -216,7 +240,10 @@ public final class Program {
       ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       try {
-        OutputReader output = OutputReader.of(process.getInputStream());
+        OutputReader output =
+            terms.verbose()
+                ? OutputReader.ofLong(process.getInputStream())
+                : OutputReader.of(process.getInputStream());
         OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
         boolean late = !tree.await(deadlineNanos);

@@ -31,7 +31,7 @@ public final class ScriptText {
   private ScriptText() {}
 
   /**
-   * Like {@link Program#runScript}.
+   * Like {@link Program#runVerboseScript}.
    *
    * @param name of the copy
    */
@@ -51,7 +51,7 @@ public final class ScriptText {
         command.addAll(interpreter);
         command.add(file.toString());
       }
-      return Program.runScript(command, deadlineNanos);
+      return Program.runVerboseScript(command, deadlineNanos);
     }
   }
 

@@ -14,7 +14,8 @@ public final class ConsentOptions {
   @Option(
       names = "--accept",
       paramLabel = "WHAT",
-      description = "what the machine lets operators do: orders, scripts, repairs=SERVICE,SERVICE")
+      description =
+          "what the machine lets operators do: orders, scripts, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
   private List<String> words = new ArrayList<>();
 
   @Option(

@@ -4,13 +4,17 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +61,7 @@ public final class StoredConsent {
     List<String> faults = new ArrayList<>();
     if (!file.read(faults).equals(content) || !faults.isEmpty()) {
       write(content);
+      content.consent().items(Consent.Listed.FILES).forEach(folder -> provide(Path.of(folder)));
     }
     // Also if the file is unchanged: an earlier command may have ended between the two steps.
     AgentChoice.running(globals).ifPresent(this::reload);
@@ -74,6 +79,25 @@ public final class StoredConsent {
     } catch (IOException e) {
       throw new Failure(
           Exit.CANNOT_CREATE, "cannot write " + file.path() + ": " + FileErrors.of(e), "", e);
+    }
+  }
+
+  /** Creates an accepted folder for the node's user, so that no further login is needed. */
+  private void provide(Path folder) {
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    try {
+      Files.createDirectories(folder);
+      if (file.ofRoot()) {
+        Files.getFileAttributeView(folder, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+            .setOwner(
+                FileSystems.getDefault()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName(ThisUser.OF_SERVICE));
+      }
+    } catch (IOException e) {
+      HintPrinter.print(globals, List.of("Cannot create " + folder + ": " + FileErrors.of(e)));
     }
   }
 

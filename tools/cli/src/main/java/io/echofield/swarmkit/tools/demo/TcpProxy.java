@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A network cable on loopback that tests and demos can cut. It listens on its own port and forwards
@@ -27,6 +28,9 @@ public final class TcpProxy implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 2_000;
   private static final int ACCEPT_ENDS_MILLIS_MAX = CONNECT_MILLIS_MAX + 1_000;
 
+  /** A slow cable makes up for a thread that woke up to this much too late. */
+  private static final long LATE_NANOS_MAX = 5_000_000;
+
   // fixed
   private final InetSocketAddress target;
   private final int port;
@@ -41,6 +45,9 @@ public final class TcpProxy implements AutoCloseable {
   private final List<Socket> connections = new ArrayList<>();
 
   private volatile boolean swallowing;
+
+  /** In each direction of each connection; 0: unlimited. */
+  private volatile long bytesPerSecond;
 
   private TcpProxy(InetSocketAddress target, ServerSocket listener) {
     this.target = target;
@@ -69,6 +76,11 @@ public final class TcpProxy implements AutoCloseable {
   /** Returns the number of TCP payload bytes forwarded from the target so far. */
   public long bytesBack() {
     return bytesBack.get();
+  }
+
+  /** Makes the cable slow. The kernel's buffers then fill, as those of a modem do. */
+  public void limit(long perSecond) {
+    bytesPerSecond = perSecond;
   }
 
   /** Returns after the listener and both ends of all connections are closed. */
@@ -179,7 +191,9 @@ public final class TcpProxy implements AutoCloseable {
     try {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
+      long freeNanos = System.nanoTime();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        freeNanos = pace(count, freeNanos);
         if (!swallowing) {
           // Count first, so that a receiver of the bytes always finds them counted.
           bytes.addAndGet(count);
@@ -195,6 +209,20 @@ public final class TcpProxy implements AutoCloseable {
         closeQuietly(to);
       }
     }
+  }
+
+  /** Waits as long as these bytes take on the cable; returns when it is free again. */
+  private long pace(int count, long freeNanos) {
+    long rate = bytesPerSecond;
+    if (rate == 0) {
+      return System.nanoTime();
+    }
+    long end =
+        Math.max(freeNanos, System.nanoTime() - LATE_NANOS_MAX) + count * 1_000_000_000L / rate;
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
+    }
+    return end;
   }
 
   private static void closeQuietly(Closeable closeable) {

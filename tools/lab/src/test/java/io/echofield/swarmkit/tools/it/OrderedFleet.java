@@ -35,7 +35,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /**
  * A closed swarm of whole agents in this process: {@code base}, and vans that call it over HTTP.
  * Each van has the script {@code update-maps}, which counts its runs, waits while a file {@code
- * hold} is in the van's folder, and fails if there is a file {@code full}.
+ * hold} is in the van's folder, fails if there is a file {@code full}, and prints much if there is
+ * one called {@code verbose}.
  */
 final class OrderedFleet implements AutoCloseable {
   static final String BASE = "base";
@@ -65,6 +66,11 @@ final class OrderedFleet implements AutoCloseable {
    * busy.
    */
   void join(String name, String config) throws Exception {
+    join(name, config, "{name: hq, http: \"http://127.0.0.1:" + port + "\"}");
+  }
+
+  /** Like {@link #join(String, String)}, for a van with other links. */
+  void join(String name, String config, String links) throws Exception {
     Path scripts =
         Files.createDirectories(
             file(name, "data/actions.d"),
@@ -76,6 +82,7 @@ final class OrderedFleet implements AutoCloseable {
         echo ran >>runs
         while [ -e hold ]; do sleep 0.1; done
         if [ -e full ]; then echo "no space left on device" >&2; exit 23; fi
+        if [ -e verbose ]; then seq 20000; fi
         echo "maps of today"
         """;
     Files.writeString(scripts.resolve("update-maps"), script.formatted(file(name, "")));
@@ -87,7 +94,7 @@ final class OrderedFleet implements AutoCloseable {
         ask("swarm.invite", Map.of("node", name, "offline", true)).text("membership");
     AnswerPrinter.check(agent(name).api().call("join", Map.of("membership", membership)));
     stop(name);
-    configure(name, "links: [{name: hq, http: \"http://127.0.0.1:" + port + "\"}]\n" + config);
+    configure(name, "links: [" + links + "]\n" + config);
     vans.add(name);
   }
 
@@ -147,6 +154,11 @@ final class OrderedFleet implements AutoCloseable {
 
   void stop(String name) {
     agents.remove(name).close();
+  }
+
+  /** Returns the port on which the base answers vans. */
+  int port() {
+    return port;
   }
 
   Agent agent(String name) {

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.FromMembers;
@@ -136,6 +137,12 @@ public class SettingKey<T> {
 
   // read by FileReader
   public static final SettingKey<List<String>> ACCEPT_REPAIRS = new SettingKey<>("accept.repairs");
+  public static final SettingKey<List<String>> ACCEPT_LOGS =
+      new SettingKey<>(TransferModule.LOGS.name());
+  public static final SettingKey<List<String>> ACCEPT_FILES =
+      new SettingKey<>(TransferModule.FILES.name());
+  public static final SettingKey<List<String>> ACCEPT_UPGRADES =
+      new SettingKey<>("accept.upgrades");
 
   // found by OwnOrders
   public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");

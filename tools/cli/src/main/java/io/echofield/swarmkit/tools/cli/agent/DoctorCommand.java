@@ -16,6 +16,7 @@ import io.echofield.swarmkit.tools.cli.ServiceNode;
 import io.echofield.swarmkit.tools.cli.StartAdvice;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.VersionCommand;
+import io.echofield.swarmkit.tools.cli.transfer.RemoteDoctor;
 import io.echofield.swarmkit.tools.doctor.AgentDiagnoses;
 import io.echofield.swarmkit.tools.doctor.AgentLog;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    customSynopsis = "echofield doctor [--archive FILE] [-o json]",
+    customSynopsis = "echofield doctor [--archive FILE | --on NODE] [-o json]",
     description = {
       "Finds out what keeps a node from working, and says what to type.",
       "It checks Java, configuration, data folder, disk, keys, ports, clock, links, broker and",
@@ -50,6 +51,7 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExit code 1 when something must be done.%n%nExamples%n",
     footer = {
       "  echofield doctor",
+      "  echofield doctor --on van-2                 another machine, while its agent runs",
       "  echofield doctor --archive report.tar.gz    also a file to send to somebody"
     })
 public final class DoctorCommand extends Subcommand {
@@ -72,8 +74,19 @@ public final class DoctorCommand extends Subcommand {
               + "passwords and codes")
   private Path archive;
 
+  @Option(
+      names = "--on",
+      paramLabel = "NODE",
+      description = "check clock, links, broker, peers and health of that machine instead")
+  private String remote;
+
   @Override
   public Integer call() {
+    if (remote != null && archive != null) {
+      throw new Failure(Exit.USAGE, "--archive works only for this machine", "leave out --on");
+    } else if (remote != null) {
+      return RemoteDoctor.run(globals, remote);
+    }
     if (archive != null && !SupportBundle.isKnown(archive)) {
       throw new Failure(Exit.USAGE, "--archive must end with .tar.gz or .zip", "");
     }

@@ -15,11 +15,13 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.Plural;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +41,10 @@ import picocli.CommandLine.Parameters;
       "",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
-      "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode"
+      "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode",
+      "  logs=nginx,gpsd     fetch the logs of these services, or of a file by its path",
+      "  files=/srv/maps     get and put files in these folders",
+      "  upgrades=KEY        install packages of EchoField that this key has signed"
     },
     footer = {
       "  echofield config accept",
@@ -48,7 +53,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ConfigAcceptCommand extends Subcommand {
   private static final Pattern KEYS =
-      Pattern.compile("accept\\.(orders|scripts|repairs)|labels\\..*");
+      Pattern.compile("accept\\.(orders|scripts|repairs|logs|files|upgrades)|labels\\..*");
 
   @Parameters(paramLabel = "WHAT", description = "accept this too")
   private List<String> added = new ArrayList<>();
@@ -119,10 +124,22 @@ public final class ConfigAcceptCommand extends Subcommand {
     Table table = new Table(colours, "WHAT", "ACCEPTED", "OPERATORS MAY");
     table.row("orders", consent.orders() ? "yes" : "no", "reboot, and restart named services");
     table.row("scripts", consent.scripts() ? "yes" : "no", "share scripts and schedules");
-    table.row(
-        "repairs",
-        consent.repairs().isEmpty() ? "no" : String.join(",", consent.repairs()),
-        "restart these by shared rules");
+    for (Consent.Listed kind : Consent.Listed.values()) {
+      SortedSet<String> items = consent.items(kind);
+      String named =
+          kind == Consent.Listed.UPGRADES
+              ? Plural.of(items.size(), "key")
+              : String.join(",", items);
+      table.row(
+          kind.word(),
+          items.isEmpty() ? "no" : named,
+          switch (kind) {
+            case REPAIRS -> "restart these by shared rules";
+            case LOGS -> "fetch these logs";
+            case FILES -> "get and put files there";
+            case UPGRADES -> "install signed packages";
+          });
+    }
     List<String> lines = new ArrayList<>(table.lines());
     content
         .labels()

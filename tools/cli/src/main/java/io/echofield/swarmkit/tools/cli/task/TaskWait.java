@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.remedy.TaskOutputs;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
  * to standard error. The task does not depend on this command.
  */
-final class TaskWait {
+public final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
@@ -33,14 +34,14 @@ final class TaskWait {
   private final String id;
   private AgentCalls agent;
 
-  TaskWait(Globals globals, AgentCalls agent, String id) {
+  public TaskWait(Globals globals, AgentCalls agent, String id) {
     this.agent = agent;
     this.globals = globals;
     this.id = id;
   }
 
   /** Returns the exit code: 0 only if the task, or every task of the group, is done. */
-  int untilEnd() {
+  public int untilEnd() {
     ApiAnswer first = ask("task.show");
     return GroupFormatter.isGroup(new AnswerFields(first.document()))
         ? untilGroupEnds(first)
@@ -88,7 +89,8 @@ final class TaskWait {
     };
   }
 
-  private ApiAnswer ask(String call) {
+  /** Makes a call about the task, and waits for an agent that restarts. */
+  public ApiAnswer ask(String call) {
     ApiAnswer answer = agent.call(call, Map.of("id", id));
     if (answer.exit() == Exit.UNAVAILABLE) {
       HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
@@ -116,6 +118,9 @@ final class TaskWait {
     boolean done = task.text("status").equals("done");
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result(task));
+    if (result(task).stream().limit(1).anyMatch(line -> line.startsWith(TaskOutputs.CUT))) {
+      HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
+    }
     if (!done) {
       AnswerFields why = new AnswerFields(ask("why.task").document());
       globals.terminal().err().println("echofield: " + Table.printable(task.text("why")));
@@ -136,7 +141,7 @@ final class TaskWait {
         .toList();
   }
 
-  private void sleep(long millis) {
+  public void sleep(long millis) {
     try {
       Thread.sleep(millis);
     } catch (InterruptedException e) {

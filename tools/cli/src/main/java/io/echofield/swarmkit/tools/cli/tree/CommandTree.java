@@ -45,6 +45,11 @@ import io.echofield.swarmkit.tools.cli.swarm.SwarmEncryptCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmLeaveCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskAddCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskCommands;
+import io.echofield.swarmkit.tools.cli.transfer.FileGetCommand;
+import io.echofield.swarmkit.tools.cli.transfer.FileListCommand;
+import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
+import io.echofield.swarmkit.tools.cli.transfer.LogsCommand;
+import io.echofield.swarmkit.tools.cli.transfer.TaskOutputCommand;
 import io.echofield.swarmkit.tools.demo.DemoCommand;
 import io.echofield.swarmkit.tools.manual.CommandText;
 import java.util.ArrayList;
@@ -82,6 +87,14 @@ final class CommandTree {
           CommandEntry.of("watch", WatchCommand::new),
           CommandEntry.of("ack", AbsenceCommands.Ack::new),
           CommandEntry.of("doctor", DoctorCommand::new),
+          CommandEntry.of("logs", LogsCommand::new),
+          CommandEntry.group(
+              "file",
+              "file get|put|list",
+              "Copies files from and to other machines.",
+              CommandEntry.of("get", FileGetCommand::new),
+              CommandEntry.of("put", FilePutCommand::new),
+              CommandEntry.of("list", FileListCommand::new)),
           CommandEntry.of(CheckCommand.NAME, CheckCommand::new),
           CommandEntry.of("open", OpenCommand::new),
           CommandEntry.group(
@@ -132,12 +145,13 @@ final class CommandTree {
               CommandEntry.of("history", HealthHistoryCommand::new)),
           CommandEntry.group(
               "task",
-              "task add|actions|list|show|history|cancel|approve|retry|reopen",
+              "task add|actions|list|show|output|history|cancel|approve|retry|reopen",
               "Adds, lists and changes the tasks of the swarm.",
               CommandEntry.of("add", TaskAddCommand::new),
               CommandEntry.of("actions", TaskCommands.Actions::new),
               CommandEntry.of("list", TaskCommands.Listing::new),
               CommandEntry.of("show", TaskCommands.Show::new),
+              CommandEntry.of("output", TaskOutputCommand::new),
               CommandEntry.of("history", TaskCommands.History::new),
               CommandEntry.of("cancel", TaskCommands.Cancel::new),
               CommandEntry.of("approve", TaskCommands.Approve::new),

@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.app.jobs;
+
+import io.echofield.swarmkit.app.root.RootResults;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.TaskOutputs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/** Collects what one run of an action has to show beyond its result, and stores it for its task. */
+public final class KeptOutput {
+  private final TaskOutputs outputs;
+  private final Job.RunRemedy job;
+
+  // the action's thread
+  private Optional<Path> report = Optional.empty();
+  private String text = "";
+
+  public KeptOutput(TaskOutputs outputs, Job.RunRemedy job) {
+    this.outputs = outputs;
+    this.job = job;
+  }
+
+  /** Takes the file with the state of the machine. */
+  public void report(Path file) {
+    report = Optional.of(file);
+  }
+
+  /** Takes the output of a script, or the state of a service before its restart. */
+  public void text(String output) {
+    text = output;
+  }
+
+  /**
+   * Returns a handler that stores what was collected, before its result reaches the ledger.
+   *
+   * @param restarts whether the action restarts the service that its parameters name
+   */
+  public RemediationHandler around(RemediationHandler handler, boolean restarts) {
+    return (parameters, dryRun, deadlineNanos) -> {
+      boolean failed = true;
+      try {
+        String result = handler.run(parameters, dryRun, deadlineNanos);
+        failed = false;
+        return result;
+      } finally {
+        // A schedule that works would wear the disk.
+        if (!dryRun && (failed || job.term() != Job.RunRemedy.NO_TASK)) {
+          store(restarts ? parameters.getOrDefault("service", "") : "");
+        }
+      }
+    };
+  }
+
+  private void store(String service) {
+    String own = text.isEmpty() ? new RootResults(Path.of("/")).output(job).orElse("") : text;
+    String machine = report.map(file -> extend(file, service.isEmpty() ? "" : own)).orElse("");
+    if (!own.isEmpty() || !machine.isEmpty()) {
+      outputs.keep(
+          job.term() == Job.RunRemedy.NO_TASK
+              ? TaskOutputs.ofSchedule(job.action())
+              : job.task().toString(),
+          service.isEmpty()
+              ? new TaskOutputs.Output(machine + own)
+              : new TaskOutputs.Output(machine, service, own));
+    }
+  }
+
+  /** Appends to a report; returns what it had before. */
+  private static String extend(Path file, String more) {
+    try {
+      String before = Files.readString(file);
+      Files.writeString(file, more, StandardOpenOption.APPEND);
+      return before;
+    } catch (IOException e) {
+      return "cannot complete " + file + ": " + FileErrors.of(e) + "\n";
+    }
+  }
+}

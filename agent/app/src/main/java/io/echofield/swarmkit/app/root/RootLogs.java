@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.app.root;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.feature.transfer.LogSource;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.service.ServiceLog;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the logs of services, by root's process where there is one: the journal is closed to
+ * others.
+ */
+public final class RootLogs implements LogSource {
+  private static final String KIND = "logs";
+  private static final String SERVICE = "service";
+  private static final String SINCE = "since";
+  private static final String LINES = "lines";
+  private static final String TITLE = "title";
+  private static final Path ROOT = Path.of("/");
+
+  /** Less than root's process lives, with the time to end a program. */
+  private static final long SECONDS_MAX = 45;
+
+  @Override
+  public String lines(String service, long sinceSeconds, int lines)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(2 * SECONDS_MAX);
+    Optional<RootCall> call = ThisUser.isRoot() ? Optional.empty() : RootCall.find(deadline);
+    if (call.isEmpty()) {
+      return read(service, sinceSeconds, lines);
+    }
+    String title = UUID.randomUUID().toString();
+    Map<String, String> values =
+        Map.of(SERVICE, service, SINCE, "" + sinceSeconds, LINES, "" + lines, TITLE, title);
+    RootRequest request =
+        new RootRequest(TransferKind.LOGS.action(), false, new TreeMap<>(values), Optional.empty());
+    try {
+      String unused = RootAnswer.read(call.get().ask(request, deadline));
+    } catch (RemedyException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return new RootResults(ROOT)
+        .text(KIND, title)
+        .orElseThrow(() -> new IOException("root's process has left no log"));
+  }
+
+  private static String read(String service, long sinceSeconds, int lines)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+    return new ServiceLog(ROOT).lines(service, sinceSeconds, lines, deadline);
+  }
+
+  /** Whether a request asks for logs. An action of that name comes with an attempt. */
+  static boolean isAsked(RootRequest request) {
+    return request.action().equals(TransferKind.LOGS.action())
+        && request.attempt().isEmpty()
+        && request.values().keySet().equals(Set.of(SERVICE, SINCE, LINES, TITLE));
+  }
+
+  /** Serves such a request in root's process, if the machine's own files accept it. */
+  static String serve(RootRequest request, Settings settings, UserPrincipal caller)
+      throws IOException {
+    Map<String, String> values = request.values();
+    String service = values.get(SERVICE);
+    if (!settings.features().get(TransferModule.LOGS).contains(service)) {
+      throw new IOException("accept.logs does not name " + service);
+    } else if (!values.get(SINCE).matches("[0-9]{1,12}")
+        || !values.get(LINES).matches("[0-9]{1,6}")) {
+      throw new IOException("since and lines must be numbers");
+    }
+    try {
+      String text =
+          read(service, Long.parseLong(values.get(SINCE)), Integer.parseInt(values.get(LINES)));
+      new RootResults(ROOT).store(KIND, values.get(TITLE), text, caller);
+      return "read the log of " + service;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+}

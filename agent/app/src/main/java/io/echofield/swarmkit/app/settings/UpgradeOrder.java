@@ -1,0 +1,49 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.ScriptHandler;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The order that installs signed packages, on a machine whose owner has named their keys. */
+final class UpgradeOrder {
+  private static final String NAME = "upgrade";
+
+  /** Where operators put the packages. */
+  static final String FOLDER = "/var/lib/echofield/upgrades";
+
+  private static final String SCRIPT = "/usr/share/echofield/upgrade";
+
+  /** The script waits for packages that are still arriving. */
+  private static final Duration TIMEOUT = Duration.ofHours(2);
+
+  /** X.509 form of a key on the curve P-256, in Base64. */
+  private static final Pattern KEY =
+      Pattern.compile("MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE[A-Za-z0-9+/]{86}==");
+
+  private UpgradeOrder() {}
+
+  static Decoded<String> readKey(String text) {
+    return KEY.matcher(text).matches()
+        ? new Decoded.Accepted<>(text)
+        : new Decoded.Rejected<>(
+            "that is no public key; write the one that tools/package --sign prints");
+  }
+
+  static Action of(List<String> keys) {
+    return ScriptHandler.ofPackage(NAME, SCRIPT, String.join(",", keys), TIMEOUT)
+        .withHelp("installs the signed packages in " + FOLDER);
+  }
+
+  /** Returns the keys of this order, if it is among these. */
+  static List<String> keys(List<Action> orders) {
+    return orders.stream()
+        .filter(order -> order.name().text().equals(NAME))
+        .flatMap(order -> Stream.ofNullable(order.fixed().get(ScriptHandler.ARGUMENT)))
+        .flatMap(keys -> Stream.of(keys.split(",")))
+        .toList();
+  }
+}

@@ -1,0 +1,199 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Hops;
+import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Refusal;
+import io.echofield.swarmkit.wire.TransferMessage.Request;
+import io.echofield.swarmkit.wire.TransferWire;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Sends and receives the messages of transfers, and finds their way. A request goes where the node
+ * hears the addressee; an answer goes back the way by which the request came. Any thread but the
+ * node's.
+ */
+final class Courier {
+  /** So long a way is used before the node is asked again. */
+  private static final long WAY_MILLIS = 500;
+
+  /** A link on which a part would be smaller carries no transfers. */
+  private static final int PART_BYTES_MIN = 128;
+
+  /** Beyond this many nodes, all ways are found again. */
+  private static final int WAYS_MAX = 2_048;
+
+  /** A transfer leaves a tenth of a link's budget, and needs an eighth more than its size. */
+  private static final int BUDGET_RESERVE_PARTS = 10;
+
+  private static final int OVERHEAD_PARTS = 8;
+
+  // fixed
+  private final FeatureContext node;
+  private final Author self;
+  private final TransferWire wire;
+  private final DataUseSource dataUse;
+
+  // set before the first message
+  private Consumer<TransferMessage> sender = message -> {};
+  private Consumer<TransferMessage> runner = message -> {};
+
+  private final Map<Author, Found> ways = new ConcurrentHashMap<>();
+  private final Map<Author, Way> waysBack = new ConcurrentHashMap<>();
+
+  /** The next step of a message; no link means this node itself. */
+  record Way(Optional<Link> link, NodeId next) {
+    int partBytesMax() {
+      int room = link.map(Courier::partBytes).orElse(Integer.MAX_VALUE);
+      return Math.min(TransferMessage.PART_BYTES_MAX, Math.max(1, room));
+    }
+  }
+
+  private record Found(Optional<Way> way, long monoMillis) {}
+
+  Courier(FeatureContext node, TransferWire wire, DataUseSource dataUse) {
+    this.node = node;
+    this.self = node.signer().author();
+    this.wire = wire;
+    this.dataUse = dataUse;
+  }
+
+  /**
+   * Sets who takes messages; neither may block.
+   *
+   * @param sending takes requests, and all that is for other nodes
+   * @param running takes the rest
+   */
+  void deliverTo(Consumer<TransferMessage> sending, Consumer<TransferMessage> running) {
+    sender = sending;
+    runner = running;
+  }
+
+  boolean isOwn(TransferMessage message) {
+    return message.to().equals(self);
+  }
+
+  /** Takes a packet from a link. Never blocks. */
+  void received(LinkName link, Incoming packet) {
+    if (!packet.retained()
+        && packet.writer().isPresent()
+        && wire.decode(packet.payload()) instanceof Decoded.Accepted<TransferMessage> decoded) {
+      TransferMessage message = decoded.value();
+      link(link)
+          .ifPresent(
+              from ->
+                  put(waysBack, message.from(), new Way(Optional.of(from), packet.writer().get())));
+      deliver(message);
+    }
+  }
+
+  private void deliver(TransferMessage message) {
+    (isOwn(message) && !(message.content() instanceof Request) ? runner : sender).accept(message);
+  }
+
+  private static int partBytes(Link link) {
+    return link.packetBytesMax() - TransferWire.PART_OVERHEAD_BYTES;
+  }
+
+  private Optional<Link> link(LinkName name) {
+    return node.driver().links().stream()
+        .filter(link -> link.name().equals(name) && partBytes(link) >= PART_BYTES_MIN)
+        .findFirst();
+  }
+
+  /** Returns the first step to a member on a link that carries transfers. The node's thread. */
+  Optional<Hop> hop(Author to, SwarmNode core) {
+    // A packet reaches a metered member by its own topic, not by a feed.
+    return Hops.first(
+        to,
+        core,
+        member ->
+            core.hopTo(member, name -> link(name).isPresent())
+                .map(hop -> new Hop(hop.link(), hop.channel(), member, 0, hop.cost())));
+  }
+
+  /** Returns the way to a member; empty if no broker or HTTP link leads there. */
+  Optional<Way> to(Author member) {
+    if (member.equals(self)) {
+      return Optional.of(new Way(Optional.empty(), node.name()));
+    }
+    long now = LinkThread.monoMillis();
+    Found known = ways.get(member);
+    if (known == null || now - known.monoMillis() > WAY_MILLIS) {
+      known = new Found(new NodeClient(node.driver()).ask(core -> way(member, core)), now);
+      put(ways, member, known);
+    }
+    return known.way();
+  }
+
+  private Optional<Way> way(Author member, SwarmNode core) {
+    return hop(member, core)
+        .filter(hop -> link(hop.link()).isPresent() && NodeId.isLegal(core.nameOf(hop.next())))
+        .map(hop -> new Way(link(hop.link()), new NodeId(core.nameOf(hop.next()))));
+  }
+
+  /** Returns the way for an answer to a member. */
+  Optional<Way> back(Author member) {
+    return Optional.ofNullable(waysBack.get(member))
+        .filter(any -> !member.equals(self))
+        .or(() -> to(member));
+  }
+
+  private static <T> void put(Map<Author, T> map, Author key, T value) {
+    if (map.size() > WAYS_MAX) {
+      map.clear();
+    }
+    map.put(key, value);
+  }
+
+  /** Returns why this node does not let the answer to a request use one of its links. */
+  Optional<Refusal> cost(Way way, Request request) {
+    if (request.length() == 0 || way.link().filter(link -> link.limits().metered()).isEmpty()) {
+      return Optional.empty();
+    } else if (!request.paid()) {
+      return Optional.of(Refusal.METERED);
+    }
+    long needed = request.missing() + request.missing() / OVERHEAD_PARTS;
+    return dataUse
+        .use(way.link().get().name())
+        .filter(use -> use.leftBytes().isPresent())
+        .filter(
+            use ->
+                use.leftBytes().getAsLong() - needed
+                    < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_PARTS)
+        .map(any -> Refusal.BUDGET);
+  }
+
+  /** Returns an attempt to send a message: false means that the link has no room now. */
+  BooleanSupplier sending(Way way, TransferMessage message) {
+    if (way.link().isEmpty()) {
+      return () -> {
+        deliver(message);
+        return true;
+      };
+    }
+    Bytes packet = wire.encode(message);
+    return () -> way.link().get().offerPacket(way.next(), packet);
+  }
+
+  /** Sends a short message that is repeated if it is lost. */
+  void send(Optional<Way> way, TransferMessage message) {
+    boolean unused = way.isPresent() && sending(way.get(), message).getAsBoolean();
+  }
+}

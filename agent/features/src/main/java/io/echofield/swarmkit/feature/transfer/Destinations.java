@@ -1,0 +1,66 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.remedy.TaskOutputs;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/** Knows where the bytes of each kind of transfer go on the node that reads them. One thread. */
+record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
+  /** Throws with the reason if this node may not store the transfer. */
+  void check(Transfer transfer) throws IOException {
+    if (transfer.kind() == TransferKind.PUT) {
+      folders.forWriting(transfer.text(Transfer.PATH)).close();
+    }
+  }
+
+  PartialFile open(Transfer transfer, Manifest manifest) throws IOException {
+    if (transfer.kind() == TransferKind.PUT) {
+      String path = transfer.text(Transfer.PATH);
+      spool.mark(transfer);
+      return new PartialFile(
+          folders.forWriting(path), partName(transfer), AcceptedFolders.nameOf(path), manifest);
+    } else if (transfer.isText() && manifest.size() > TaskOutputs.TEXT_BYTES_MAX) {
+      throw new IOException("the text is too long");
+    }
+    String name = spool.fetched(transfer).getFileName().toString();
+    return new PartialFile(spool.open(), Spool.partName(transfer), name, manifest);
+  }
+
+  private static String partName(Transfer transfer) {
+    return ".echofield-" + transfer.key() + ".part";
+  }
+
+  /** Whether an earlier process has completed a fetch. */
+  boolean has(Transfer transfer) {
+    return Files.exists(spool.fetched(transfer));
+  }
+
+  /** Call when all bytes are there, before the source learns that. */
+  void completed(Transfer transfer) throws IOException {
+    if (transfer.isText()) {
+      texts.unpack(transfer, spool.fetched(transfer));
+    }
+  }
+
+  /** Deletes what a task that has ended leaves behind; {@code task}: empty if it is unknown. */
+  void drop(TaskId id, Optional<Transfer> task) throws IOException {
+    Optional<Transfer> put =
+        task.filter(one -> one.kind() == TransferKind.PUT)
+            .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)));
+    if (put.isPresent()) {
+      // By its path, because the owner may have withdrawn the folder. Only this node uses the name.
+      String folder = AcceptedFolders.folderOf(put.get().text(Transfer.PATH));
+      boolean unused = new File(folder, partName(put.get())).delete();
+    }
+    spool.drop(
+        id,
+        task.filter(one -> one.kind() == TransferKind.GET)
+            .filter(one -> one.task().status() == TaskStatus.DONE)
+            .map(spool::fetched));
+  }
+}

@@ -1,0 +1,132 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.security.MessageDigest;
+
+/**
+ * The size of a file and the SHA-256 hashes of its pieces. A piece has 128 KiB, doubled until there
+ * are at most 1,024.
+ */
+record Manifest(long size, Bytes hashes) {
+  private static final int HASH_BYTES = 32;
+  private static final int PIECE_BYTES_MIN = 128 * 1_024;
+  private static final int PIECES_MAX = 1_024;
+
+  /** What can be read at any place. */
+  interface Readable {
+    /**
+     * Returns exactly these bytes.
+     *
+     * @throws EOFException if it is shorter
+     */
+    Bytes read(long offset, int length) throws IOException;
+  }
+
+  static Readable readable(FileChannel file) {
+    return (offset, length) -> {
+      ByteBuffer bytes = ByteBuffer.allocate(length);
+      while (bytes.hasRemaining()) {
+        if (file.read(bytes, offset + bytes.position()) < 0) {
+          throw new EOFException("it has become shorter");
+        }
+      }
+      return Bytes.copyOf(bytes.array());
+    };
+  }
+
+  static Manifest of(long size, Readable content) throws IOException {
+    Builder builder = new Builder(size);
+    for (long at = 0; at < size; at += PIECE_BYTES_MIN) {
+      builder.add(content.read(at, (int) Math.min(PIECE_BYTES_MIN, size - at)));
+    }
+    return builder.build();
+  }
+
+  static int pieceBytes(long size) {
+    int bytes = PIECE_BYTES_MIN;
+    while ((long) bytes * PIECES_MAX < size) {
+      bytes *= 2;
+    }
+    return bytes;
+  }
+
+  /** Returns the length of the list of hashes. */
+  static int hashesBytes(long size) {
+    return HASH_BYTES * (int) ((size + pieceBytes(size) - 1) / pieceBytes(size));
+  }
+
+  Bytes id() {
+    MessageDigest digest = SwarmHash.sha256();
+    digest.update(ByteBuffer.allocate(Long.BYTES).putLong(size).array());
+    hashes.into(digest);
+    return Bytes.copyOf(digest.digest());
+  }
+
+  /** Returns the end of the piece that has this byte. */
+  long pieceEnd(long offset) {
+    return Math.min(size, (offset / pieceBytes(size) + 1) * pieceBytes(size));
+  }
+
+  /** Whether the piece that has this byte has this hash. */
+  boolean matches(long offset, byte[] hash) {
+    int at = HASH_BYTES * (int) (offset / pieceBytes(size));
+    return hashes.slice(at, at + HASH_BYTES).equals(Bytes.copyOf(hash));
+  }
+
+  /** Whether a file has the piece that begins at this offset. */
+  boolean isIn(FileChannel file, long offset) throws IOException {
+    long end = pieceEnd(offset);
+    if (file.size() < end) {
+      return false;
+    }
+    MessageDigest digest = SwarmHash.sha256();
+    for (long at = offset; at < end; at += PIECE_BYTES_MIN) {
+      readable(file).read(at, (int) Math.min(PIECE_BYTES_MIN, end - at)).into(digest);
+    }
+    return matches(offset, digest.digest());
+  }
+
+  /** Hashes a file while it passes. */
+  static final class Builder {
+    private final Manifest shape;
+    private final MessageDigest piece = SwarmHash.sha256();
+    private final ByteArrayOutputStream hashes = new ByteArrayOutputStream();
+    private long offset;
+
+    Builder(long size) {
+      this.shape = new Manifest(size, Bytes.EMPTY);
+    }
+
+    long offset() {
+      return offset;
+    }
+
+    long missing() {
+      return shape.size - offset;
+    }
+
+    /** Takes the next bytes, at most {@link #missing}. */
+    void add(Bytes bytes) {
+      for (int at = 0; at < bytes.size(); ) {
+        long end = shape.pieceEnd(offset);
+        int length = (int) Math.min(bytes.size() - at, end - offset);
+        bytes.slice(at, at + length).into(piece);
+        at += length;
+        offset += length;
+        if (offset == end) {
+          hashes.writeBytes(piece.digest());
+        }
+      }
+    }
+
+    Manifest build() {
+      return new Manifest(shape.size, Bytes.copyOf(hashes.toByteArray()));
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.ScheduleNote;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.service.ServiceLog;
+import io.echofield.swarmkit.remedy.TaskOutputs;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** Makes the texts that operators fetch from this node, and stores those that it fetched. */
+final class OutputTexts {
+  private static final int LINES_USUAL = 200;
+
+  /** The answers that {@code doctor} judges. */
+  private static final List<String> DOCTOR =
+      List.of("status", "health.show", "link.list", "node.list");
+
+  private final FeatureContext node;
+  private final LogSource logs;
+  private final AcceptedFolders folders;
+  private final TaskOutputs outputs;
+
+  OutputTexts(FeatureContext node, LogSource logs, AcceptedFolders folders) {
+    this.node = node;
+    this.logs = logs;
+    this.folders = folders;
+    this.outputs = new TaskOutputs(node.dataDir());
+  }
+
+  /**
+   * Returns the compressed text of a transfer. May block for a minute.
+   *
+   * @throws IOException with the reason for people
+   */
+  Bytes pack(Transfer transfer) throws IOException, InterruptedException {
+    String text =
+        switch (transfer.kind()) {
+          case LOGS -> log(transfer);
+          case OUTPUT -> output(transfer.text(Transfer.TASK));
+          case DOCTOR -> doctor();
+          case GET, PUT -> throw new IllegalStateException("a file is no text");
+        };
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed)) {
+      out.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+    return Bytes.copyOf(packed.toByteArray());
+  }
+
+  /** Stores a fetched text as the output of its transfer. */
+  void unpack(Transfer transfer, Path packed) throws IOException {
+    try (InputStream file = Files.newInputStream(packed);
+        InputStream in = new GZIPInputStream(file)) {
+      TaskOutputs.Output text =
+          new TaskOutputs.Output(
+              new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), StandardCharsets.UTF_8));
+      outputs.write(transfer.task().id().toString(), text);
+      String of = transfer.text(Transfer.TASK);
+      if (transfer.kind() == TransferKind.OUTPUT
+          && isId(of)
+          && !transfer.source().equals(transfer.reader())) {
+        outputs.write(of, text);
+      }
+    }
+  }
+
+  private static boolean isId(String text) {
+    return text.matches("[0-9a-f]{32}");
+  }
+
+  private boolean isAccepted(String log) {
+    return node.setting(TransferModule.LOGS).contains(log);
+  }
+
+  private String log(Transfer transfer) throws IOException, InterruptedException {
+    String name = transfer.text(Transfer.LOG);
+    if (!isAccepted(name)) {
+      throw AcceptedFolders.notAccepted("that log", "logs=" + name);
+    }
+    long since = transfer.number(Transfer.SINCE, 0, 999_999_999_999L);
+    int usual = since > 0 ? ServiceLog.LINES_MAX : LINES_USUAL;
+    int lines = (int) transfer.number(Transfer.LINES, usual, ServiceLog.LINES_MAX);
+    if (!name.startsWith("/")) {
+      return logs.lines(name, since, lines);
+    }
+    try (FileChannel file = folders.readNamed(name)) {
+      long size = file.size();
+      int length = (int) Math.min(size, Program.LONG_OUTPUT_BYTES_MAX);
+      byte[] end = Manifest.readable(file).read(size - length, length).toArray();
+      String text = new String(end, StandardCharsets.UTF_8);
+      return ServiceLog.last(lines, length < size ? text.substring(text.indexOf('\n') + 1) : text);
+    }
+  }
+
+  private String output(String id) throws IOException {
+    Optional<TaskView> task =
+        isId(id)
+            ? new NodeClient(node.driver())
+                .ask(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
+            : Optional.empty();
+    TaskView known = task.orElseThrow(() -> new IOException("it does not know that task"));
+    String gone = result(known).startsWith(TaskOutputs.CUT) ? "(the rest was not kept)\n" : "";
+    return stored(known).orElse(gone + result(known));
+  }
+
+  /** Returns the newest result in the ledger. */
+  static String result(TaskView task) {
+    String text = "";
+    for (Entry remark : task.remarks()) {
+      if (remark.body() instanceof Body.Result result) {
+        text = result.text();
+      }
+    }
+    return text;
+  }
+
+  /**
+   * Returns what this node has of a task beyond its result, as far as its owner lets it be read.
+   */
+  Optional<String> stored(TaskView task) throws IOException {
+    return kept(task).map(output -> output.text() + serviceReport(output));
+  }
+
+  private String serviceReport(TaskOutputs.Output output) {
+    if (output.serviceReport().isEmpty() || isAccepted(output.service())) {
+      return output.serviceReport();
+    }
+    String why = AcceptedFolders.notAccepted("its log", "logs=" + output.service()).getMessage();
+    return "--- service " + output.service() + "\nLeft out: " + why + "\n";
+  }
+
+  private Optional<TaskOutputs.Output> kept(TaskView task) throws IOException {
+    Optional<TaskOutputs.Output> own = outputs.read(task.id().toString());
+    boolean scheduled =
+        task.status() != TaskStatus.DONE
+            && task.creator().equals(node.signer().author())
+            && ScheduleNote.schedule(task).isPresent();
+    return own.isEmpty() && scheduled
+        ? outputs.read(TaskOutputs.ofSchedule(task.body().action()))
+        : own;
+  }
+
+  private String doctor() throws IOException {
+    Row report = new Row().with("time", System.currentTimeMillis());
+    DOCTOR.forEach(call -> report.with(call, node.api().call(call, Map.of()).document()));
+    return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report);
+  }
+}

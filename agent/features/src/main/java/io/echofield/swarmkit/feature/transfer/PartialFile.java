@@ -1,0 +1,139 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.security.MessageDigest;
+
+/**
+ * A file while it arrives, under another name beside its place. It is its own record of progress:
+ * the pieces at its beginning that have their hashes stay, and each is durable before the next
+ * begins. One thread.
+ */
+final class PartialFile implements Closeable {
+  // fixed
+  private final OpenFolder folder;
+  private final String partName;
+  private final String name;
+  private final Manifest manifest;
+  private final MessageDigest piece = SwarmHash.sha256();
+
+  /** The file in its place while that may be the same; then the partial one. */
+  private FileChannel file;
+
+  private boolean inPlace;
+  private boolean checked;
+
+  /** The end of the verified pieces. */
+  private long verified;
+
+  private long written;
+
+  /** Closes the folder with itself, also if it fails. */
+  PartialFile(OpenFolder folder, String partName, String name, Manifest manifest)
+      throws IOException {
+    this.folder = folder;
+    this.partName = partName;
+    this.name = name;
+    this.manifest = manifest;
+    try {
+      inPlace =
+          folder.attributes(name).filter(old -> old.size() == manifest.size()).isPresent()
+              && Files.isReadable(folder.path().resolve(name));
+      file = inPlace ? folder.read(name) : folder.write(partName);
+    } catch (IOException e) {
+      folder.close();
+      throw e;
+    }
+  }
+
+  /** Checks one more piece of what is on the disk; returns whether all is checked. */
+  boolean check() throws IOException {
+    if (checked) {
+      return true;
+    } else if (!isComplete() && manifest.isIn(file, verified)) {
+      verified = manifest.pieceEnd(verified);
+    } else if (inPlace && !isComplete()) {
+      file.close();
+      file = folder.write(partName);
+      inPlace = false;
+      verified = 0;
+    } else {
+      if (!inPlace) {
+        file.truncate(verified);
+      }
+      requireRoom();
+      checked = true;
+    }
+    written = verified;
+    return checked;
+  }
+
+  /** Returns how many bytes it has. */
+  long written() {
+    return written;
+  }
+
+  boolean isComplete() {
+    return verified == manifest.size();
+  }
+
+  /** Whether the file was there already. */
+  boolean isUnchanged() {
+    return inPlace;
+  }
+
+  /** Appends bytes. Returns false if they complete a piece that is wrong, which is then dropped. */
+  boolean append(Bytes bytes) throws IOException {
+    for (int at = 0; at < bytes.size() && !isComplete(); ) {
+      long end = manifest.pieceEnd(verified);
+      Bytes slice = bytes.slice(at, (int) Math.min(bytes.size(), at + end - written));
+      write(file, written, slice);
+      slice.into(piece);
+      at += slice.size();
+      written += slice.size();
+      if (written == end) {
+        if (!manifest.matches(verified, piece.digest())) {
+          written = verified;
+          return false;
+        }
+        file.force(false);
+        verified = end;
+        requireRoom();
+      }
+    }
+    return true;
+  }
+
+  private void requireRoom() throws IOException {
+    OpenFolder.requireRoom(folder.path(), manifest.size(), manifest.size() - verified);
+  }
+
+  /** Gives the complete file its name. */
+  void publish() throws IOException {
+    if (inPlace) {
+      folder.delete(partName);
+    } else {
+      file.force(true);
+      folder.rename(partName, name);
+    }
+  }
+
+  static void write(FileChannel file, long offset, Bytes bytes) throws IOException {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes.toArray());
+    while (buffer.hasRemaining()) {
+      file.write(buffer, offset + buffer.position());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (folder) {
+      file.close();
+    }
+  }
+}

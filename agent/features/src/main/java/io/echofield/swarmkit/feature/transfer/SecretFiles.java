@@ -1,0 +1,9 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Port: names the files with keys and passwords that the settings of links refer to. */
+public interface SecretFiles {
+  List<Path> all();
+}

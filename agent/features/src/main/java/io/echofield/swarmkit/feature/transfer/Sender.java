@@ -1,0 +1,179 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.transfer.Courier.Way;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.wire.HistoryWire;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Part;
+import io.echofield.swarmkit.wire.TransferMessage.Refusal;
+import io.echofield.swarmkit.wire.TransferMessage.Request;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers requests with parts, and passes on the messages of other nodes, one after the other. It
+ * remembers nothing: what is lost is requested again. Its thread exists only while it has work.
+ */
+final class Sender implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+
+  /** Size of the messages that wait; further ones are dropped. */
+  private static final int WAITING_BYTES_MAX = 4 << 20;
+
+  private static final int MESSAGE_BYTES = 1_024;
+
+  /** Longest wait for room on a link. */
+  private static final long ROOM_MILLIS_MAX = 1_000;
+
+  private static final long ROOM_LOOK_MILLIS = 2;
+
+  private final Courier courier;
+  private final Offers offers;
+  private final ProgressBoard board;
+  private final ExecutorService thread = Daemons.onDemand("transfer-sender");
+  private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+
+  /**
+   * For each node, until when messages for it are dropped, so that its dead link delays no others.
+   */
+  private final Map<Author, Long> stuck = new HashMap<>();
+
+  Sender(Courier courier, Offers offers, ProgressBoard board) {
+    this.courier = courier;
+    this.offers = offers;
+    this.board = board;
+  }
+
+  /** Takes a request for this node, or any message for another. Never blocks. */
+  void take(TransferMessage message) {
+    int bytes = MESSAGE_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
+    if (room.tryAcquire(bytes)) {
+      thread.execute(
+          () -> {
+            room.release(bytes);
+            handle(message);
+          });
+    }
+  }
+
+  private void handle(TransferMessage message) {
+    try {
+      if (courier.isOwn(message)) {
+        serve(message, (Request) message.content());
+      } else if (message.hops() < HistoryWire.HOPS_MAX) {
+        pass(message);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.debug("transfer=not-served reason=\"{}\"", e.toString()); // the node stops
+    }
+  }
+
+  private void serve(TransferMessage message, Request request) throws InterruptedException {
+    Optional<Way> back = courier.back(message.from());
+    try {
+      Optional<Offers.Source> source = offers.of(message);
+      if (source.isEmpty() || back.isEmpty()) {
+        return;
+      } else if (request.file().isEmpty() || !source.get().id().startsWith(request.file())) {
+        courier.send(back, offers.offer(source.get()));
+        return;
+      }
+      long size = source.get().manifest().size();
+      Optional<Refusal> refusal = courier.cost(back.get(), request);
+      board.update(message.task().key(), size - Math.min(size, request.missing()), size, refusal);
+      if (refusal.isPresent()) {
+        courier.send(back, message.reply(refusal.get()));
+      } else {
+        sendParts(message, request.within(back.get().partBytesMax()), source.get(), back.get());
+      }
+    } catch (IOException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        courier.send(back, message.reply(Refusal.GONE));
+      }
+    }
+  }
+
+  private void sendParts(TransferMessage message, Request request, Offers.Source source, Way back)
+      throws IOException, InterruptedException {
+    Bytes bytes = range(source, request.offset(), request.length());
+    boolean sent = true;
+    for (int at = 0; at < bytes.size() && sent; at += request.partBytes()) {
+      Bytes slice = bytes.slice(at, Math.min(bytes.size(), at + request.partBytes()));
+      sent = send(back, message.reply(new Part(request.round(), request.offset() + at, slice)));
+    }
+  }
+
+  /** Returns a range of the stream, which has the hashes and then the content. */
+  private static Bytes range(Offers.Source source, long offset, int length) throws IOException {
+    Bytes hashes = source.manifest().hashes();
+    long end = Math.min(offset + length, hashes.size() + source.manifest().size());
+    Bytes head =
+        offset < hashes.size()
+            ? hashes.slice((int) offset, (int) Math.min(end, hashes.size()))
+            : Bytes.EMPTY;
+    long from = Math.max(offset, hashes.size());
+    return end <= from
+        ? head
+        : head.concat(source.content().read(from - hashes.size(), (int) (end - from)));
+  }
+
+  private void pass(TransferMessage message) throws InterruptedException {
+    TransferMessage.Content content = message.content();
+    boolean answers = content instanceof Part || content instanceof Refusal;
+    Optional<Way> way = answers ? courier.back(message.to()) : courier.to(message.to());
+    if (content instanceof Request request) {
+      Optional<Way> back = courier.back(message.from());
+      Optional<Refusal> refusal =
+          way.isEmpty() || back.isEmpty()
+              ? Optional.of(Refusal.UNREACHABLE)
+              : courier.cost(way.get(), request).or(() -> courier.cost(back.get(), request));
+      if (refusal.isPresent()) {
+        courier.send(back, message.reply(refusal.get()));
+        return;
+      }
+      content = request.within(Math.min(way.get().partBytesMax(), back.get().partBytesMax()));
+    }
+    TransferMessage passed =
+        new TransferMessage(
+            message.from(),
+            message.to(),
+            message.hops() + 1,
+            message.task(),
+            message.attempt(),
+            content);
+    boolean unused = way.isPresent() && send(way.get(), passed);
+  }
+
+  private boolean send(Way way, TransferMessage message) throws InterruptedException {
+    long start = LinkThread.monoMillis();
+    stuck.values().removeIf(until -> until < start);
+    long end = stuck.containsKey(message.to()) ? start : start + ROOM_MILLIS_MAX;
+    BooleanSupplier attempt = courier.sending(way, message);
+    while (!attempt.getAsBoolean()) {
+      if (LinkThread.monoMillis() >= end) {
+        stuck.putIfAbsent(message.to(), end + ROOM_MILLIS_MAX);
+        return false;
+      }
+      TimeUnit.MILLISECONDS.sleep(ROOM_LOOK_MILLIS);
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

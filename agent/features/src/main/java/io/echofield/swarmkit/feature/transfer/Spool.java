@@ -1,0 +1,205 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The node's own folder for transfers: copies of the files that it puts, named by their IDs, and
+ * what it fetches, named by the task. It exists only while it has files. Any thread.
+ */
+final class Spool {
+  static final String FOLDER = "transfers";
+
+  /** So long a file that was put stays for a retry. */
+  private static final long PUT_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** So long a fetched file waits for its operator. */
+  private static final long FETCHED_MILLIS = TimeUnit.DAYS.toMillis(7);
+
+  private static final String HASHES = ".hashes";
+  private static final String UPLOAD = "upload-";
+  private static final Pattern OF_TASK = Pattern.compile("([0-9a-f]{32})[.-].*");
+  private static final Pattern OF_FILE = Pattern.compile("[0-9a-f]{64}");
+  private static final int UPLOADS_MAX = 16;
+
+  private final Path folder;
+
+  /** By the name that the command chose; the oldest is given up. Guarded by this. */
+  private final Map<String, Manifest.Builder> uploads = new LinkedHashMap<>();
+
+  Spool(Path dataDir) {
+    this.folder = dataDir.resolve(FOLDER);
+  }
+
+  synchronized OpenFolder open() throws IOException {
+    PrivateText.folder(folder);
+    return OpenFolder.at(folder);
+  }
+
+  static String partName(Transfer transfer) {
+    return transfer.task().id() + ".part";
+  }
+
+  /** Returns where the bytes of a fetch are, once they are complete. */
+  Path fetched(Transfer transfer) {
+    return folder.resolve(transfer.task().id() + "-" + transfer.attempt());
+  }
+
+  /** Notes that a task has a partial file elsewhere, so that {@link #tasks} names it. */
+  synchronized void mark(Transfer transfer) throws IOException {
+    try (OpenFolder here = open()) {
+      here.write(transfer.task().id() + ".put").close();
+      FolderSync.force(folder);
+    }
+  }
+
+  /**
+   * Takes the next bytes of a file from a command.
+   *
+   * @param needed the files that open tasks put
+   * @return the file's ID, once it is complete
+   */
+  synchronized Optional<Bytes> upload(
+      String name, long size, long offset, Bytes bytes, Set<Bytes> needed) throws IOException {
+    Path part = folder.resolve(UPLOAD + name);
+    if (offset == 0) {
+      begin(name, size, needed);
+    }
+    Manifest.Builder builder = uploads.get(name);
+    if (builder == null || builder.offset() != offset || bytes.size() > builder.missing()) {
+      throw new IOException("the copy was interrupted; type the command again");
+    }
+    try (OpenFolder here = open();
+        FileChannel file = here.write(UPLOAD + name)) {
+      OpenFolder.requireRoom(folder, size, builder.missing());
+      PartialFile.write(file, offset, bytes);
+      builder.add(bytes);
+      if (builder.missing() > 0) {
+        return Optional.empty();
+      }
+      file.force(true);
+      Manifest manifest = uploads.remove(name).build();
+      try (FileChannel hashes = here.write(manifest.id().hex() + HASHES)) {
+        PartialFile.write(hashes, 0, manifest.hashes());
+        hashes.force(true);
+      }
+      here.rename(UPLOAD + name, manifest.id().hex());
+      return Optional.of(manifest.id());
+    } catch (IOException e) {
+      uploads.remove(name);
+      Files.deleteIfExists(part);
+      throw e;
+    }
+  }
+
+  private void begin(String name, long size, Set<Bytes> needed) throws IOException {
+    PrivateText.folder(folder);
+    try {
+      OpenFolder.requireRoom(folder, size, size);
+    } catch (IOException e) {
+      // Not those of the last minute, whose tasks may be about to be added.
+      dropUnneeded(needed, TimeUnit.MINUTES.toMillis(1));
+    }
+    uploads.put(name, new Manifest.Builder(size));
+    if (uploads.size() > UPLOADS_MAX) {
+      uploads.remove(uploads.keySet().iterator().next());
+    }
+  }
+
+  /** Returns where the copy of a file is. */
+  Path copy(Bytes file) {
+    return folder.resolve(file.hex());
+  }
+
+  /** Returns the manifest of a copy; empty if that is gone. */
+  Optional<Manifest> manifest(Bytes file) {
+    try {
+      Bytes hashes = Bytes.copyOf(Files.readAllBytes(folder.resolve(file.hex() + HASHES)));
+      return Optional.of(new Manifest(Files.size(copy(file)), hashes))
+          .filter(manifest -> manifest.id().equals(file));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the tasks that have files here. */
+  Set<TaskId> tasks() throws IOException {
+    return files().stream()
+        .map(file -> OF_TASK.matcher(file.getFileName().toString()))
+        .filter(Matcher::matches)
+        .map(name -> new TaskId(Bytes.ofHex(name.group(1))))
+        .collect(Collectors.toSet());
+  }
+
+  /** Deletes the files of a task, except a fetched one that its operator may still come for. */
+  void drop(TaskId task, Optional<Path> awaited) throws IOException {
+    for (Path file : files()) {
+      boolean waits = awaited.equals(Optional.of(file)) && !isOlder(file, FETCHED_MILLIS);
+      if (file.getFileName().toString().startsWith(task.toString()) && !waits) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** Deletes the copies that no task has needed for a day, and the folder if nothing is left. */
+  synchronized void tidy(Set<Bytes> needed) throws IOException {
+    dropUnneeded(needed, PUT_MILLIS);
+    if (uploads.isEmpty() && files().isEmpty()) {
+      Files.deleteIfExists(folder);
+    }
+  }
+
+  /** Lets the time for a retry begin now. */
+  void touch(Bytes file) {
+    boolean unused = copy(file).toFile().setLastModified(System.currentTimeMillis());
+  }
+
+  private void dropUnneeded(Set<Bytes> needed, long millis) throws IOException {
+    for (Path file : files()) {
+      String name = file.getFileName().toString();
+      if (OF_FILE.matcher(name).matches()) {
+        if (!needed.contains(Bytes.ofHex(name)) && isOlder(file, millis)) {
+          Files.deleteIfExists(folder.resolve(name + HASHES));
+          Files.delete(file);
+        }
+      } else if (name.startsWith(UPLOAD) && isOlder(file, TimeUnit.MINUTES.toMillis(10))) {
+        uploads.remove(name.substring(UPLOAD.length()));
+        Files.delete(file);
+      }
+    }
+  }
+
+  boolean exists() {
+    return Files.exists(folder);
+  }
+
+  /** A file from the future, after the clock was set back, would otherwise stay for years. */
+  private static boolean isOlder(Path file, long millis) {
+    return Math.abs(System.currentTimeMillis() - file.toFile().lastModified()) > millis;
+  }
+
+  private List<Path> files() throws IOException {
+    if (!exists()) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Content;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** A task of a {@link TransferKind}, with the meaning of its parameters. */
+public record Transfer(TaskView task, TransferKind kind) {
+  // Names of parameters.
+  public static final String PATH = "path";
+  public static final String FILE = "file";
+  public static final String SIZE = "size";
+  public static final String LOG = "log";
+  public static final String SINCE = "since";
+  public static final String LINES = "lines";
+  public static final String TASK = "task";
+
+  /** {@code true} if the operator has accepted the cost of metered links. */
+  public static final String PAID = "paid";
+
+  /** Up to this size a transfer uses metered links without being asked. */
+  public static final long UNASKED_BYTES_MAX = 100_000;
+
+  static Optional<Transfer> of(TaskView task) {
+    return TransferKind.of(task).map(kind -> new Transfer(task, kind));
+  }
+
+  TaskKey key() {
+    return task.id().key();
+  }
+
+  Author target() {
+    return task.target().orElseThrow();
+  }
+
+  /** Returns the node that has the bytes. */
+  Author source() {
+    return kind == TransferKind.PUT ? task.creator() : target();
+  }
+
+  /** Returns the node that requests them. */
+  Author reader() {
+    return kind == TransferKind.PUT ? target() : task.creator();
+  }
+
+  /** Whether its bytes are compressed text. */
+  boolean isText() {
+    return kind != TransferKind.PUT && kind != TransferKind.GET;
+  }
+
+  int attempt() {
+    return (task.gen() << 16) | task.term();
+  }
+
+  boolean runs() {
+    return task.status() == TaskStatus.RUNNING;
+  }
+
+  boolean isExpired(long wallMillis) {
+    long seconds = task.spec().notAfterSeconds();
+    return seconds != 0 && wallMillis > HybridTime.BASE_MILLIS + seconds * 1_000;
+  }
+
+  boolean isPaid() {
+    return text(PAID).equals("true");
+  }
+
+  /** Returns a parameter; empty if it is missing. */
+  String text(String name) {
+    return task.spec().parameters().getOrDefault(name, "");
+  }
+
+  /** Returns a parameter that is a number up to {@code max}, or else the default. */
+  long number(String name, long byDefault, long max) {
+    return text(name).matches("[0-9]{1,18}")
+        ? Math.min(max, Long.parseLong(text(name)))
+        : byDefault;
+  }
+
+  /** Returns the ID of the file that is put; empty if the task names none. */
+  Optional<Bytes> file() {
+    return Optional.of(text(FILE)).filter(hex -> hex.matches("[0-9a-f]{64}")).map(Bytes::ofHex);
+  }
+
+  /** Returns what it carries, for people. */
+  String subject() {
+    return switch (kind) {
+      case LOGS -> "log of " + text(LOG);
+      case OUTPUT -> "output of " + Utf8.clip(text(TASK), 8);
+      case DOCTOR -> "doctor's report";
+      case GET, PUT -> text(PATH);
+    };
+  }
+
+  TransferMessage toSource(Content content) {
+    return new TransferMessage(reader(), source(), 0, task.id(), attempt(), content);
+  }
+
+  /** Returns what the source signs to name the file of this attempt. */
+  Bytes statement(SwarmId swarm, Bytes file) {
+    Bytes attempt = Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt(attempt()).array());
+    return new SwarmHash(swarm).offerSignInput(task.id().bytes().concat(attempt).concat(file));
+  }
+}

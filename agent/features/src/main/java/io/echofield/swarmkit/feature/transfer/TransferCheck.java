@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Hops;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Answers {@code file.check}: what people should know before they add a transfer. */
+record TransferCheck(FeatureContext node, TransferParts parts) {
+  Row answer(Arguments arguments) {
+    if (node.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "this swarm is open, so anyone could read your logs and change your files",
+          "close it first: echofield swarm create TITLE");
+    }
+    return new NodeClient(node.driver()).ask(core -> answer(arguments, core));
+  }
+
+  private Row answer(Arguments arguments, SwarmNode core) {
+    MachineChoice choice = MachineChoice.of(arguments);
+    MachineChoice.Matched matched = choice.among(core);
+    SortedMap<String, String> parameters = arguments.texts("params");
+    List<Author> machines = new ArrayList<>(matched.machines());
+    if (choice.isSeveral()
+        && machines.size() > 1
+        && !choice.names().contains(node.name().text())
+        && parts.folders().accepted(parameters.getOrDefault(Transfer.PATH, "")).isEmpty()) {
+      machines.remove(core.self());
+    }
+    boolean operator =
+        core.roster().member(core.self()).filter(self -> self.may(Capability.OPERATOR)).isPresent();
+    if (!operator && !machines.equals(List.of(core.self()))) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "only operators may ask other machines for logs and files",
+          "type it on an operator's machine; echofield swarm members lists them");
+    }
+    List<Row> rows = machines.stream().map(machine -> machine(machine, core)).toList();
+    Optional<String> same =
+        parts.runner().open().stream()
+            .filter(one -> one.task().creator().equals(core.self()))
+            .filter(one -> machines.equals(List.of(one.target())))
+            .filter(one -> one.kind().action().text().equals(arguments.text("action")))
+            .filter(one -> one.task().spec().parameters().equals(parameters))
+            .filter(one -> !one.isExpired(System.currentTimeMillis()))
+            .map(one -> one.task().id().toString())
+            .findFirst();
+    return Documents.of("file.check")
+        .with("machines", rows)
+        .with(
+            "leaves_out_self",
+            machines.size() < matched.machines().size() ? node.name().text() : Optional.empty())
+        .with("same", same)
+        .withSaid("notice", matched.notice().orElse(""));
+  }
+
+  private Row machine(Author machine, SwarmNode core) {
+    return new Row()
+        .with("node", core.nameOf(machine))
+        .with("way", way(machine, core, parts.courier()));
+  }
+
+  /** Returns {@code free}, {@code metered}, {@code narrow} (no broker or HTTP) or {@code away}. */
+  static String way(Author machine, SwarmNode core, Courier courier) {
+    if (machine.equals(core.self())) {
+      return "free";
+    }
+    Optional<PeerView> view = core.board().view(machine, core.now().wallMillis());
+    boolean heard =
+        view.filter(core::needsNoReport).isPresent()
+            || Hops.first(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
+    return courier
+        .hop(machine, core)
+        .map(hop -> hop.cost() == Hop.Cost.NONE ? "free" : "metered")
+        .orElse(heard ? "narrow" : "away");
+  }
+}

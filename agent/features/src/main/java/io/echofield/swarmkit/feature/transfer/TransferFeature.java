@@ -1,0 +1,127 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.wire.FrameCipher;
+import io.echofield.swarmkit.wire.FrameWire;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Joins transfers to the node. All their parts are made only when the first one is needed. */
+final class TransferFeature implements Feature {
+  private final FeatureContext node;
+  private final Supplier<TransferParts> maker;
+
+  // guarded by this
+  private Optional<TransferParts> parts = Optional.empty();
+  private boolean stopped;
+
+  // the node's thread
+  private List<TaskView> seen = List.of();
+
+  TransferFeature(
+      FeatureContext node,
+      FrameWire frames,
+      DataUseSource dataUse,
+      LogSource logs,
+      SecretFiles secrets) {
+    this.node = node;
+    this.maker = () -> TransferParts.of(node, frames.transfers(), dataUse, logs, secrets);
+  }
+
+  private synchronized TransferParts parts() {
+    if (parts.isEmpty()) {
+      parts = Optional.of(maker.get());
+      if (stopped || !node.isLive()) {
+        parts.get().close();
+      }
+    }
+    return parts.get();
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive() && node.dataDir().resolve(Spool.FOLDER).toFile().exists()) {
+      parts().runner().wake();
+    }
+  }
+
+  /** Follows the open transfers. The node's thread; never blocks. */
+  void attend(NodeDriver driver, SwarmNode core) {
+    List<TaskView> open = core.transfers();
+    List<Link> links = driver.links();
+    // A gateway and a node that sends a feed pass on the packets of others.
+    boolean passesOn = links.size() > 1 || (links.size() == 1 && core.feeds(links.get(0).name()));
+    boolean expected = !open.isEmpty() || (passesOn && !core.roster().open());
+    links.forEach(link -> link.expectPackets(expected));
+    if (!open.equals(seen)) {
+      parts().runner().follow(open);
+    }
+    seen = open;
+  }
+
+  /** Takes what a link received, if it is a packet. Never blocks. */
+  void coming(LinkName link, Incoming incoming) {
+    if (FrameCipher.isTransfer(incoming.payload()) && node.swarmTitle().isPresent()) {
+      parts().courier().received(link, incoming);
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    Argument id = Argument.text("id");
+    Argument offset = Argument.number("offset");
+    CallSignature check =
+        CallSignature.of("file.check", Argument.text("action"), Argument.texts("params"));
+    CallSignature upload =
+        CallSignature.of(
+            "file.upload", id, Argument.number("size"), offset, Argument.file("bytes"));
+    return List.of(
+        Call.of(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
+        Call.of(upload.changing("store the file"), given -> fileCalls().upload(given)),
+        Call.of(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
+        Call.of(
+            CallSignature.of("file.forget", id).changing("delete the fetched copy"),
+            given -> fileCalls().forget(given)),
+        Call.of(CallSignature.of("task.output", id), given -> fileCalls().output(given)).brief(),
+        Call.of(CallSignature.of("file.list"), given -> new TransferList(node, parts()).all())
+            .brief());
+  }
+
+  private FileCalls fileCalls() {
+    return new FileCalls(node, parts());
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("task.show") || call.equals("why.task")) {
+      used().ifPresent(made -> new TransferList(node, made).addProgress(answer));
+    } else if (call.equals("overview") && used().filter(TransferParts::hasTasks).isPresent()) {
+      answer.put("has_transfers", true);
+    }
+  }
+
+  private synchronized Optional<TransferParts> used() {
+    return parts;
+  }
+
+  @Override
+  public void stop() {
+    synchronized (this) {
+      stopped = true;
+    }
+    used().ifPresent(TransferParts::close);
+  }
+}

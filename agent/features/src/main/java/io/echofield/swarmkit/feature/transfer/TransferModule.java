@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.FrameInterceptor;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.wire.FrameWire;
+import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Fetches logs, output and files from other machines, and puts files there. */
+public final class TransferModule extends FeatureModule {
+  // Read with the rest of a machine's consent.
+  public static final Setting<List<String>> LOGS = Setting.list("accept.logs");
+  public static final Setting<List<String>> FILES = Setting.list("accept.files");
+
+  /** The configuration file, which no transfer may touch. It is no key of that file. */
+  public static final Setting<List<Path>> CONFIGURATION = Setting.list("accept.configuration");
+
+  @Provides
+  @Singleton
+  TransferFeature transfers(
+      FeatureContext node,
+      FrameWire frames,
+      DataUseSource dataUse,
+      LogSource logs,
+      SecretFiles secrets) {
+    return new TransferFeature(node, frames, dataUse, logs, secrets);
+  }
+
+  @ProvidesIntoSet
+  Feature feature(TransferFeature transfers) {
+    return transfers;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook followTasks(TransferFeature transfers) {
+    return (driver, node, now) -> {
+      transfers.attend(driver, node);
+      return Long.MAX_VALUE;
+    };
+  }
+
+  @ProvidesIntoSet
+  FrameInterceptor takePackets(TransferFeature transfers) {
+    return transfers::coming;
+  }
+}

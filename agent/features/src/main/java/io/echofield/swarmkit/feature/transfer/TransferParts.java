@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.wire.TransferWire;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The parts of the feature, and how they depend on each other. */
+record TransferParts(
+    AcceptedFolders folders,
+    Spool spool,
+    OutputTexts texts,
+    ProgressBoard board,
+    Courier courier,
+    Sender sender,
+    TransferRunner runner) {
+  static TransferParts of(
+      FeatureContext node,
+      TransferWire wire,
+      DataUseSource dataUse,
+      LogSource logs,
+      SecretFiles secrets) {
+    List<Path> closed = new ArrayList<>(secrets.all());
+    closed.addAll(node.setting(TransferModule.CONFIGURATION));
+    closed.add(node.dataDir());
+    closed.add(Path.of(Orders.FOLDER).getParent());
+    Optional.ofNullable(System.getProperty("echofield.home")).map(Path::of).ifPresent(closed::add);
+    AcceptedFolders folders = new AcceptedFolders(node.setting(TransferModule.FILES), closed);
+    Spool spool = new Spool(node.dataDir());
+    OutputTexts texts = new OutputTexts(node, logs, folders);
+    ProgressBoard board = new ProgressBoard();
+    Courier courier = new Courier(node, wire, dataUse);
+    Offers offers = new Offers(node, folders, spool, texts);
+    Sender sender = new Sender(courier, offers, board);
+    TransferRunner runner =
+        new TransferRunner(
+            node, courier, offers, new Destinations(folders, spool, texts), spool, board);
+    courier.deliverTo(sender::take, runner::take);
+    return new TransferParts(folders, spool, texts, board, courier, sender, runner);
+  }
+
+  /** Whether this process has taken part in a transfer. */
+  boolean hasTasks() {
+    return runner.hasFollowed();
+  }
+
+  void close() {
+    sender.close();
+    runner.close();
+  }
+}

@@ -1,0 +1,365 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Offer;
+import io.echofield.swarmkit.wire.TransferMessage.Part;
+import io.echofield.swarmkit.wire.TransferMessage.Receipt;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the open transfers of this node, and ends those of which it is the target. All their
+ * state is in the ledger and in their partial files, so a new process simply continues. Its thread
+ * exists only while there is something to do.
+ */
+final class TransferRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TransferRunner.class);
+
+  /** Running transfers are judged again this often: a pause begins, or they expire. */
+  private static final long JUDGE_MILLIS = 2_000;
+
+  private static final long RECEIPT_MILLIS_MAX = 600_000;
+  private static final long TIDY_MILLIS = 600_000;
+
+  /** Size of the messages that wait; further ones are dropped and requested again. */
+  private static final int WAITING_BYTES_MAX = 4 << 20;
+
+  private static final int MESSAGE_BYTES = 256;
+
+  // fixed
+  private final FeatureContext node;
+  private final Author self;
+  private final Courier courier;
+  private final Offers offers;
+  private final Destinations destinations;
+  private final Spool spool;
+  private final ProgressBoard board;
+  private final OnDemandTimer timer = new OnDemandTimer("transfers", this::run);
+
+  // any thread
+  private final Queue<TransferMessage> inbox = new ConcurrentLinkedQueue<>();
+  private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+  private final AtomicBoolean changed = new AtomicBoolean(true);
+  private volatile List<Transfer> open = List.of();
+  private volatile boolean followed;
+
+  // guarded by this
+  private final Map<TaskKey, Download> downloads = new HashMap<>();
+  private final Map<TaskKey, Integer> receipts = new HashMap<>();
+  private Set<Bytes> needed = Set.of();
+  private long judgeMillis;
+  private long tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
+  private boolean closed;
+
+  TransferRunner(
+      FeatureContext node,
+      Courier courier,
+      Offers offers,
+      Destinations destinations,
+      Spool spool,
+      ProgressBoard board) {
+    this.node = node;
+    this.self = node.signer().author();
+    this.courier = courier;
+    this.offers = offers;
+    this.destinations = destinations;
+    this.spool = spool;
+    this.board = board;
+  }
+
+  /** Sets the open transfers. Never blocks. */
+  void follow(List<TaskView> tasks) {
+    open = tasks.stream().flatMap(task -> Transfer.of(task).stream()).toList();
+    followed = true;
+    wake();
+  }
+
+  void wake() {
+    changed.set(true);
+    timer.plan(0);
+  }
+
+  boolean hasFollowed() {
+    return followed;
+  }
+
+  List<Transfer> open() {
+    return open;
+  }
+
+  /** Returns the files that this node still has to send. */
+  Set<Bytes> neededFiles() {
+    long now = System.currentTimeMillis();
+    return open.stream()
+        .filter(transfer -> transfer.source().equals(self) && !transfer.isExpired(now))
+        .flatMap(transfer -> transfer.file().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Takes a message for this node that is no request. Never blocks. */
+  void take(TransferMessage message) {
+    if (room.tryAcquire(bytes(message))) {
+      inbox.add(message);
+      timer.plan(0);
+    }
+  }
+
+  private static int bytes(TransferMessage message) {
+    return MESSAGE_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
+  }
+
+  private synchronized void run() throws IOException {
+    if (closed) {
+      return;
+    }
+    boolean news = changed.getAndSet(false);
+    if (news || LinkThread.monoMillis() >= judgeMillis) {
+      judge();
+    }
+    for (int left = inbox.size(); left > 0; left--) {
+      TransferMessage message = inbox.remove();
+      room.release(bytes(message));
+      deliver(message);
+    }
+    long wakeMillis = judgeMillis;
+    for (Download download : downloads.values()) {
+      wakeMillis = Math.min(wakeMillis, step(download));
+    }
+    if (news || LinkThread.monoMillis() >= tidyMillis) {
+      tidy();
+    }
+    wakeMillis = spool.exists() ? Math.min(wakeMillis, tidyMillis) : wakeMillis;
+    if (wakeMillis != Long.MAX_VALUE) {
+      timer.plan(Math.max(0, wakeMillis - LinkThread.monoMillis()));
+    }
+  }
+
+  /** Begins what may run, and stops all else. */
+  private void judge() {
+    long wallMillis = System.currentTimeMillis();
+    List<Transfer> all = open;
+    List<Transfer> allowed = all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
+    offers.keep(allowed.stream().filter(one -> one.source().equals(self)).toList());
+    board.keep(all.stream().map(Transfer::key).collect(Collectors.toSet()));
+    Map<TaskKey, Download> before = new HashMap<>(downloads);
+    downloads.clear();
+    for (Transfer transfer : allowed.stream().filter(Transfer::runs).toList()) {
+      if (transfer.source().equals(self) && transfer.kind() != TransferKind.PUT) {
+        prepare(transfer);
+      }
+      if (transfer.reader().equals(self)) {
+        Download old = before.get(transfer.key());
+        boolean continues = old != null && old.transfer().attempt() == transfer.attempt();
+        downloads.put(transfer.key(), continues ? before.remove(transfer.key()) : begin(transfer));
+      }
+    }
+    before.values().forEach(Download::close);
+    receipts.keySet().removeAll(before.keySet());
+    downloads.values().stream().filter(one -> one.end().isPresent()).forEach(this::finish);
+    boolean runs = all.stream().anyMatch(one -> one.runs() && !one.isExpired(wallMillis));
+    boolean mustEnd = all.stream().anyMatch(one -> one.runs() && one.target().equals(self));
+    judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
+  }
+
+  /** Any member can write RUNNING in another's name, so the target asks its gate itself. */
+  private boolean isAllowed(Transfer transfer, long wallMillis) {
+    if (!transfer.target().equals(self)) {
+      return !transfer.isExpired(wallMillis);
+    } else if (!transfer.runs()) {
+      return transfer.kind() == TransferKind.PUT;
+    }
+    ExecutionGate.Verdict verdict = client().ask(core -> core.judge(transfer.task()));
+    if (verdict instanceof ExecutionGate.Refuse refusal) {
+      end(transfer, new Download.End(false, refusal.reason()));
+    }
+    return verdict instanceof ExecutionGate.Run;
+  }
+
+  private void prepare(Transfer transfer) {
+    try {
+      offers.prepare(
+          transfer,
+          source -> {
+            wake();
+            source.ifPresent(this::announce);
+          });
+    } catch (IOException e) {
+      end(transfer, new Download.End(false, reason(e)));
+    }
+  }
+
+  /** Saves the reader, whose first request came too early, the wait for its next one. */
+  private void announce(Offers.Source source) {
+    try {
+      courier.send(courier.back(source.transfer().reader()), offers.offer(source));
+    } catch (RuntimeException e) {
+      LOG.debug("transfer=not-offered reason=\"{}\"", e.toString()); // the node stops
+    }
+  }
+
+  private Download begin(Transfer transfer) {
+    Predicate<Offer> isSigned =
+        offer -> {
+          Bytes statement = transfer.statement(node.swarmId(), offer.file());
+          return client()
+              .ask(core -> core.roster().member(transfer.source()))
+              .filter(
+                  source ->
+                      new Ed25519Verifier()
+                          .verify(source.publicKey(), statement, offer.signature()))
+              .isPresent();
+        };
+    return new Download(transfer, courier, destinations, isSigned, LinkThread.monoMillis());
+  }
+
+  private void deliver(TransferMessage message) {
+    TaskKey task = message.task().key();
+    Download download = downloads.get(task);
+    if (message.content() instanceof Receipt receipt) {
+      // Without a prepared source as well: the reader may have all from an earlier process.
+      open.stream()
+          .filter(one -> one.key().equals(task) && one.attempt() == message.attempt())
+          .filter(one -> one.kind() != TransferKind.PUT && one.reader().equals(message.from()))
+          .filter(one -> one.target().equals(self))
+          .forEach(one -> end(one, received(one, receipt)));
+    } else if (download != null
+        && download.transfer().attempt() == message.attempt()
+        && download.transfer().source().equals(message.from())) {
+      download.take(message.content(), LinkThread.monoMillis());
+    } else if (message.content() instanceof TransferMessage.Refusal why
+        && open.stream()
+            .anyMatch(one -> one.key().equals(task) && one.reader().equals(message.from()))) {
+      Optional<ProgressBoard.Progress> known = board.of(task);
+      board.update(
+          task,
+          known.map(ProgressBoard.Progress::bytes).orElse(0L),
+          known.map(ProgressBoard.Progress::size).orElse(0L),
+          Optional.of(why));
+    }
+  }
+
+  private Download.End received(Transfer transfer, Receipt receipt) {
+    if (!receipt.fault().isEmpty()) {
+      return new Download.End(false, "its reader gave up: " + receipt.fault());
+    }
+    Optional<Offers.Source> source = offers.fetched(transfer.key());
+    String size = source.map(sent -> " (" + Texts.size(sent.manifest().size()) + ")").orElse("");
+    return new Download.End(
+        true, (transfer.isText() ? "sent the " : "sent ") + transfer.subject() + size);
+  }
+
+  private long step(Download download) {
+    long wakeMillis = download.step(LinkThread.monoMillis());
+    if (download.end().isEmpty()) {
+      download.report(board);
+    } else if (!receipts.containsKey(download.transfer().key())) {
+      finish(download);
+    }
+    return wakeMillis;
+  }
+
+  /** Reports the end of a download; again at each judgement until its task has ended. */
+  private void finish(Download download) {
+    Transfer transfer = download.transfer();
+    if (transfer.kind() == TransferKind.PUT) {
+      receipts.put(transfer.key(), 1);
+      end(transfer, download.end().orElseThrow());
+    } else if (courier.to(transfer.source()).isEmpty()) {
+      receipts.put(transfer.key(), 0);
+    } else {
+      // Ever more rarely, because each receipt may cost money.
+      int times = receipts.merge(transfer.key(), 1, Integer::sum);
+      if (Integer.bitCount(times) == 1 || times % (RECEIPT_MILLIS_MAX / JUDGE_MILLIS) == 0) {
+        download.sendReceipt();
+      }
+    }
+  }
+
+  private void end(Transfer transfer, Download.End end) {
+    TaskView task = transfer.task();
+    String text = end.text().replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+    Command command =
+        new Command.EndTransfer(transfer.key(), task.gen(), task.term(), end.done(), text);
+    // If the store refuses it, the next judgement tries again.
+    if (node.driver().command(command).exceptionally(e -> null).join() instanceof Reply.Accepted) {
+      LOG.info(
+          "task={} action={} done={} text=\"{}\"",
+          task.id(),
+          task.body().action(),
+          end.done(),
+          text);
+    }
+  }
+
+  /** Deletes the files of tasks that have ended. */
+  private void tidy() throws IOException {
+    long wallMillis = System.currentTimeMillis();
+    for (TaskId id : spool.tasks()) {
+      Optional<Transfer> task =
+          client().ask(core -> core.ledger().task(id.key())).flatMap(Transfer::of);
+      if (task.filter(one -> !one.task().settled() && !one.isExpired(wallMillis)).isEmpty()) {
+        destinations.drop(id, task);
+      }
+    }
+    Set<Bytes> now = neededFiles();
+    needed.stream().filter(file -> !now.contains(file)).forEach(spool::touch);
+    needed = now;
+    // Not soon after a start, when the node may not have found all open transfers yet.
+    if (LinkThread.monoMillis() >= tidyMillis) {
+      tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
+      if (downloads.isEmpty()) {
+        spool.tidy(now);
+      }
+    }
+  }
+
+  private NodeClient client() {
+    return new NodeClient(node.driver());
+  }
+
+  /** Returns why a file could not be read or written, for people. */
+  static String reason(Exception e) {
+    return e instanceof FileSystemException file
+        ? file.getFile() + ": " + FileErrors.of(file)
+        : String.valueOf(e.getMessage());
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+    offers.close();
+    synchronized (this) {
+      closed = true;
+      downloads.values().forEach(Download::close);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.echofield.swarmkit.remedy;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the output of tasks that is too long for the ledger, and the texts that were fetched from
+ * other nodes. Beyond {@value #FILES_MAX} files or {@value #BYTES_MAX} bytes the oldest are
+ * deleted. Any thread.
+ */
+public final class TaskOutputs {
+  /** Begins a result that is only the end of the output. */
+  public static final String CUT = "[...] ";
+
+  /** An output, a report and a little more. Each byte that is no UTF-8 has become three. */
+  public static final int TEXT_BYTES_MAX = 3 * Program.LONG_OUTPUT_BYTES_MAX + 200_000;
+
+  static final int FILES_MAX = 200;
+  static final long BYTES_MAX = 20_000_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(TaskOutputs.class);
+
+  private final Path folder;
+
+  /**
+   * What a task left.
+   *
+   * @param service whose state and log lines {@code serviceReport} has; empty if there are none
+   */
+  public record Output(String text, String service, String serviceReport) {
+    public Output(String text) {
+      this(text, "", "");
+    }
+  }
+
+  public TaskOutputs(Path dataDir) {
+    this.folder = dataDir.resolve("outputs");
+  }
+
+  /** Returns the name under which the latest failed run of a schedule is stored. */
+  public static String ofSchedule(ActionName action) {
+    return "schedule-" + action;
+  }
+
+  /** Replaces what is stored under a name, which is a task's ID or {@link #ofSchedule}. */
+  public void write(String name, Output output) throws IOException {
+    synchronized (TaskOutputs.class) {
+      PrivateText.folder(folder);
+      if (output.serviceReport().isEmpty()) {
+        Files.deleteIfExists(serviceFile(name));
+      } else {
+        PrivateText.write(serviceFile(name), output.service() + "\n" + output.serviceReport());
+      }
+      dropOldest(Set.of(file(name), serviceFile(name)));
+      PrivateText.write(file(name), output.text());
+    }
+  }
+
+  /** Like {@link #write}, but only logs a failure: the action itself has worked. */
+  public void keep(String name, Output output) {
+    try {
+      write(name, output);
+    } catch (IOException e) {
+      LOG.warn("output=not-kept reason=\"{}\"", FileErrors.of(e));
+    }
+  }
+
+  /** Returns what is stored under a name; empty if nothing is, or no longer. */
+  public Optional<Output> read(String name) throws IOException {
+    synchronized (TaskOutputs.class) {
+      if (!Files.exists(file(name))) {
+        return Optional.empty();
+      }
+      String service = Files.exists(serviceFile(name)) ? text(serviceFile(name)) : "";
+      int end = service.indexOf('\n');
+      return Optional.of(
+          new Output(
+              text(file(name)),
+              service.substring(0, Math.max(0, end)),
+              service.substring(end + 1)));
+    }
+  }
+
+  private static String text(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8);
+    }
+  }
+
+  private Path file(String name) {
+    return folder.resolve(name + ".txt");
+  }
+
+  private Path serviceFile(String name) {
+    return folder.resolve(name + ".service.txt");
+  }
+
+  private void dropOldest(Set<Path> spared) throws IOException {
+    List<Path> newestFirst;
+    try (Stream<Path> files = Files.list(folder)) {
+      newestFirst =
+          files
+              .filter(file -> !spared.contains(file))
+              .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
+              .toList();
+    }
+    long bytes = 0;
+    for (int i = 0; i < newestFirst.size(); i++) {
+      bytes += Files.size(newestFirst.get(i));
+      if (i >= FILES_MAX || bytes > BYTES_MAX) {
+        Files.delete(newestFirst.get(i));
+      }
+    }
+  }
+}

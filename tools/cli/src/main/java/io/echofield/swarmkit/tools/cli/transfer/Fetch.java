@@ -1,0 +1,222 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.task.TaskWait;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import io.echofield.swarmkit.tools.show.Table;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Asks one machine for something and waits until it is here. The task does not depend on the
+ * command: {@code task output} collects it later.
+ */
+final class Fetch implements AutoCloseable {
+  private static final long PAUSE_MILLIS_MIN = 100;
+  private static final long PAUSE_MILLIS_MAX = 1_000;
+  private static final int READ_ID_DIGITS = 8;
+
+  /** After so many looks, the user learns that the command need not stay. */
+  private static final int HINT_LOOKS = 12;
+
+  private final Globals globals;
+  private final TransferOptions options;
+  private final AgentCalls agent;
+
+  /** Takes an answer of {@code task.output} for a transfer that is done; returns the exit code. */
+  interface Arrival {
+    int take(AnswerFields output);
+  }
+
+  Fetch(Globals globals, TransferOptions options) {
+    this.globals = globals;
+    this.options = options;
+    this.agent = globals.agent(AgentRequirement.RUNNING);
+  }
+
+  AnswerFields call(String name, Map<String, Object> arguments) {
+    return AnswerPrinter.check(agent.call(name, arguments));
+  }
+
+  /** Adds the task, or continues with an equal one that is open, and waits for it. */
+  int run(TransferKind kind, String node, Map<String, String> given, Arrival arrival) {
+    if (MachineChoice.isSeveral(node)) {
+      throw new Failure(Exit.USAGE, "this fetches from one machine at a time", "name one");
+    }
+    Map<String, String> parameters = new TreeMap<>(given);
+    if (globals.isYes()) {
+      parameters.put(Transfer.PAID, "true");
+    }
+    AnswerFields checked =
+        call(
+            "file.check", Map.of("action", kind.action().text(), "on", node, "params", parameters));
+    AnswerFields machine = checked.docs("machines").get(0);
+    if (globals.isDryRun()) {
+      return DryRun.say(
+          globals, "add a task \"" + kind.action() + "\" for " + machine.text("node"));
+    } else if (machine.text("way").equals("metered") && !globals.isYes()) {
+      String most = Texts.size(Transfer.UNASKED_BYTES_MAX);
+      hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
+    }
+    String id =
+        checked.has("same") && options.isPlain()
+            ? checked.text("same")
+            : call("task.add", options.task(kind, node, parameters)).text("id");
+    return await(id, true, arrival);
+  }
+
+  /** {@code own}: whether this command has asked for it, and so may cancel it. */
+  int await(String id, boolean own, Arrival arrival) {
+    TaskWait task = new TaskWait(globals, agent, id);
+    AnswerFields output = new AnswerFields(task.ask("task.output").document());
+    try (ProgressLine line = ProgressDisplay.line(globals)) {
+      for (int looks = 1; isUnderWay(output.doc("transfer")); looks++) {
+        AnswerFields transfer = output.doc("transfer");
+        if (looks == HINT_LOOKS && transfer.number("bytes") == 0) {
+          line.close();
+          hint(new AnswerFields(task.ask("task.show").document()).doc("task").text("why"));
+          hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
+        }
+        line.at(
+            transfer.text("node"), transfer.number("bytes"), Math.max(1, transfer.number("size")));
+        task.sleep(Math.min(PAUSE_MILLIS_MAX, looks * PAUSE_MILLIS_MIN));
+        output = new AnswerFields(task.ask("task.output").document());
+      }
+    }
+    AnswerFields transfer = output.doc("transfer");
+    return switch (transfer.text("status")) {
+      case "done" -> arrival.take(output);
+      case "open", "running" -> held(output, own);
+      default -> throw failure(transfer);
+    };
+  }
+
+  /** A line that breaks while the bytes flow is usually back soon, so the command stays. */
+  private boolean isUnderWay(AnswerFields transfer) {
+    boolean open = List.of("open", "running").contains(transfer.text("status"));
+    return open
+        && switch (transfer.text("waits")) {
+          case "" -> true;
+          case "metered" -> false;
+          case "budget" -> options.waits();
+          default ->
+              options.waits() || transfer.text("status").equals("running") && transfer.has("bytes");
+        };
+  }
+
+  private int held(AnswerFields output, boolean own) {
+    AnswerFields transfer = output.doc("transfer");
+    String node = transfer.text("node");
+    if (transfer.text("waits").equals("metered") && own) {
+      AnswerFields unused =
+          call("task.cancel", Map.of("id", transfer.text("id"), "reason", "the link is metered"));
+      throw new Failure(
+          Exit.DENIED,
+          "this costs " + Texts.size(transfer.number("size")) + " on a metered link",
+          "to fetch it anyway, add --yes");
+    }
+    hint(
+        switch (transfer.text("waits")) {
+          case "away" -> node + " is away; it sends this when it returns.";
+          case "narrow" ->
+              "Only a radio, folder or USB drive leads to "
+                  + node
+                  + ", and these carry no logs or files. The task waits for a broker or HTTP link.";
+          default -> "The transfer " + transfer.text("text") + ".";
+        });
+    hint("Later: " + later(transfer));
+    return AnswerPrinter.print(
+        globals,
+        new ApiAnswer(Exit.DEGRADED, output.fields()),
+        "",
+        (doc, colours, now) -> List.of());
+  }
+
+  private static String later(AnswerFields transfer) {
+    boolean isFile = transfer.text("action").equals(TransferKind.GET.action().text());
+    return "echofield task output "
+        + transfer.text("id").substring(0, READ_ID_DIGITS)
+        + (isFile ? " > " + ShellWord.of(AcceptedFolders.nameOf(transfer.text("subject"))) : "");
+  }
+
+  private static Failure failure(AnswerFields transfer) {
+    String node = transfer.text("node");
+    String reason = transfer.has("reason") ? transfer.text("reason") : transfer.text("status");
+    return reason.equals(ActionCatalog.UNSUPPORTED)
+        ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")
+        : new Failure(Exit.FAILED, node + ": " + reason, "");
+  }
+
+  private void hint(String text) {
+    HintPrinter.print(globals, Paragraph.lines(text));
+  }
+
+  /** Prints the text of an answer of {@code task.output}, without control characters. */
+  int print(AnswerFields output) {
+    if (output.has("transfer") && !output.flag("stored")) {
+      throw new Failure(
+          Exit.FAILED,
+          "this node does not have that text; it went to "
+              + output.doc("transfer").text("creator")
+              + ", or was deleted since",
+          "fetch it again");
+    } else if (output.text("text").isEmpty()) {
+      hint("(no output)");
+    }
+    return AnswerPrinter.print(
+        globals,
+        new ApiAnswer(Exit.OK, output.fields()),
+        "",
+        (doc, colours, now) -> doc.text("text").lines().map(Fetch::plain).toList());
+  }
+
+  private static String plain(String line) {
+    return Stream.of(line.replaceAll("\\e\\[[0-9;]{0,32}[mK]", "").split("\t", -1))
+        .map(Table::printable)
+        .collect(Collectors.joining("\t"));
+  }
+
+  /** Copies a fetched file out of the node, and returns its size. */
+  long copy(String id, OutputStream out) throws IOException {
+    long offset = 0;
+    while (true) {
+      AnswerFields piece = call("file.read", Map.of("id", id, "offset", offset));
+      byte[] bytes = Base64.getDecoder().decode(piece.text("bytes"));
+      out.write(bytes);
+      offset += bytes.length;
+      if (offset >= piece.number("size")) {
+        out.flush();
+        return offset;
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    agent.close();
+  }
+}

@@ -1,0 +1,250 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.Prompt;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.task.TaskWait;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.ProgressLine;
+import io.echofield.swarmkit.tools.show.Table;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends files to other machines. */
+@Command(
+    customSynopsis = {
+      "echofield file put FILE... --to FOLDER (--on NODE | --all)",
+      "                        [--label KEY=VALUE]... [--wait]"
+    },
+    description = {
+      "Sends files of up to 4 GiB into a folder of other machines.",
+      "This node keeps a copy, so a machine that is away gets it when it returns. A file",
+      "appears whole or not at all, and is never executable. The owner must accept the folder:",
+      "  sudo echofield config accept files=/srv/maps",
+      "More than 100 kB on a metered link need --yes."
+    },
+    footerHeading =
+        "%nWith --wait, exit code 1 unless it is done; 2 if only absent machines are left.%n%nExamples%n",
+    footer = {
+      "  echofield file put maps.tar --all --to /srv/maps",
+      "  echofield file put maps.tar --on 'van-*' --to /srv/maps --wait"
+    })
+public final class FilePutCommand extends Subcommand {
+  private static final int CALL_BYTES = 512 * 1_024;
+
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
+  private List<Path> files;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FOLDER",
+      required = true,
+      description = "the folder's whole path on those machines")
+  private String folder;
+
+  @Mixin private MachineOptions machines;
+  @Mixin private TransferOptions options;
+
+  @Override
+  public Integer call() {
+    if (!machines.hasNames()) {
+      throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
+    }
+    long bytes = files.stream().mapToLong(this::checkedSize).sum();
+    try (AgentCalls agent =
+        globals.agent(new AgentRequirement(Duration.ofMinutes(2), false, true))) {
+      AnswerFields checked =
+          AnswerPrinter.check(
+              machines
+                  .addTo(request("file.check"))
+                  .with("action", TransferKind.PUT.action().text())
+                  .with("params", Map.of(Transfer.PATH, pathOf(files.get(0))))
+                  .send(agent));
+      HintPrinter.notice(globals, checked);
+      List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
+      if (globals.isDryRun()) {
+        return DryRun.say(
+            globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
+      }
+      boolean paid = acceptsCost(named(checked, "metered"), bytes);
+      List<String> narrow = named(checked, "narrow");
+      if (!narrow.isEmpty()) {
+        hint(
+            "Only a radio, folder or USB drive leads to %s, and these carry no files. The file waits for a broker or HTTP link."
+                .formatted(MessageCatalog.names(narrow)));
+      }
+      List<ApiAnswer> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
+      return options.waits() ? await(agent, added) : print(added, names);
+    }
+  }
+
+  private long checkedSize(Path file) {
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      String next =
+          Files.isDirectory(file) ? "pack it with tar first" : "check its name and rights";
+      throw new Failure(Exit.USAGE, file + " is no file that you can read", next);
+    } else if (!AcceptedFolders.isPlain(pathOf(file))) {
+      throw new Failure(
+          Exit.USAGE,
+          "--to and the file's name must make a path of at most %d bytes, without . and .."
+              .formatted(AcceptedFolders.PATH_BYTES_MAX),
+          "write one like /srv/maps");
+    } else if (file.toFile().length() > TransferMessage.FILE_BYTES_MAX) {
+      throw new Failure(Exit.USAGE, file + " has more than 4 GiB", "split it");
+    }
+    return file.toFile().length();
+  }
+
+  private String pathOf(Path file) {
+    return folder.replaceFirst("/+$", "") + "/" + file.getFileName();
+  }
+
+  private static List<String> named(AnswerFields checked, String way) {
+    return checked.docs("machines").stream()
+        .filter(machine -> machine.text("way").equals(way))
+        .map(machine -> machine.text("node"))
+        .toList();
+  }
+
+  private boolean acceptsCost(List<String> metered, long bytes) {
+    if (metered.isEmpty()) {
+      return globals.isYes();
+    }
+    String cost =
+        "%s on the metered link to %s%s"
+            .formatted(
+                Texts.size(bytes),
+                metered.size() > 1 ? "each of " : "",
+                MessageCatalog.names(metered));
+    if (globals.isYes() || bytes <= Transfer.UNASKED_BYTES_MAX) {
+      hint("This costs " + cost + ".");
+      return globals.isYes();
+    } else if (Prompt.isPossible(globals)
+        && Prompt.yes(globals, "This costs " + cost + ". Send it?")) {
+      return true;
+    }
+    throw new Failure(Exit.DENIED, "this costs " + cost, "to send it anyway, add --yes");
+  }
+
+  private ApiAnswer add(AgentCalls agent, AnswerFields checked, Path file, boolean paid) {
+    Map<String, String> parameters = upload(agent, file);
+    if (paid) {
+      parameters.put(Transfer.PAID, "true");
+    }
+    String on =
+        machines.names()
+            + (checked.has("leaves_out_self") ? ",!" + checked.text("leaves_out_self") : "");
+    Map<String, Object> task = new LinkedHashMap<>(options.task(TransferKind.PUT, on, parameters));
+    if (machines.isSeveral() && !machines.labels().isEmpty()) {
+      task.put("labels", machines.labels());
+    }
+    ApiAnswer answer = agent.call("task.add", task);
+    AnswerFields unused = AnswerPrinter.check(answer);
+    return answer;
+  }
+
+  /** Gives the node its copy, and returns the parameters of the task. */
+  private Map<String, String> upload(AgentCalls agent, Path file) {
+    String id = UUID.randomUUID().toString();
+    try (FileChannel channel = FileChannel.open(file);
+        ProgressLine line = ProgressDisplay.line(globals)) {
+      InputStream in = Channels.newInputStream(channel);
+      long size = channel.size();
+      for (long offset = 0; ; offset += CALL_BYTES) {
+        byte[] bytes = new byte[(int) Math.min(CALL_BYTES, size - offset)];
+        if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
+          throw new IOException("it changed while it was read");
+        }
+        String text = Base64.getEncoder().encodeToString(bytes);
+        AnswerFields stored =
+            AnswerPrinter.check(
+                agent.call(
+                    "file.upload",
+                    Map.of("id", id, "size", size, "offset", offset, "bytes", text)));
+        line.at("copying", offset, size);
+        if (stored.has("file")) {
+          return new TreeMap<>(
+              Map.of(
+                  Transfer.PATH,
+                  pathOf(file),
+                  Transfer.FILE,
+                  stored.text("file"),
+                  Transfer.SIZE,
+                  "" + size));
+        }
+      }
+    } catch (IOException e) {
+      throw new Failure(Exit.FAILED, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+    }
+  }
+
+  private int await(AgentCalls agent, List<ApiAnswer> added) {
+    List<Integer> exits =
+        added.stream().map(one -> new TaskWait(globals, agent, one.text("id")).untilEnd()).toList();
+    return exits.contains(Exit.FAILED) ? Exit.FAILED : Collections.max(exits);
+  }
+
+  private int print(List<ApiAnswer> added, List<String> names) {
+    List<Row> rows =
+        IntStream.range(0, files.size())
+            .mapToObj(
+                i ->
+                    new Row()
+                        .with("id", added.get(i).text("id"))
+                        .with("path", pathOf(files.get(i))))
+            .toList();
+    Row document = AnswerPrinter.document("file.put").with("files", rows).with("nodes", names);
+    int exit =
+        print(
+            document.ok(),
+            "files",
+            (doc, colours, now) ->
+                doc.docs("files").stream()
+                    .map(
+                        one ->
+                            Table.printable(
+                                one.text("id").substring(0, 8) + "  " + one.text("path")))
+                    .toList());
+    hint("Sending to " + MessageCatalog.names(names) + ". See the progress: echofield file list");
+    return exit;
+  }
+
+  private void hint(String text) {
+    HintPrinter.print(globals, Paragraph.lines(text));
+  }
+}

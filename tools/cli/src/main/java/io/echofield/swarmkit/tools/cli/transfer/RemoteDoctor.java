@@ -1,0 +1,62 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.doctor.AgentDiagnoses;
+import io.echofield.swarmkit.tools.doctor.Diagnosis;
+import io.echofield.swarmkit.tools.doctor.RootCauses;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.DoctorFormatter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Judges another machine by the answers of its agent, as {@code doctor} does for this one. */
+public final class RemoteDoctor {
+  private RemoteDoctor() {}
+
+  /** Returns the exit code. */
+  public static int run(Globals globals, String node) {
+    try (Fetch fetch = new Fetch(globals, new TransferOptions())) {
+      // A task without parameters is no transfer.
+      return fetch.run(
+          TransferKind.DOCTOR, node, Map.of("format", "json"), output -> print(globals, output));
+    }
+  }
+
+  static int print(Globals globals, AnswerFields output) {
+    AnswerFields report;
+    try {
+      report = new AnswerFields(JSON.std.mapFrom(output.text("text")));
+    } catch (IOException e) {
+      throw new Failure(Exit.FAILED, "the report of " + output.text("node") + " is damaged", "", e);
+    }
+    Map<String, AnswerFields> answers = new TreeMap<>();
+    report.fields().keySet().forEach(call -> answers.put(call, report.doc(call)));
+    List<Diagnosis> exams = RootCauses.first(AgentDiagnoses.of(answers, report.number("time")));
+    boolean fix = exams.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
+    Row document =
+        AnswerPrinter.document("doctor")
+            .with("node", output.text("node"))
+            .with("running", true)
+            .with("good", !fix)
+            .with("exams", exams.stream().map(Diagnosis::document).toList());
+    if (exams.stream().anyMatch(exam -> !exam.command().isEmpty())) {
+      HintPrinter.print(
+          globals, List.of("The commands below are for " + output.text("node") + "."));
+    }
+    return AnswerPrinter.print(
+        globals,
+        new ApiAnswer(fix ? Exit.FAILED : Exit.OK, document),
+        "exams",
+        DoctorFormatter::lines);
+  }
+}

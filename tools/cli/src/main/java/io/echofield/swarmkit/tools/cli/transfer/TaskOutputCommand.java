@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Prints all that a task has left, from whichever machine has it. */
+@Command(
+    customSynopsis = "echofield task output ID [--wait] [-o json]",
+    description = {
+      "Prints all that a script printed, up to 1 MB, or the report before a repair.",
+      "The ledger has only the last 512 bytes, so the rest is fetched from its machine.",
+      "With the ID of a transfer, it prints what that has fetched."
+    },
+    footerHeading = "%nExit code 2 if the machine is away.%n%nExamples%n",
+    footer = {"  echofield task output 3f2a", "  echofield task output 7c1e > rover.csv"})
+public final class TaskOutputCommand extends Subcommand {
+  @Parameters(paramLabel = "ID", description = "the first digits of the task's ID, at least 4")
+  private String id;
+
+  @Mixin private TransferOptions options;
+
+  @Override
+  public Integer call() {
+    try (Fetch fetch = new Fetch(globals, options)) {
+      AnswerFields output = fetch.call("task.output", Map.of("id", id));
+      String action = output.doc("transfer").text("action");
+      if (output.has("transfer") && !action.equals(TransferKind.PUT.action().text())) {
+        return fetch.await(output.text("id"), false, done -> collect(fetch, action, done));
+      } else if (output.flag("more_there")) {
+        Map<String, String> parameters = Map.of(Transfer.TASK, output.text("id"));
+        return fetch.run(TransferKind.OUTPUT, output.text("node"), parameters, fetch::print);
+      } else if (List.of("open", "claimed", "running").contains(output.text("status"))) {
+        throw new Failure(
+            Exit.FAILED,
+            "the task has not ended, so it has no output yet",
+            "wait for it: echofield task show " + id + " --wait");
+      }
+      Map<String, Object> plain = new LinkedHashMap<>(output.fields());
+      plain.remove("transfer");
+      return fetch.print(new AnswerFields(plain));
+    }
+  }
+
+  private int collect(Fetch fetch, String action, AnswerFields output) {
+    if (action.equals(TransferKind.DOCTOR.action().text()) && output.flag("stored")) {
+      return RemoteDoctor.print(globals, output);
+    } else if (!action.equals(TransferKind.GET.action().text())) {
+      return fetch.print(output);
+    } else if (globals.terminal().outIsTerminal() || globals.format() != Format.TABLE) {
+      throw new Failure(
+          Exit.USAGE,
+          "this task has fetched a file",
+          "save it: echofield task output " + id + " > FILE");
+    }
+    try {
+      long unused = fetch.copy(output.text("id"), globals.terminal().out());
+      if (globals.terminal().out().checkError()) {
+        throw new IOException("the disk may be full");
+      }
+      return Exit.OK;
+    } catch (IOException e) {
+      throw new Failure(Exit.CANNOT_CREATE, "cannot write the file: " + e.getMessage(), "", e);
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.tools.cli.DurationArgument;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that each transfer has, like any task. */
+public final class TransferOptions {
+  /** So long a machine may be away before the copies and partial files are deleted. */
+  private static final Duration FILES_EXPIRE = Duration.ofDays(30);
+
+  @Option(
+      names = "--expires",
+      paramLabel = "TIME",
+      description = "give up this long from now: 2h, 1d (default: 30d for files)")
+  private Duration expires;
+
+  @Option(
+      names = "--after",
+      paramLabel = "ID",
+      description = "start it only when that task is done")
+  private String after;
+
+  @Option(names = "--wait", description = "wait for its end, also if one machine is away")
+  private boolean waits;
+
+  boolean waits() {
+    return waits;
+  }
+
+  /** Whether an open transfer with the same parameters does what is wanted. */
+  boolean isPlain() {
+    return expires == null && after == null;
+  }
+
+  /** Returns the call that adds the task. */
+  Map<String, Object> task(TransferKind kind, String on, Map<String, String> parameters) {
+    boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
+    Optional<Duration> span =
+        Optional.ofNullable(expires)
+            .or(
+                () ->
+                    Optional.of(FILES_EXPIRE)
+                        .filter(any -> isFile && WallTime.isPossible(System.currentTimeMillis())));
+    return new Row()
+        .with("action", kind.action().text())
+        .with("on", on)
+        .with("params", parameters)
+        .with("expires_s", span.map(DurationArgument::seconds))
+        .with("after", Optional.ofNullable(after))
+        .with("unchecked", true);
+  }
+}
