@@ -299,7 +299,22 @@ for name in echofield echofield-broker; do
   sed -i 's/^Version: .*/Version: 99/; s/(= .*)/(= 99)/' "/tmp/next/$name/DEBIAN/control"
   dpkg-deb --root-owner-group -Znone -b "/tmp/next/$name" "/tmp/next/$name.deb" >/dev/null
 done
-dpkg -i /tmp/next/*.deb >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
+openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out /tmp/key
+inbox=/var/lib/echofield/upgrades
+signed() { openssl dgst -sha256 -sign /tmp/key "$1" | base64 -w 0 && echo && cat "$1"; }
+is_refused() { [[ $(echofield task add upgrade --wait 2>&1) == *"$1"* ]] || fail "not refused: $1"; }
+echofield config accept "upgrades=$(openssl pkey -in /tmp/key -pubout -outform DER | base64 -w 0)" >/dev/null
+{ signed /tmp/next/echofield.deb && echo more; } >$inbox/changed.signed
+is_refused 'no accepted key has signed it'
+mkdir -p /tmp/old/DEBIAN
+sed 's/^Version: .*/Version: 0.0.1/' /tmp/next/echofield/DEBIAN/control >/tmp/old/DEBIAN/control
+dpkg-deb -b /tmp/old /tmp/old.deb >/dev/null
+signed /tmp/old.deb >$inbox/old.signed
+is_refused '0.0.1 is older than'
+for name in echofield echofield-broker; do signed "/tmp/next/$name.deb" >"$inbox/$name.signed"; done
+said=$(echofield task add upgrade --wait 2>&1) || fail "the upgrade failed: $said"
+[[ $said == *'EchoField 99 is installed'* && -z $(ls $inbox) ]] || fail "the upgrade says $said"
+echofield config accept --remove upgrades >/dev/null
 grep -q '^node_id: station' /etc/echofield/service.yaml || fail 'the upgrade changed the settings'
 fine echofield status
 [[ $(echofield status -o json) != *'"restored"'* ]] || fail 'the folder looks restored'
@@ -420,6 +435,25 @@ said=$(base task add whoami --on station --wait 2>/dev/null) && fail 'a failed t
 [[ $said == echofield ]] || fail "not the user of the service: $said"
 [[ $(systemctl show -P MainPID web) != "$before" ]] || fail 'the web server was not restarted'
 [[ $(</srv/maps) == once ]] || fail "the script wrote $(</srv/maps)"
+
+step 'send logs, output and files to that machine'
+said=$(base logs station web 2>&1) && fail 'sent a log that nobody accepted'
+[[ $said == *'config accept logs=web'* ]] || fail "the refusal says $said"
+answers $'fetch-logs\nlines=9\nservice=web\nsince=0\ntitle=t' 'untried refused: accept.logs does not name web'
+restart=$(base task list -o jsonl | grep '"action":"restart"' | grep -oP '"id":"\K\w+' | head -n 1)
+[[ $(base task output "$restart") == *'--- service web'$'\n''Left out'* ]] || fail 'the report has a log that nobody accepted'
+echofield config accept logs=web files=/srv/tiles -n station >/dev/null
+[[ $(base logs station web --since 1h --wait) == *'Started web.service'* ]] || fail 'the log has not come'
+[[ $(base task output "$restart") == *'--- its last log lines'*'web.service'* ]] || fail 'the report has no log'
+script count '# as: root' 'seq 20000'
+count=$(base task add count --on station --unchecked --wait -o json | grep -oP '"id":"\K\w+' | sed -n 1p)
+[[ $(base task output "$count") == "$(seq 20000)" ]] || fail 'the output is not whole'
+head -c 3000000 /dev/urandom >/tmp/tiles
+base file put /tmp/tiles --on station --to /srv/tiles --wait
+base file get station /srv/tiles/tiles --to /tmp/tiles.back
+cmp /tmp/tiles /tmp/tiles.back
+
+step 'give root only what the file allows'
 answers restart 'untried refused: remediation.mode is dry-run *'
 answers $'order restart\nservice=logger' 'untried refused: parameter service must be one of web'
 echo 'remediation: {mode: off}' >>/etc/echofield/service.yaml
