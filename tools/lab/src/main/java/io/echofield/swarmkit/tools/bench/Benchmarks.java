@@ -25,6 +25,7 @@ public final class Benchmarks {
           new NodeTraffic(),
           new PartitionHeal(),
           new OutboxReplay(),
+          new FileTransfer(),
           new DetectKill(),
           new JoinTime(),
           new Cluster(),

@@ -1,0 +1,335 @@
+package io.echofield.swarmkit.tools.bench;
+
+import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
+
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.field.FieldNode;
+import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.field.Wait;
+import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.Benchmark;
+import io.echofield.swarmkit.tools.measure.Measurement;
+import io.echofield.swarmkit.tools.measure.Metric;
+import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Trial;
+import io.echofield.swarmkit.tools.measure.Values;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Puts a file from one agent on another, whose cable to the broker is fast, often cut, or slow. */
+final class FileTransfer implements Benchmark {
+  private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
+  private static final Metric SECONDS = new Metric("until it is done", "s", LOWER);
+  private static final Metric BYTES = new Metric("bytes on the line", "x the file", LOWER);
+  private static final Metric BREAKS = new Metric("cuts and kills", "times", Metric.Better.HIGHER);
+  private static final Metric IDLE = new Metric("a task on the idle line", "s", LOWER);
+  private static final Metric DELAY = new Metric("a task on the full line", "s", LOWER);
+  private static final Metric WORST = new Metric("the slowest such task", "s", LOWER);
+
+  private static final BenchParameter MEGABYTES =
+      new BenchParameter("megabytes", "size of the file", 200, 1, 4_000);
+  private static final BenchParameter MEGABITS =
+      new BenchParameter("megabits", "speed of the good line, in Mbit/s", 100, 1, 10_000);
+
+  private static final String GOOD = "good line";
+  private static final Path RSYNC = Path.of("/usr/bin/rsync");
+  private static final long CUT_LINE_BYTES = 3_000_000;
+  private static final long SLOW_LINE_BYTES = 100_000;
+  private static final long CUT_EVERY_MILLIS = 20_000;
+  private static final long WAIT_MILLIS_MAX = 1_800_000;
+  private static final int CALL_BYTES = 512 * 1_024;
+  private static final int TASKS = 10;
+
+  @Override
+  public String name() {
+    return "transfer";
+  }
+
+  @Override
+  public String measures() {
+    return "A file from one agent to another: its speed beside rsync; its bytes on a line that is cut"
+        + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s.";
+  }
+
+  @Override
+  public List<BenchParameter> parameters() {
+    return List.of(MEGABYTES, MEGABITS);
+  }
+
+  @Override
+  public Plan prepare(Values values, Path folder) throws IOException {
+    Path file = random(folder.resolve("maps.tar"), values.getInt(MEGABYTES));
+    Path endless = random(folder.resolve("slow.tar"), 10);
+    long rate = values.get(MEGABITS) * 1_000_000 / 8;
+    boolean rsync = Files.isExecutable(RSYNC);
+    List<Trial> trials = new ArrayList<>();
+    trials.add(new Trial(GOOD, Trial.OURS, where -> good(where, file, rate)));
+    if (rsync) {
+      trials.add(new Trial(GOOD, "rsync", where -> rsync(where, file, rate)));
+    }
+    trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
+    trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
+    Map<String, String> missing =
+        rsync ? Map.of() : Map.of("rsync", "it is not installed; apt-get install rsync");
+    return new Plan(
+        0, trials, List.of(), Map.of("broker", FieldBroker.kindHere()), missing, List.of());
+  }
+
+  private static Path random(Path file, int megabytes) throws IOException {
+    SplittableRandom random = new SplittableRandom(megabytes);
+    byte[] bytes = new byte[1_000_000];
+    try (OutputStream out = Files.newOutputStream(file)) {
+      for (int i = 0; i < megabytes; i++) {
+        random.nextBytes(bytes);
+        out.write(bytes);
+      }
+    }
+    return file;
+  }
+
+  private static List<Measurement> good(Path folder, Path file, long rate)
+      throws IOException, InterruptedException {
+    try (Pair pair = new Pair(folder, rate)) {
+      long start = System.nanoTime();
+      String task = pair.put(file);
+      Wait.until("the file is there", WAIT_MILLIS_MAX, () -> pair.isDone(task));
+      return speed(file, pair.maps, start, pair.cable);
+    }
+  }
+
+  private static List<Measurement> speed(Path file, Path to, long startNanos, TcpProxy cable)
+      throws IOException {
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    return List.of(
+        new Measurement(SPEED, Files.size(file) / 1e6 / seconds), bytes(file, to, cable));
+  }
+
+  private static Measurement bytes(Path file, Path to, TcpProxy cable) throws IOException {
+    if (Files.mismatch(file, to.resolve(file.getFileName())) >= 0) {
+      throw new IOException("the copy differs");
+    }
+    return new Measurement(
+        BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / Files.size(file));
+  }
+
+  /** Its daemon neither encrypts nor signs. */
+  private static List<Measurement> rsync(Path folder, Path file, long rate)
+      throws IOException, InterruptedException {
+    Path to = Files.createDirectory(folder.resolve("maps"));
+    Path config = folder.resolve("rsyncd.conf");
+    Files.writeString(
+        config,
+        "use chroot = no\n%s[maps]\npath = %s\n"
+            .formatted(ThisUser.isRoot() ? "uid = 0\ngid = 0\n" : "", file.getParent()));
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    Process daemon =
+        program(
+            "--daemon",
+            "--no-detach",
+            "--address=127.0.0.1",
+            "--port=" + port,
+            "--config=" + config);
+    try (TcpProxy cable = TcpProxy.to(port)) {
+      cable.limit(rate);
+      String module = "rsync://127.0.0.1:" + cable.port() + "/maps/";
+      long start = System.nanoTime();
+      for (int tries = 0;
+          program("--fsync", module + file.getFileName(), to + "/").waitFor() != 0;
+          tries++) {
+        if (tries > TASKS) {
+          throw new IOException("rsync does not copy the file");
+        }
+        TimeUnit.SECONDS.sleep(1); // the daemon starts
+        start = System.nanoTime();
+      }
+      return speed(file, to, start, cable);
+    } finally {
+      daemon.destroyForcibly();
+    }
+  }
+
+  private static Process program(String... arguments) throws IOException {
+    return new ProcessBuilder(
+            Stream.concat(Stream.of(RSYNC.toString()), Stream.of(arguments)).toList())
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+
+  /** Between two cuts one end is killed: first the reader, then the source. */
+  private static List<Measurement> cut(Path folder, Path file)
+      throws IOException, InterruptedException {
+    try (Pair pair = new Pair(folder, CUT_LINE_BYTES)) {
+      String task = pair.put(file);
+      long start = System.nanoTime();
+      int breaks = 0;
+      while (!pair.isDone(task)) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        if (millis > WAIT_MILLIS_MAX) {
+          throw new IOException("the file does not arrive");
+        } else if (millis < (breaks + 1) * CUT_EVERY_MILLIS / 2) {
+          TimeUnit.MILLISECONDS.sleep(200);
+        } else if (++breaks % 2 == 0) {
+          pair.cable.cut();
+          TimeUnit.SECONDS.sleep(1);
+          pair.cable.heal();
+        } else {
+          pair.kill(breaks % 4 == 1);
+        }
+      }
+      return List.of(
+          new Measurement(SECONDS, (System.nanoTime() - start) / 1e9),
+          new Measurement(BREAKS, breaks),
+          bytes(file, pair.maps, pair.cable));
+    }
+  }
+
+  private static List<Measurement> slow(Path folder, Path file)
+      throws IOException, InterruptedException {
+    try (Pair pair = new Pair(folder, SLOW_LINE_BYTES)) {
+      double[] idle = pair.taskSeconds(0);
+      String unused = pair.put(file);
+      TimeUnit.SECONDS.sleep(3);
+      long before = pair.cable.bytesBack();
+      long start = System.nanoTime();
+      double[] full = pair.taskSeconds(1_000);
+      double seconds = (System.nanoTime() - start) / 1e9;
+      return List.of(
+          new Measurement(IDLE, idle[TASKS / 2]),
+          new Measurement(DELAY, full[TASKS / 2]),
+          new Measurement(WORST, full[TASKS - 1]),
+          new Measurement(SPEED, (pair.cable.bytesBack() - before) / 1e6 / seconds));
+    }
+  }
+
+  /** The base beside its broker, and a van at the end of a cable. */
+  private static final class Pair implements AutoCloseable {
+    private final FieldSwarm swarm;
+    private final Path maps;
+    private final FieldBroker broker;
+    private final TcpProxy cable;
+    private FieldNode base;
+    private FieldNode van;
+
+    Pair(Path folder, long bytesPerSecond) throws IOException, InterruptedException {
+      swarm = FieldSwarm.make(folder, List.of("base", "van"));
+      maps = Files.createDirectory(folder.resolve("maps"));
+      Files.writeString(
+          swarm.dataDir("van").resolve("accept.yaml"), "accept: {files: ['" + maps + "']}\n");
+      broker = swarm.broker();
+      cable = TcpProxy.to(broker.port());
+      cable.limit(bytesPerSecond);
+      boolean ready = false;
+      try {
+        base = swarm.start("base", broker.linkFlags(broker.port()));
+        van = swarm.start("van", broker, cable);
+        Wait.until(
+            "the nodes reach each other",
+            WAIT_MILLIS_MAX,
+            () -> base.reaches("van") && van.reaches("base"));
+        ready = true;
+      } finally {
+        if (!ready) {
+          close();
+        }
+      }
+    }
+
+    /** Makes the calls of {@code file put}, and returns the task's ID. */
+    String put(Path file) throws IOException {
+      long size = Files.size(file);
+      String upload = UUID.randomUUID().toString();
+      String id = "";
+      try (InputStream in = Files.newInputStream(file)) {
+        for (long offset = 0; offset < size; offset += CALL_BYTES) {
+          String bytes = Base64.getEncoder().encodeToString(in.readNBytes(CALL_BYTES));
+          id =
+              base.ask(
+                      "file.upload",
+                      Map.of("id", upload, "size", size, "offset", offset, "bytes", bytes))
+                  .text("file");
+        }
+      }
+      Map<String, String> parameters =
+          Map.of(
+              Transfer.FILE,
+              id,
+              Transfer.SIZE,
+              "" + size,
+              Transfer.PATH,
+              maps + "/" + file.getFileName());
+      return base.ask(
+              "task.add",
+              Map.of(
+                  "action",
+                  TransferKind.PUT.action().text(),
+                  "on",
+                  "van",
+                  "params",
+                  parameters,
+                  "unchecked",
+                  true))
+          .text("id");
+    }
+
+    boolean isDone(String id) throws IOException {
+      AnswerFields task = base.ask("task.show", Map.of("id", id)).doc("task");
+      if (task.text("status").equals("failed")) {
+        throw new IOException(task.text("why"));
+      }
+      return task.text("status").equals("done");
+    }
+
+    void kill(boolean reader) throws IOException, InterruptedException {
+      if (reader) {
+        van.kill();
+        van = swarm.start("van", broker, cable);
+      } else {
+        base.kill();
+        base = swarm.start("base", broker.linkFlags(broker.port()));
+      }
+    }
+
+    /** Returns the times from adding a task for the van until the base shows it as done, sorted. */
+    double[] taskSeconds(long pauseMillis) throws IOException, InterruptedException {
+      double[] seconds = new double[TASKS];
+      for (int i = 0; i < TASKS; i++) {
+        TimeUnit.MILLISECONDS.sleep(pauseMillis);
+        String id = base.addNotifies("van", List.of("check the pump")).get(0);
+        seconds[i] = Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
+      }
+      Arrays.sort(seconds);
+      return seconds;
+    }
+
+    @Override
+    public void close() {
+      Stream.of(van, base).filter(Objects::nonNull).forEach(FieldNode::close);
+      cable.close();
+      broker.close();
+    }
+  }
+}
