@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.tools.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The figures in the README are those that the benchmarks have recorded. */
+class HeadlineFiguresTest {
+  /** For each row of the README, the beginning of its rows in the record. */
+  private static final Map<String, String> RECORDED =
+      Map.of(
+          "RAM of an idle node, MB", "idle node | RAM, MB",
+          "RAM with its broker, MB", "idle node with its broker | RAM, MB",
+          "idle CPU time, s a minute", "idle node | CPU time, s a minute",
+          "a metered link among 10 nodes, MB a month", "10 agents, metered link | a month, MB",
+          "all notice a killed agent, s", "kill -9 | shown by all others, s",
+          "all notice a dead machine, s", "silent black hole | shown by all others, s",
+          "catching up on 10,000 tasks, s", "replay | connected to equal, s");
+
+  private static final Path RESULTS = Path.of("bench/RESULTS.md");
+
+  private static String section(Path file, String heading) throws IOException {
+    return Files.readString(file).split("(?m)^## " + heading + "$", 2)[1].split("(?m)^## ", 2)[0];
+  }
+
+  private static List<String> cells(String row) {
+    return Stream.of(row.split("\\|", -1)).skip(1).map(String::strip).toList();
+  }
+
+  @Test
+  void eachFigureAndBaselineIsTheRecordedMedian() throws IOException {
+    List<List<String>> rows =
+        section(Path.of("../../README.md"), "Figures")
+            .lines()
+            .filter(line -> line.matches("\\| \\w.*"))
+            .map(HeadlineFiguresTest::cells)
+            .toList();
+
+    assertThat(rows).map(row -> row.get(0)).containsExactlyInAnyOrderElementsOf(RECORDED.keySet());
+    for (List<String> row : rows) {
+      List<String> recorded =
+          section(RESULTS, row.get(3).replace("`", ""))
+              .lines()
+              .filter(line -> line.startsWith("| " + RECORDED.get(row.get(0)) + " |"))
+              .map(line -> String.join(" ", cells(line).subList(2, 4)))
+              .toList();
+      assertThat(("echofield " + row.get(1) + ", " + row.get(2)).toLowerCase(Locale.ROOT))
+          .as(row.get(0))
+          .isEqualTo(String.join(", ", recorded));
+    }
+  }
+
+  @Test
+  void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
+    List<String> lines = Files.readAllLines(RESULTS);
+
+    assertThat(lines).containsAll(Benchmarks.ALL.stream().map(one -> "## " + one.name()).toList());
+    assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())
+        .hasSize(1);
+  }
+}
