@@ -32,7 +32,7 @@ public final class ReachablePeers {
 
   private final SortedMap<Author, Peer> heard = new TreeMap<>();
 
-  // counted again after each change
+  // how many of them are of an earlier release, read the feed, and send it
   private int earlier;
   private int hungry;
   private int sending;
@@ -64,20 +64,24 @@ public final class ReachablePeers {
   public void uses(Author sender, Message.Beacon.Manner manner) {
     Peer peer = heard.get(sender);
     if (peer != null && !peer.manner.equals(Optional.of(manner))) {
+      count(peer, -1);
       peer.manner = Optional.of(manner);
-      sortOut();
+      count(peer, 1);
     }
   }
 
-  private void sortOut() {
-    earlier = (int) heard.values().stream().filter(peer -> promisedMillis(peer) == 0).count();
-    sending =
-        (int)
-            heard.values().stream()
-                .flatMap(peer -> peer.manner.stream())
-                .filter(manner -> manner.feeding() == Feeding.SENDS)
-                .count();
-    hungry = (int) heard.values().stream().filter(ReachablePeers::reads).count();
+  /** Adds a member to the counts, or takes it out. One that has sent no beacon is in none. */
+  private void count(Peer peer, int change) {
+    earlier += promisedMillis(peer) == 0 ? change : 0;
+    hungry += reads(peer) ? change : 0;
+    sending += peer.manner.filter(one -> one.feeding() == Feeding.SENDS).isPresent() ? change : 0;
+  }
+
+  private void countAgain() {
+    earlier = 0;
+    hungry = 0;
+    sending = 0;
+    heard.values().forEach(peer -> count(peer, 1));
   }
 
   private static boolean reads(Peer peer) {
@@ -202,7 +206,6 @@ public final class ReachablePeers {
       peer.session = session;
       peer.beacon = new Message.Stamp(session, 0);
       heard.put(sender, peer);
-      sortOut();
     }
     // A member that lost its store may continue in an earlier session: it is new again after a
     // while.
@@ -217,7 +220,7 @@ public final class ReachablePeers {
     if (nowMono - forgotMono >= FORGET_MILLIS) {
       forgotMono = nowMono;
       if (heard.values().removeIf(peer -> nowMono - peer.heardMono > maxAgeMillis)) {
-        sortOut();
+        countAgain();
       }
     }
   }
@@ -252,6 +255,6 @@ public final class ReachablePeers {
 
   public void clear() {
     heard.clear();
-    sortOut();
+    countAgain();
   }
 }
