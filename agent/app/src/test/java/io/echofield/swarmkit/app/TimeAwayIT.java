@@ -293,7 +293,9 @@ class TimeAwayIT {
                                 .view(key(other), System.currentTimeMillis())
                                 .filter(view -> view.state().isThere())
                                 .filter(
-                                    view -> node.hopTo(view.via().orElse(key(other))).isPresent())
+                                    view ->
+                                        node.hopTo(view.via().orElse(key(other)), any -> true)
+                                            .isPresent())
                                 .isPresent())
                     .get());
   }

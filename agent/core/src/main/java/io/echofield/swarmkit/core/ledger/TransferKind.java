@@ -17,21 +17,21 @@ public enum TransferKind {
 
   private static final List<TransferKind> ALL = List.of(values());
 
-  private final ActionName action;
+  private final String action;
 
   TransferKind(String action) {
-    this.action = new ActionName(action);
+    this.action = action;
   }
 
   public ActionName action() {
-    return action;
+    return new ActionName(action);
   }
 
   /** Returns the kind of a task. Scripts take no parameters, so one may have the same name. */
   public static Optional<TransferKind> of(TaskView task) {
     if (task.target().isPresent() && !task.spec().parameters().isEmpty()) {
       for (TransferKind kind : ALL) {
-        if (kind.action.equals(task.body().action())) {
+        if (kind.action.equals(task.body().action().text())) {
           return Optional.of(kind);
         }
       }

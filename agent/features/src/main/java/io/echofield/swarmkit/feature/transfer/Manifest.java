@@ -19,7 +19,7 @@ record Manifest(long size, Bytes hashes) {
   private static final int PIECES_MAX = 1_024;
 
   /** What can be read at any place. */
-  interface Readable {
+  interface Content {
     /**
      * Returns exactly these bytes.
      *
@@ -28,7 +28,7 @@ record Manifest(long size, Bytes hashes) {
     Bytes read(long offset, int length) throws IOException;
   }
 
-  static Readable readable(FileChannel file) {
+  static Content readable(FileChannel file) {
     return (offset, length) -> {
       ByteBuffer bytes = ByteBuffer.allocate(length);
       while (bytes.hasRemaining()) {
@@ -40,7 +40,7 @@ record Manifest(long size, Bytes hashes) {
     };
   }
 
-  static Manifest of(long size, Readable content) throws IOException {
+  static Manifest of(long size, Content content) throws IOException {
     Builder builder = new Builder(size);
     for (long at = 0; at < size; at += PIECE_BYTES_MIN) {
       builder.add(content.read(at, (int) Math.min(PIECE_BYTES_MIN, size - at)));

@@ -42,8 +42,8 @@ final class Offers implements AutoCloseable {
   private volatile Map<TaskKey, Transfer> puts = Map.of();
 
   /** The bytes of a transfer. */
-  record Source(Transfer transfer, Manifest manifest, Bytes id, Manifest.Readable content) {
-    Source(Transfer transfer, Manifest manifest, Manifest.Readable content) {
+  record Source(Transfer transfer, Manifest manifest, Bytes id, Manifest.Content content) {
+    Source(Transfer transfer, Manifest manifest, Manifest.Content content) {
       this(transfer, manifest, manifest.id(), content);
     }
   }
@@ -118,7 +118,7 @@ final class Offers implements AutoCloseable {
 
   private Source text(Transfer transfer) throws IOException, InterruptedException {
     Bytes packed = texts.pack(transfer);
-    Manifest.Readable content = (at, length) -> packed.slice((int) at, (int) at + length);
+    Manifest.Content content = (at, length) -> packed.slice((int) at, (int) at + length);
     return new Source(transfer, Manifest.of(packed.size(), content), content);
   }
 
@@ -134,7 +134,7 @@ final class Offers implements AutoCloseable {
     }
   }
 
-  private static Manifest.Readable readable(Opener opener) {
+  private static Manifest.Content readable(Opener opener) {
     return (offset, length) -> {
       try (FileChannel file = opener.open()) {
         return Manifest.readable(file).read(offset, length);

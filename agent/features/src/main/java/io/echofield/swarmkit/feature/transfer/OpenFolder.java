@@ -40,6 +40,7 @@ final class OpenFolder implements Closeable {
     this.stream = stream;
   }
 
+  @SuppressWarnings("StreamResourceLeak") // the result closes it
   static OpenFolder at(Path path) throws IOException {
     DirectoryStream<Path> stream = Files.newDirectoryStream(path);
     if (stream instanceof SecureDirectoryStream<Path> secure) {

@@ -97,9 +97,7 @@ final class Fetch implements AutoCloseable {
       for (int looks = 1; isUnderWay(output.doc("transfer")); looks++) {
         AnswerFields transfer = output.doc("transfer");
         if (looks == HINT_LOOKS && transfer.number("bytes") == 0) {
-          line.close();
-          hint(new AnswerFields(task.ask("task.show").document()).doc("task").text("why"));
-          hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
+          explain(task, transfer, line);
         }
         line.at(
             transfer.text("node"), transfer.number("bytes"), Math.max(1, transfer.number("size")));
@@ -115,6 +113,12 @@ final class Fetch implements AutoCloseable {
     };
   }
 
+  private void explain(TaskWait task, AnswerFields transfer, ProgressLine line) {
+    line.close();
+    hint(new AnswerFields(task.ask("task.show").document()).doc("task").text("why"));
+    hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
+  }
+
   /** A line that breaks while the bytes flow is usually back soon, so the command stays. */
   private boolean isUnderWay(AnswerFields transfer) {
     boolean open = List.of("open", "running").contains(transfer.text("status"));
@@ -123,8 +127,7 @@ final class Fetch implements AutoCloseable {
           case "" -> true;
           case "metered" -> false;
           case "budget" -> options.waits();
-          default ->
-              options.waits() || transfer.text("status").equals("running") && transfer.has("bytes");
+          default -> options.waits() || transfer.has("bytes");
         };
   }
 

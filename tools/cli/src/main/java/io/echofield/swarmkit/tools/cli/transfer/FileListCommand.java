@@ -56,7 +56,7 @@ public final class FileListCommand extends Subcommand {
     Table table = new Table(colours, "FILE", "SIZE", "", "MACHINES");
     List<String> failures = new ArrayList<>();
     files.values().stream()
-        .map(SortedMap::values)
+        .map(Map::values)
         .sorted(Comparator.comparing(tasks -> tasks.stream().noneMatch(FileListCommand::isOpen)))
         .limit(FILES_MAX)
         .forEach(

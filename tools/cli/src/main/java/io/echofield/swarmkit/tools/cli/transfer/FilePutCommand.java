@@ -121,7 +121,7 @@ public final class FilePutCommand extends Subcommand {
     } else if (!AcceptedFolders.isPlain(pathOf(file))) {
       throw new Failure(
           Exit.USAGE,
-          "--to and the file's name must make a path of at most %d bytes, without . and .."
+          "--to and the file's name must make a path of at most %s bytes, without . and .."
               .formatted(AcceptedFolders.PATH_BYTES_MAX),
           "write one like /srv/maps");
     } else if (file.toFile().length() > TransferMessage.FILE_BYTES_MAX) {
