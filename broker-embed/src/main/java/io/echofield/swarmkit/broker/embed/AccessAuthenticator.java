@@ -3,6 +3,7 @@ package io.echofield.swarmkit.broker.embed;
 import com.hivemq.extension.sdk.api.auth.SimpleAuthenticator;
 import com.hivemq.extension.sdk.api.auth.parameter.SimpleAuthInput;
 import com.hivemq.extension.sdk.api.auth.parameter.SimpleAuthOutput;
+import com.hivemq.extension.sdk.api.auth.parameter.TopicPermission;
 import com.hivemq.extension.sdk.api.client.parameter.ConnectionAttributeStore;
 import com.hivemq.extension.sdk.api.client.parameter.ConnectionInformation;
 import com.hivemq.extension.sdk.api.client.parameter.ListenerType;
@@ -10,6 +11,7 @@ import com.hivemq.extension.sdk.api.packets.auth.DefaultAuthorizationBehaviour;
 import com.hivemq.extension.sdk.api.packets.connect.ConnackReasonCode;
 import com.hivemq.extension.sdk.api.packets.connect.ConnectPacket;
 import com.hivemq.extension.sdk.api.packets.general.MqttVersion;
+import com.hivemq.extension.sdk.api.services.builder.Builders;
 import io.echofield.swarmkit.broker.GatewayRight;
 import io.echofield.swarmkit.broker.embed.Account.Kind;
 import io.echofield.swarmkit.broker.embed.Admission.Admitted;
@@ -50,6 +52,11 @@ final class AccessAuthenticator implements SimpleAuthenticator {
       logins.put(input.getConnectPacket().getClientId(), admitted.account());
       // The authorizer decides. If the broker does not call it, nothing is allowed.
       output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
+      // The broker checks a will once more, against these permissions alone. Admission has too.
+      input
+          .getConnectPacket()
+          .getWillPublish()
+          .ifPresent(will -> output.getDefaultPermissions().add(toPublish(will.getTopic())));
       if (admitted.account().kind() == Kind.NODE) {
         output.getOutboundUserProperties().addUserProperty(GatewayRight.PROPERTY, "1");
       }
@@ -106,5 +113,12 @@ final class AccessAuthenticator implements SimpleAuthenticator {
       case CREDENTIALS -> ConnackReasonCode.BAD_USER_NAME_OR_PASSWORD;
       case RIGHTS -> ConnackReasonCode.NOT_AUTHORIZED;
     };
+  }
+
+  private static TopicPermission toPublish(String topic) {
+    return Builders.topicPermission()
+        .topicFilter(topic)
+        .activity(TopicPermission.MqttActivity.PUBLISH)
+        .build();
   }
 }

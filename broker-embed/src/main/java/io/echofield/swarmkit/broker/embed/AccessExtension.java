@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AccessExtension implements ExtensionMain {
   private final AccessPolicy policy;
+  private final PacketRelay relay;
   private final Logins logins = new Logins();
   private final ListenerProbe probe = new ListenerProbe();
 
@@ -26,9 +27,17 @@ final class AccessExtension implements ExtensionMain {
   // overwrites.
   private volatile Eviction eviction;
   private volatile AdminService admin;
+  private volatile BrokerInternals internals;
 
   AccessExtension(AccessPolicy policy) {
     this.policy = policy;
+    this.relay = new PacketRelay(policy);
+  }
+
+  /** Must be called once the broker has started. */
+  void attach(BrokerInternals started) {
+    internals = started;
+    relay.attach(started);
   }
 
   /** Returns the broker's own information; empty until this extension has started completely. */
@@ -43,7 +52,7 @@ final class AccessExtension implements ExtensionMain {
 
   /** Removes everything that belongs to removed accounts. Call it only while the broker runs. */
   void evict() {
-    eviction.run();
+    eviction.run(() -> internals.retained().getWithWildcards("#"));
   }
 
   @Override
@@ -54,6 +63,8 @@ final class AccessExtension implements ExtensionMain {
     Services.interceptorRegistry().setConnectInboundInterceptorProvider(provider -> clientIds);
     Services.securityRegistry().setAuthorizerProvider(provider -> authorizer);
     Services.securityRegistry().setAuthenticatorProvider(provider -> authenticator);
+    Services.initializerRegistry()
+        .setClientInitializer((client, context) -> context.addPublishInboundInterceptor(relay));
     long startNanos = System.nanoTime();
     eviction =
         new Eviction(

@@ -109,6 +109,10 @@ final class AccessPolicy {
             .isPresent();
   }
 
+  boolean isPacket(String topic) {
+    return topics.isPacket(topic);
+  }
+
   boolean maySubscribe(Account account, String filter) {
     AccessTable now = table;
     return now.keeps(account)

@@ -77,6 +77,8 @@ final class ChildCommand {
             "-XX:MaxHeapFreeRatio=15",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
+            // The store's cache would take 60 %: too much to start again with 25 MB of messages.
+            "-Dexodus.memoryUsagePercentage=20",
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
             "-Djava.awt.headless=true",

@@ -5,15 +5,18 @@ import com.hivemq.extension.sdk.api.services.publish.RetainedMessageStore;
 import com.hivemq.extension.sdk.api.services.session.ClientService;
 import com.hivemq.extension.sdk.api.services.session.SessionInformation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +57,10 @@ final class Eviction {
 
   /**
    * Blocks until everything is removed. Never throws: logs failures, and the next call tries again.
+   *
+   * @param topics of all retained messages; the store's own iteration holds 20 MB of payloads
    */
-  synchronized void run() {
+  synchronized void run(Supplier<Future<Set<String>>> topics) {
     try {
       Set<String> guests = new HashSet<>();
       Queue<SessionInformation> sessions = new ConcurrentLinkedQueue<>();
@@ -71,14 +76,10 @@ final class Eviction {
           account.filter(Account::isNode).ifPresent(guest -> guests.add(guest.name()));
         }
       }
-      Queue<String> orphans = new ConcurrentLinkedQueue<>();
-      await(
-          retained.iterateAllRetainedMessages(
-              (context, message) -> {
-                if (!policy.keepsRetained(message.getTopic(), guests)) {
-                  orphans.add(message.getTopic());
-                }
-              }));
+      List<String> orphans =
+          topics.get().get(CALL_SECONDS_MAX, TimeUnit.SECONDS).stream()
+              .filter(topic -> !policy.keepsRetained(topic, guests))
+              .toList();
       for (String topic : orphans) {
         await(retained.remove(topic));
       }

@@ -102,6 +102,7 @@ public final class InProcessBroker implements LocalBroker {
     try {
       steps.accept("its program and stored messages");
       startWithin(broker, asked);
+      extension.attach(BrokerInternals.of(broker));
       steps.accept("an answer on its own port");
       BrokerEndpoints endpoints = asked.requireLive(listeners(extension), extension.probe());
       steps.accept("the removal of former accounts");

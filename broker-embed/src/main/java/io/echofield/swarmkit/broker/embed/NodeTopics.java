@@ -33,6 +33,11 @@ record NodeTopics(String root) {
     return levels.size() > 1 && levels.get(0).equals(root) && levels.get(1).equals(HEALTH);
   }
 
+  /** Whether this topic carries the packets of transfers. */
+  boolean isPacket(String topic) {
+    return topic.startsWith(root + "/" + LEDGER + "/file/");
+  }
+
   boolean isShared(String topic) {
     List<String> levels = levels(topic);
     return levels.size() > 1 && levels.get(0).equals(root) && levels.get(1).equals(SYNC);

@@ -81,6 +81,22 @@ class AccessIT {
     }
   }
 
+  @Test
+  void packetsOfTransfersPassOnlyUnderTheSendersOwnName() throws Exception {
+    try (Client reader = Client.node(port, "reader");
+        Client writer = Client.node(port, "writer");
+        Client forger = Client.node(port, "n1")) {
+      assertThat(reader.subscribe("swarm/ledger/file/+/reader")).isEqualTo(1);
+      forger.send("swarm/ledger/file/writer/reader", "forged");
+      await().until(forger::isLost);
+      writer.send("swarm/ledger/file/writer/n1", "for another");
+      assertThat(writer.publish("swarm/ledger/file/writer/reader", "piece", false))
+          .isEqualTo(Client.SUCCESS);
+      await().until(() -> !reader.received().isEmpty());
+      assertThat(reader.received()).containsExactly("swarm/ledger/file/writer/reader=piece");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"#", "+/health/#", "$SYS/#", "other/#"})
   void nodesSubscribeBelowTheirSwarmOnly(String filter) throws Exception {

@@ -78,6 +78,26 @@ class ChildBrokerIT {
   }
 
   @Test
+  void itStartsAgainWithMoreRetainedMessagesThanItsHeapHasRoomFor() throws Exception {
+    List<BrokerState> states = new CopyOnWriteArrayList<>();
+    ChildBroker broker = new ChildBroker(Swarm.settings(folder, 0));
+    try (Client node = Client.node(broker.start(states::add).port(), "n1")) {
+      for (int i = 0; i < 700; i++) {
+        assertThat(node.publish("swarm/ledger/tail/n1/" + i, "x".repeat(48_000), true)).isZero();
+      }
+    } finally {
+      broker.stop();
+    }
+    try (Client node = Client.node(broker.start(states::add).port(), "n1")) {
+      assertThat(node.subscribe("swarm/ledger/tail/n1/699")).isEqualTo(1);
+      await().until(() -> node.received().size() == 1);
+    } finally {
+      broker.stop();
+    }
+    assertThat(states).containsOnly(BrokerState.STOPPED);
+  }
+
+  @Test
   void theChildEndsWithAKilledAgentAndTheNextOneStartsImmediately() throws Exception {
     Process parent =
         new ProcessBuilder(

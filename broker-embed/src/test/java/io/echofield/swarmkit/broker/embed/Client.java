@@ -103,6 +103,11 @@ final class Client implements AutoCloseable {
     return code == NO_MATCHING_SUBSCRIBERS ? SUCCESS : code;
   }
 
+  /** Publishes at QoS 0. */
+  void send(String topic, String text) throws MqttException {
+    paho.publish(topic, bytes(text), 0, false).waitForCompletion(WAIT_MILLIS);
+  }
+
   /** Returns the SUBACK's reason code. */
   int subscribe(String filter) throws MqttException {
     IMqttToken token = paho.subscribe(filter, 1);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hivemq.extension.sdk.api.services.general.IterationCallback;
 import com.hivemq.extension.sdk.api.services.publish.RetainedMessageStore;
-import com.hivemq.extension.sdk.api.services.publish.RetainedPublish;
 import com.hivemq.extension.sdk.api.services.session.ClientService;
 import com.hivemq.extension.sdk.api.services.session.SessionInformation;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
@@ -13,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,11 @@ class EvictionTest {
     AccessTable table = new AccessTable(BrokerClients.members("van-1"), Optional.empty());
     AccessPolicy policy = new AccessPolicy(new NodeTopics("swarm"), Anonymous.HEALTH, table);
     ClientService clients = clients(marked, new ArrayList<>(there));
-    new Eviction(policy, logins, clients, retained(), () -> uptimeSeconds).run();
+    new Eviction(policy, logins, clients, retained(), () -> uptimeSeconds)
+        .run(
+            () ->
+                CompletableFuture.completedFuture(
+                    Set.of("swarm/health/van-1", "swarm/health/gone")));
   }
 
   private ClientService clients(List<String> marked, List<String> there) {
@@ -91,13 +95,7 @@ class EvictionTest {
     return fake(
         RetainedMessageStore.class,
         (method, arguments) -> {
-          if (method.equals("remove")) {
-            calls.add("remove " + arguments[0]);
-          } else {
-            for (String topic : List.of("swarm/health/van-1", "swarm/health/gone")) {
-              iterate(arguments[0], fake(RetainedPublish.class, (name, none) -> topic));
-            }
-          }
+          calls.add(method + " " + arguments[0]);
           return null;
         });
   }

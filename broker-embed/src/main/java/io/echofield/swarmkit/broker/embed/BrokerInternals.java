@@ -1,0 +1,29 @@
+package io.echofield.swarmkit.broker.embed;
+
+import com.google.inject.Injector;
+import com.hivemq.embedded.EmbeddedHiveMQ;
+import com.hivemq.mqtt.topic.tree.LocalTopicTree;
+import com.hivemq.persistence.connection.ConnectionPersistence;
+import com.hivemq.persistence.retained.RetainedMessagePersistence;
+import io.echofield.swarmkit.broker.BrokerException;
+import java.lang.reflect.Method;
+
+/** The parts of a running broker that its extension API lacks. They may change with its version. */
+record BrokerInternals(
+    LocalTopicTree subscriptions,
+    ConnectionPersistence connections,
+    RetainedMessagePersistence retained) {
+  static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
+    try {
+      Method getter = started.getClass().getDeclaredMethod("getInjector");
+      getter.setAccessible(true);
+      Injector parts = (Injector) getter.invoke(started);
+      return new BrokerInternals(
+          parts.getInstance(LocalTopicTree.class),
+          parts.getInstance(ConnectionPersistence.class),
+          parts.getInstance(RetainedMessagePersistence.class));
+    } catch (ReflectiveOperationException e) {
+      throw new BrokerException(BrokerException.Reason.FAILED, "this HiveMQ is not supported", e);
+    }
+  }
+}

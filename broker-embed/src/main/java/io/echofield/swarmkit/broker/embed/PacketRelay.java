@@ -1,0 +1,116 @@
+package io.echofield.swarmkit.broker.embed;
+
+import com.google.common.util.concurrent.MoreExecutors;
+import com.google.common.util.concurrent.SettableFuture;
+import com.hivemq.bootstrap.ClientConnection;
+import com.hivemq.bootstrap.ClientState;
+import com.hivemq.extension.sdk.api.interceptor.publish.PublishInboundInterceptor;
+import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundInput;
+import com.hivemq.extension.sdk.api.interceptor.publish.parameter.PublishInboundOutput;
+import com.hivemq.extension.sdk.api.packets.publish.PublishPacket;
+import com.hivemq.mqtt.handler.publish.PublishStatus;
+import com.hivemq.mqtt.message.QoS;
+import com.hivemq.mqtt.message.publish.PUBLISH;
+import com.hivemq.mqtt.message.publish.PUBLISHFactory;
+import com.hivemq.mqtt.message.publish.PublishWithFuture;
+import com.hivemq.mqtt.topic.SubscriberWithIdentifiers;
+import io.echofield.swarmkit.core.id.Bytes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Passes the packets of transfers from connection to connection, at QoS 0. The broker itself would
+ * write each to its store first, which wears the disk and takes a file's size of it for minutes.
+ * Any thread.
+ */
+final class PacketRelay implements PublishInboundInterceptor {
+  /**
+   * Twice what one reader requests at a time. Beyond it packets are dropped and asked for again.
+   */
+  private static final int CLIENT_BYTES_MAX = 2 << 20;
+
+  private static final int ALL_BYTES_MAX = 8 << 20;
+
+  /** What the broker's objects for one message weigh. */
+  private static final int ENVELOPE_BYTES = 512;
+
+  private final AccessPolicy policy;
+  private volatile BrokerInternals broker;
+
+  // under this object's monitor
+  private final Map<String, Integer> waiting = new HashMap<>();
+  private int allWaiting;
+
+  PacketRelay(AccessPolicy policy) {
+    this.policy = policy;
+  }
+
+  void attach(BrokerInternals started) {
+    broker = started;
+  }
+
+  @Override
+  public void onInboundPublish(PublishInboundInput input, PublishInboundOutput output) {
+    PublishPacket packet = input.getPublishPacket();
+    String topic = packet.getTopic();
+    // This runs before the authorizer, which refuses what is left to it here.
+    if (!policy.isPacket(topic)
+        || AccessAuthenticator.accountOf(input.getConnectionInformation())
+            .filter(account -> policy.mayPublish(account, topic))
+            .isEmpty()) {
+      return;
+    }
+    output.preventPublishDelivery();
+    BrokerInternals parts = broker;
+    if (parts == null) {
+      return;
+    }
+    byte[] payload =
+        packet.getPayload().map(AccessAuthenticator::bytes).orElse(Bytes.EMPTY).toArray();
+    for (SubscriberWithIdentifiers subscriber :
+        parts.subscriptions().findTopicSubscribers(topic).getSubscribers()) {
+      ClientConnection connection = parts.connections().get(subscriber.getSubscriber());
+      if (connection != null && connection.getClientState() == ClientState.AUTHENTICATED) {
+        send(connection, subscriber.getSubscriber(), topic, payload);
+      }
+    }
+  }
+
+  private void send(ClientConnection connection, String client, String topic, byte[] payload) {
+    int bytes = payload.length + ENVELOPE_BYTES;
+    if (!reserve(client, bytes)) {
+      return;
+    }
+    PUBLISH publish =
+        new PUBLISHFactory.Mqtt5Builder()
+            .withHivemqId("relay")
+            .withTopic(topic)
+            .withPayload(payload)
+            .withQoS(QoS.AT_MOST_ONCE)
+            .withOnwardQos(QoS.AT_MOST_ONCE)
+            .withMessageExpiryInterval(PUBLISH.MESSAGE_EXPIRY_INTERVAL_NOT_SET)
+            .build();
+    // Completed when the connection takes the message, or ends.
+    SettableFuture<PublishStatus> taken = SettableFuture.create();
+    taken.addListener(() -> release(client, bytes), MoreExecutors.directExecutor());
+    connection
+        .getPublishFlushHandler()
+        .sendPublishes(List.of(new PublishWithFuture(publish, taken, false)));
+  }
+
+  private synchronized boolean reserve(String client, int bytes) {
+    int own = waiting.getOrDefault(client, 0) + bytes;
+    if (own > CLIENT_BYTES_MAX || allWaiting + bytes > ALL_BYTES_MAX) {
+      return false;
+    }
+    waiting.put(client, own);
+    allWaiting += bytes;
+    return true;
+  }
+
+  private synchronized void release(String client, int bytes) {
+    waiting.computeIfPresent(client, (key, own) -> own == bytes ? null : own - bytes);
+    allWaiting -= bytes;
+  }
+}
