@@ -292,6 +292,7 @@ radio add '"device": "/dev/ttyACM0", "device_group": "dialout"'
 echo 'links: [{name: radio, meshtastic: usb}]' >>/etc/echofield/service.yaml
 
 step upgrade
+systemctl start echofield
 before=$(echofield task list -o jsonl | sort)
 mkdir /tmp/next
 for name in echofield echofield-broker; do

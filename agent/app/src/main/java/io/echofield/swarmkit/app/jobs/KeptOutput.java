@@ -2,9 +2,9 @@ package io.echofield.swarmkit.app.jobs;
 
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.remedy.RemediationHandler;
-import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.RemedyException;
-import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

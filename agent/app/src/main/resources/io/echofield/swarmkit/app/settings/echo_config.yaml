@@ -95,6 +95,12 @@ accept:
   scripts: false
   # Services that shared rules restart also in dry-run mode, like [nginx, gpsd].
   repairs: []
+  # Services and log files whose last lines operators may fetch, like [nginx, /var/log/app.log].
+  logs: []
+  # Folders in which operators may get and put files, like [/srv/maps].
+  files: []
+  # Public keys whose signed packages the order "upgrade" installs.
+  upgrades: []
   # "echofield config accept" shows what "echofield join --accept" has added to these.
 
 # Scripts and actions that run at set times, also without a link. See them with: echofield schedule list

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public record StalledTask(
     for (TaskSortKey place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
       node.ledger()
           .task(place.task())
-          .filter(task -> task.counts() && task.settled())
+          .filter(task -> task.counts() && task.settled() && !isFetch(task))
           .filter(
               task ->
                   task.updated().wallMillis() >= failedAfterMillis
@@ -82,6 +83,11 @@ public record StalledTask(
           .ifPresent(stalled::add);
     }
     return stalled;
+  }
+
+  /** A failed fetch has changed nothing, and who asked for it reads why. */
+  private static boolean isFetch(TaskView task) {
+    return TransferKind.of(task).filter(kind -> kind != TransferKind.PUT).isPresent();
   }
 
   /** Returns a task as one that waits at this node for an approval. */

@@ -100,7 +100,11 @@ public final class AcceptedFolders {
     try (OpenFolder folder = walk(path, accepted, KERNEL)) {
       return folder.read(nameOf(path));
     } catch (AccessDeniedException e) {
-      throw new IOException("the user " + ThisUser.name() + " may not read " + path, e);
+      throw new IOException(
+          Texts.format(
+              "the user %s may not read %s; add it to the file's group, and restart the node",
+              ThisUser.name(), path),
+          e);
     }
   }
 
@@ -139,7 +143,18 @@ public final class AcceptedFolders {
     if (!isPlain(path)) {
       throw new IOException("a path begins with / and has no . or .. in it");
     }
-    return accepted(path).orElseThrow(() -> notAccepted("that folder", "files=" + folderOf(path)));
+    if (folders.contains(path)) {
+      throw new IOException(path + " is a folder; name a file in it");
+    }
+    // Nobody is advised to open the whole machine or its settings.
+    String folder = folderOf(path);
+    boolean isSystem = folder.equals("/") || SYSTEM.stream().anyMatch(Path.of(folder)::startsWith);
+    return accepted(path)
+        .orElseThrow(
+            () ->
+                isSystem
+                    ? new IOException("its owner has not accepted the folder " + folder)
+                    : notAccepted("that folder", "files=" + folder));
   }
 
   /** Returns the refusal of what the owner has not named, with the line that would name it. */

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TransferKind;
-import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -15,7 +15,7 @@ import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.remedy.TaskOutputs;
+import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -99,8 +99,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     String result = OutputTexts.result(task);
     boolean isOwn = runner.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
-        result.startsWith(TaskOutputs.CUT)
-            || task.remarks().stream().anyMatch(FileCalls::namesReport);
+        result.startsWith(OneLine.CUT) || task.remarks().stream().anyMatch(FileCalls::namesReport);
     return new NodeClient(node.driver())
         .ask(
             core ->

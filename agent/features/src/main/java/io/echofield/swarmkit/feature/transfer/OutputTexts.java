@@ -14,7 +14,7 @@ import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.service.ServiceLog;
-import io.echofield.swarmkit.remedy.TaskOutputs;
+import io.echofield.swarmkit.remedy.host.OneLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +121,7 @@ final class OutputTexts {
                 .ask(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
             : Optional.empty();
     TaskView known = task.orElseThrow(() -> new IOException("it does not know that task"));
-    String gone = result(known).startsWith(TaskOutputs.CUT) ? "(the rest was not kept)\n" : "";
+    String gone = result(known).startsWith(OneLine.CUT) ? "(the rest was not kept)\n" : "";
     return stored(known).orElse(gone + result(known));
   }
 

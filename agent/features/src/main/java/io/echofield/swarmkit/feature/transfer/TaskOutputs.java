@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.remedy;
+package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * deleted. Any thread.
  */
 public final class TaskOutputs {
-  /** Begins a result that is only the end of the output. */
-  public static final String CUT = "[...] ";
-
   /** An output, a report and a little more. Each byte that is no UTF-8 has become three. */
   public static final int TEXT_BYTES_MAX = 3 * Program.LONG_OUTPUT_BYTES_MAX + 200_000;
 

@@ -3,7 +3,10 @@ package io.echofield.swarmkit.remedy.host;
 import io.echofield.swarmkit.core.id.Utf8;
 
 /** Shortens any text to one line for the log or a task's result. */
-final class OneLine {
+public final class OneLine {
+  /** Begins a result that is only the end of the output. */
+  public static final String CUT = "[...] ";
+
   /** Longest result of a handler, in bytes of UTF-8. */
   static final int RESULT_BYTES_MAX = 512;
 

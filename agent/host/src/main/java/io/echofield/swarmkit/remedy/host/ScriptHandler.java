@@ -8,7 +8,6 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RiskClass;
-import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +80,7 @@ public final class ScriptHandler implements RemediationHandler {
         MachineCall.within(
             deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
     String output = ScriptOutput.end(ended.output());
-    if (output.startsWith(TaskOutputs.CUT)) {
+    if (output.startsWith(OneLine.CUT)) {
       whole.accept(ended.output());
     }
     if (ended.late()) {

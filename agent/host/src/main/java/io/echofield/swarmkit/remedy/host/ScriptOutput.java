@@ -3,7 +3,6 @@ package io.echofield.swarmkit.remedy.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.node.RepairNote;
-import io.echofield.swarmkit.remedy.TaskOutputs;
 import java.util.regex.Pattern;
 
 /** Makes the end of what a script printed fit for a task's result. Pure. */
@@ -27,7 +26,7 @@ final class ScriptOutput {
     // All nodes would report that the script has not run.
     String safe = plain.startsWith(RepairNote.DRY_RUN) ? " " + plain : plain;
     if (safe.getBytes(UTF_8).length > OneLine.RESULT_BYTES_MAX) {
-      return TaskOutputs.CUT + last(safe, OneLine.RESULT_BYTES_MAX - TaskOutputs.CUT.length());
+      return OneLine.CUT + last(safe, OneLine.RESULT_BYTES_MAX - OneLine.CUT.length());
     }
     return safe.isEmpty() ? NOTHING : safe;
   }

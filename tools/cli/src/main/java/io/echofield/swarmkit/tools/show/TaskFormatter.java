@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.feature.transfer.Transfer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class TaskFormatter {
   private static final int PARAMETER_COLUMNS = 40;
 
   private static final int PARAMETER_COLUMNS_NARROW = 16;
+
+  /** These say more about a task than its first parameter. */
+  private static final List<String> SUBJECTS = List.of(Transfer.PATH, Transfer.LOG);
 
   private TaskFormatter() {}
 
@@ -96,11 +100,13 @@ public final class TaskFormatter {
   }
 
   /**
-   * Returns the first parameter, which distinguishes tasks with the same action. Agents of earlier
-   * versions do not send it.
+   * Returns the parameter that distinguishes tasks with the same action. Agents of earlier versions
+   * do not send it.
    */
   static String parameter(AnswerFields task, int columns) {
-    return parameters(task).values().stream()
+    Map<String, Object> all = parameters(task);
+    return Stream.concat(
+            SUBJECTS.stream().filter(all::containsKey).map(all::get), all.values().stream())
         .findFirst()
         .map(value -> Columns.cutAtEnd(Table.printable(value.toString()), columns))
         .orElse("");

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Terminal;
@@ -149,7 +150,7 @@ final class OrderedFleet implements AutoCloseable {
     assertThat(settings.remediation().orders().actions())
         .as("no test may reboot this machine")
         .allMatch(order -> order.fixed().containsKey("program"));
-    agents.put(name, Agent.start(settings, RunningAgents.of(here), Optional.empty()));
+    agents.put(name, Agent.start(settings, RunningAgents.of(here), Optional.of(ChildBroker::new)));
   }
 
   void stop(String name) {

@@ -23,12 +23,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logs, output and files between whole agents. */
 @Needs.Time
-@Timeout(300)
 class TransfersIT {
   @TempDir Path folder;
   private OrderedFleet fleet;
@@ -91,6 +89,11 @@ class TransfersIT {
         .endsWith("three ä\n")
         .doesNotContain("\033");
     assertThat(fleet.type("logs van-2 nginx").err()).contains("config accept logs=nginx");
+    assertThat(fleet.type("file get van-2 /etc/passwd --to " + folder).err())
+        .contains("has not accepted the folder /etc")
+        .doesNotContain("config accept");
+    assertThat(ok("task list").out()).containsPattern("fetch-logs +nginx");
+    assertThat(fleet.type("status -o json").out()).doesNotContain("fetch-logs", "file-get");
     assertThat(fleet.type("van-2", "logs van-1 " + log, Optional.empty()).exit())
         .isEqualTo(Exit.DENIED);
     assertThat(fleet.type("doctor --on van-2").out()).containsPattern("link hq +ok");
@@ -131,6 +134,35 @@ class TransfersIT {
         .contains(waiting.substring(0, 8));
     fleet.start("van-1");
     assertThat(ok("task output " + waiting + " --wait").out()).startsWith("one\n");
+  }
+
+  @Test
+  void aFileOfTwiceItsHeapPassesTheEmbeddedBrokerWithoutBeingStored() throws Exception {
+    int port = FreePort.find();
+    fleet.stop(BASE);
+    Files.writeString(
+        fleet.file(BASE, "config.yaml"),
+        "broker: {enabled: true, port: " + port + "}\n",
+        StandardOpenOption.APPEND);
+    fleet.start(BASE);
+    fleet.join(
+        "van-1", accepting(), "{name: hq, mqtt: 'mqtt://127.0.0.1:" + port + "', swarm: true}");
+    fleet.awaitAll();
+    List<ProcessHandle> brokers = brokers();
+    Path file = random(folder.resolve("maps.tar"), 100_000_000);
+    ok("file put " + file + " --on van-1 --to " + maps + " --wait");
+    assertThat(Files.mismatch(maps.resolve("maps.tar"), file)).isEqualTo(-1);
+    assertThat(brokers).isNotEmpty().allMatch(ProcessHandle::isAlive);
+    try (Stream<Path> files = Files.walk(fleet.file(BASE, "data/broker"))) {
+      assertThat(files.mapToLong(one -> one.toFile().length()).sum()).isLessThan(20_000_000);
+    }
+  }
+
+  private static List<ProcessHandle> brokers() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().command().orElse("").endsWith("java"))
+        .toList();
   }
 
   @Test

@@ -32,6 +32,7 @@ final class KeyAdvice {
    */
   private static final String OTHER_KEYS =
       """
+      accept.files accept.logs accept.upgrades
       health.checks.battery health.checks.disk health.checks.load health.checks.memory
       health.checks.plugin. health.checks.reach. health.checks.service. health.checks.temperature
       keep labels. links.ca_file links.files links.mqtt links.password_file links.pin links.username

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
-import io.echofield.swarmkit.remedy.TaskOutputs;
+import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -118,7 +118,7 @@ public final class TaskWait {
     boolean done = task.text("status").equals("done");
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result(task));
-    if (result(task).stream().limit(1).anyMatch(line -> line.startsWith(TaskOutputs.CUT))) {
+    if (result(task).stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {
       HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
     }
     if (!done) {
