@@ -51,7 +51,7 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExit code 1 when something must be done.%n%nExamples%n",
     footer = {
       "  echofield doctor",
-      "  echofield doctor --on van-2                 another machine, while its agent runs",
+      "  echofield doctor --on van-2                 another machine, if its agent runs",
       "  echofield doctor --archive report.tar.gz    also a file to send to somebody"
     })
 public final class DoctorCommand extends Subcommand {
