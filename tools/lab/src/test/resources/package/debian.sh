@@ -182,8 +182,8 @@ await task_has "$next" '"status":"done"'
 [[ $(</run/long) == $'began\nended' ]] || fail "the script wrote $(</run/long)"
 
 step 'report a script that restarts the agent, and let scripts call echofield'
-script upgrade '# as: root' 'rm "$0"' 'systemctl restart echofield' 'echofield task list -q >/dev/null && echo "$HOME"'
-said=$(echofield task add upgrade --wait) || fail "the order failed: $said"
+script renew '# as: root' 'rm "$0"' 'systemctl restart echofield' 'echofield task list -q >/dev/null && echo "$HOME"'
+said=$(echofield task add renew --wait) || fail "the order failed: $said"
 [[ $said == /root ]] || fail "the order shows $said"
 script home 'echofield task list -q >/dev/null && echo "$HOME"'
 said=$(echofield task add home --wait) || fail "the order failed: $said"
